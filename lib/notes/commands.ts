@@ -10,7 +10,7 @@ import { type Rendered, renderMarkdown, renderMarkdownOrThrow } from '#lib/markd
 import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
-import { createVersions, deleteIdleVersions, saveVersion } from '#lib/site/store-versions'
+import { createVersions, deleteVersionsUnlessBeingEdited, saveVersion } from '#lib/site/store-versions'
 import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThankYouEmails } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
@@ -62,7 +62,7 @@ export async function redraftAfterDataDeletion(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting } = await refreshDraftAndNotify(tx, boardId)
     // Earlier versions of the draft still contain the participant's name and text.
-    if (meeting?.notes?.fromBoard) await deleteIdleVersions(tx, versionOwnerOf(boardId))
+    if (meeting?.notes?.fromBoard) await deleteVersionsUnlessBeingEdited(tx, versionOwnerOf(boardId))
   })
 }
 

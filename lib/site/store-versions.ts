@@ -89,7 +89,7 @@ export async function markAutosavesNotToResume(tx: Tx, owner: VersionOwner, auth
 }
 
 /** Deletes the saved versions of a text, unless someone has unsaved changes, whose merge needs them. */
-export async function deleteIdleVersions(tx: Tx, owner: VersionOwner): Promise<void> {
+export async function deleteVersionsUnlessBeingEdited(tx: Tx, owner: VersionOwner): Promise<void> {
   const unsaved = await tx.textVersion.count({ where: { ...owner, ...isUnsaved } })
   if (unsaved === 0) await tx.textVersion.deleteMany({ where: { ...owner, formId: null } })
 }
