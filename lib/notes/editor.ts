@@ -21,8 +21,8 @@ import {
   markAutosavesNotToResume,
   type OwnAutosaves,
   readBoardDrafts,
+  readLatestAutosave,
   readTextAtRevision,
-  readUnsaved,
   readVersion,
   type VersionOwner,
 } from '#lib/site/store-versions'
@@ -145,7 +145,7 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
   const text = await loadEditableText(db(), actor, ref)
   if (!text.ok || !text.value.owner) return none
   const { owner, editorId, saved } = text.value
-  const unsaved = await readUnsaved(db(), owner, editorId)
+  const unsaved = await readLatestAutosave(db(), owner, editorId)
   const typed = unsaved && {
     ...unsaved,
     markdown: (await readWithdrawnLineFilters(text.value)).fromTyped(unsaved.markdown),

@@ -138,7 +138,7 @@ export async function readVersion(
 }
 
 /** A person's unsaved copy of a text: their latest autosave that is not set aside. */
-export async function readUnsaved(
+export async function readLatestAutosave(
   tx: Tx,
   owner: VersionOwner,
   authorId: string,
