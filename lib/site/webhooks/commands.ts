@@ -112,7 +112,7 @@ async function attemptDelivery(deliveryId: string, last: boolean): Promise<void>
     if (message.kind === 'webhook.test') await store.restartWebhook(webhookId)
     return
   }
-  if (outcome === 'gone') await store.stopWebhook(webhookId, error)
+  if (outcome === 'gone') await store.disableWebhook(webhookId, error)
   if (pausedUntil) await store.pauseWebhook(webhookId, pausedUntil)
   const final = last || tries >= maxTries || outcome === 'gone'
   await store.saveDeliveryResult(deliveryId, { lastError: error, ...(final && { failedAt: new Date() }) })

@@ -77,7 +77,7 @@ export async function saveDeliveryResult(
 }
 
 /** Disables a webhook, and marks its waiting messages as failed. */
-export async function stopWebhook(id: string, lastError: string | null): Promise<void> {
+export async function disableWebhook(id: string, lastError: string | null): Promise<void> {
   await db().webhook.updateMany({ where: { id, stoppedAt: null }, data: { stoppedAt: new Date() } })
   const where = { webhookId: id, sentAt: null, failedAt: null }
   await db().webhookDelivery.updateMany({ where, data: { failedAt: new Date(), lastError } })
