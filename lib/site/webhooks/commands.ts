@@ -109,7 +109,7 @@ async function attemptDelivery(deliveryId: string, last: boolean): Promise<void>
   )
   if (outcome === 'sent') {
     await store.saveDeliveryResult(deliveryId, { sentAt: new Date(), lastError: null })
-    if (message.kind === 'webhook.test') await store.restartWebhook(webhookId)
+    if (message.kind === 'webhook.test') await store.reenableWebhook(webhookId)
     return
   }
   if (outcome === 'gone') await store.disableWebhook(webhookId, error)

@@ -84,7 +84,7 @@ export async function disableWebhook(id: string, lastError: string | null): Prom
 }
 
 /** Enables a stopped webhook again. */
-export async function restartWebhook(id: string): Promise<void> {
+export async function reenableWebhook(id: string): Promise<void> {
   await db().webhook.updateMany({ where: { id, stoppedAt: { not: null } }, data: { stoppedAt: null } })
 }
 
