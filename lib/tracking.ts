@@ -24,7 +24,7 @@ export function isTrackingParameter(name: string): boolean {
 }
 
 /** A web URL without its tracking parameters. Everything else stays as it is. */
-export function withoutTracking(url: string): string {
+export function withoutTrackingParameters(url: string): string {
   const [, page, query, fragment = ''] = /^(https?:[^?#]*)\?([^#]*)(#.*)?$/i.exec(url) ?? []
   if (page === undefined || query === undefined) return url
   const tracking = largeSites.test(page) ? onLargeSites : onAnySite

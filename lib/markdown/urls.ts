@@ -1,4 +1,4 @@
-import { withoutTracking } from '#lib/tracking'
+import { withoutTrackingParameters } from '#lib/tracking'
 
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
 export type FoundUrl = { at: number; typed: string; url: string }
@@ -21,7 +21,7 @@ export const urlMarkers = ['/', 'www.', ...unambiguousTlds.split('|').map((endin
 export function findUrls(text: string): FoundUrl[] {
   return [...text.matchAll(urlPattern)].flatMap(({ 0: found, index }) => {
     const typed = withoutTrailingPunctuation(found)
-    const url = withoutTracking(/^https?:/i.test(typed) ? typed : `https://${typed}`)
+    const url = withoutTrackingParameters(/^https?:/i.test(typed) ? typed : `https://${typed}`)
     return isWebUrl(url) ? { at: index, typed, url } : []
   })
 }
@@ -39,9 +39,9 @@ export function isWebUrl(text: string): boolean {
 
 /** Converts a text to a URL if it is exactly one web address, with or without a scheme. Otherwise null. */
 export function asWebUrl(text: string): string | null {
-  if (isWebUrl(text)) return withoutTracking(text)
+  if (isWebUrl(text)) return withoutTrackingParameters(text)
   const [first] = findUrls(text)
-  return first?.at === 0 && !/\s/.test(text) ? withoutTracking(`https://${text}`) : null
+  return first?.at === 0 && !/\s/.test(text) ? withoutTrackingParameters(`https://${text}`) : null
 }
 
 /** Removes the punctuation of the surrounding sentence. A closing bracket stays if it was opened in the address. */

@@ -1,6 +1,6 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { paths } from '#lib/paths'
-import { withoutTracking } from '#lib/tracking'
+import { withoutTrackingParameters } from '#lib/tracking'
 import { splitAtLinks, type TextSegment } from './segments.ts'
 import { displayUrl } from './urls.ts'
 
@@ -34,10 +34,10 @@ function nodeOf({ text, href, name, heading }: TextSegment): ElementContent {
 
 function dropTracking({ properties, children: [words] }: Element): void {
   const { href } = properties
-  if (typeof href !== 'string' || withoutTracking(href) === href) return
-  properties.href = withoutTracking(href)
+  if (typeof href !== 'string' || withoutTrackingParameters(href) === href) return
+  properties.href = withoutTrackingParameters(href)
   if (words?.type !== 'text' || !/^(?:https?:|www\.)\S+$/i.test(words.value)) return
-  words.value = displayUrl(words.value, withoutTracking(words.value.replace(/^www/i, 'http://$&')))
+  words.value = displayUrl(words.value, withoutTrackingParameters(words.value.replace(/^www/i, 'http://$&')))
 }
 
 /** The name inside a `[[link]]`, or null if the element is not such a link. */

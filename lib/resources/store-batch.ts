@@ -3,7 +3,7 @@ import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { formerKeyRank } from '#lib/resources/mentions/rules'
 import { librarySlugOf, uniqueSlugMaker } from '#lib/slugs'
-import { withoutTracking } from '#lib/tracking'
+import { withoutTrackingParameters } from '#lib/tracking'
 import { lockLibrary } from './store.ts'
 import type { ResourceKind } from './view.ts'
 
@@ -64,7 +64,7 @@ export async function addManyResources(
     if (before) return { ...before, added: false }
     const made = { id: newId(), slug: freeSlug(item.slug ?? librarySlugOf(item.title)) }
     added.set(same, made)
-    rows.push({ ...item, ...made, url: item.url && withoutTracking(item.url) })
+    rows.push({ ...item, ...made, url: item.url && withoutTrackingParameters(item.url) })
     return { ...made, added: true }
   })
   await tx.$executeRaw`

@@ -8,7 +8,7 @@ import { lockPerson } from '#lib/people/store'
 import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mentions/store'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
-import { withoutTracking } from '#lib/tracking'
+import { withoutTrackingParameters } from '#lib/tracking'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
@@ -160,7 +160,7 @@ async function addSuggestion(tx: Tx, personId: string, fields: Omit<Suggestion, 
 
 /** Adds the suggestions of an import, except URLs that are already suggested or were dismissed. */
 export async function addManySuggestions(tx: Tx, items: readonly NewResource[]): Promise<void> {
-  const rows = items.map((item) => ({ ...item, id: newId(), url: item.url && withoutTracking(item.url) }))
+  const rows = items.map((item) => ({ ...item, id: newId(), url: item.url && withoutTrackingParameters(item.url) }))
   await tx.$executeRaw`
     INSERT INTO "Suggestion" ("id", "title", "url", "kind", "author", "year", "line", "tags")
     SELECT DISTINCT ON (url_key("url")) * FROM json_to_recordset(${JSON.stringify(rows)}::json)

@@ -5,7 +5,7 @@ import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
-import { withoutTracking } from '#lib/tracking'
+import { withoutTrackingParameters } from '#lib/tracking'
 
 /** What a reader gets from a page: its text, and where its links lead. */
 export type Seen = { text: string; urls: string[] }
@@ -25,7 +25,8 @@ export function seenIn(...trees: Nodes[]): Seen {
     if (node.type !== 'element') return ''
     const { tagName, properties } = node
     if (/^(?:script|style)$/.test(tagName) || 'dataFootnoteBackref' in properties) return ''
-    if (/^https?:/.test(String(properties.href))) urls.push(decodeURI(withoutTracking(String(properties.href))))
+    if (/^https?:/.test(String(properties.href)))
+      urls.push(decodeURI(withoutTrackingParameters(String(properties.href))))
     const gap = /^(?:a|b|i|u|em|strong|del|span|code)$/.test(tagName) ? '' : ' '
     return gap + node.children.map(textOf).join('') + gap
   }
@@ -43,7 +44,7 @@ export function seenInMarkdown(markdown: string): Seen {
 /** The words and addresses of a source that neither arrived nor are named in a remark, and the marks that are new. */
 export function faultsOf(source: Seen, result: Seen, remarks = ''): string[] {
   const wordsOf = (text: string) =>
-    new Set(text.replace(/https?:\S+/g, (url) => withoutTracking(url)).match(/[\p{L}\p{N}]+/gu))
+    new Set(text.replace(/https?:\S+/g, (url) => withoutTrackingParameters(url)).match(/[\p{L}\p{N}]+/gu))
   const arrived = wordsOf(`${result.text} ${result.urls.join(' ')} ${remarks}`)
   // A standard renderer cuts the last underscore off a bare address.
   const urls = result.urls.flatMap((url) => [url, url.replace(/_$/, '')])

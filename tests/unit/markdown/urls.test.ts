@@ -7,7 +7,7 @@ import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { splitAtLinks } from '#lib/markdown/segments'
 import { asWebUrl, withCleanUrls } from '#lib/markdown/urls'
 import { linksIn } from '#lib/markdown/wiki'
-import { withoutTracking } from '#lib/tracking'
+import { withoutTrackingParameters } from '#lib/tracking'
 
 const links = (markdown: string) =>
   linksIn(renderMarkdownOrThrow(markdown).tree).map((link) => [textOf(link), link.properties.href])
@@ -42,7 +42,7 @@ describe('tracking parameters', () => {
     ['https://youtu.be/a?si=x&t=9', 'https://youtu.be/a?t=9'],
     ['https://example.org/?si=1&my_utm_x=2', 'https://example.org/?si=1&my_utm_x=2'],
     ['https://example.org/#/a?utm_source=x', 'https://example.org/#/a?utm_source=x'],
-  ])('are dropped from %s', (url, clean) => expect(withoutTracking(url)).toBe(clean))
+  ])('are dropped from %s', (url, clean) => expect(withoutTrackingParameters(url)).toBe(clean))
 
   it('leave the words and the target of a link', () => {
     const query = '?utm_source=x'
