@@ -30,11 +30,11 @@ export async function generateMetadata(): Promise<Metadata> {
       url: paths.picture(),
       alt: `${name}: the name, beside a café table or the cover of the next event`,
     }),
-    icons: iconsOf(logoVersion),
+    icons: faviconMetadataOf(logoVersion),
   }
 }
 
-function iconsOf(logoVersion: number | null): NonNullable<Metadata['icons']> {
+function faviconMetadataOf(logoVersion: number | null): NonNullable<Metadata['icons']> {
   if (logoVersion !== null) {
     const url = paths.logo(logoVersion, 'icon')
     return { icon: [{ url, sizes: '192x192', type: 'image/png' }], apple: url }

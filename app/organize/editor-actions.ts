@@ -12,7 +12,7 @@ import { autosaveBody, linkNameBody, markdownBody, type TextRef, textRef } from 
 import type { Result } from '#lib/result'
 import { readUpload } from '#lib/site/pictures/queries'
 
-function runTextAction<S extends z.ZodType, T>(
+function runEditorCommand<S extends z.ZodType, T>(
   form: FormData,
   schema: S,
   command: (actor: Actor, text: TextRef, input: z.output<S>) => Promise<Result<T>>,
@@ -26,17 +26,17 @@ function runTextAction<S extends z.ZodType, T>(
 
 /** Saves the unsaved text of an editor, so that it can be restored. */
 export async function autosave(form: FormData): Promise<Result<null>> {
-  return runTextAction(form, autosaveBody, autosaveText)
+  return runEditorCommand(form, autosaveBody, autosaveText)
 }
 
 /** Renders a text without saving it. */
 export async function preview(form: FormData): Promise<Result<Root>> {
-  return runTextAction(form, markdownBody, (actor, text, { markdown }) => previewText(actor, text, markdown))
+  return runEditorCommand(form, markdownBody, (actor, text, { markdown }) => previewText(actor, text, markdown))
 }
 
 /** Suggests targets for a `[[link]]` that is being typed. */
 export async function findLinks(form: FormData): Promise<Result<LinkCompletion[]>> {
-  return runTextAction(form, linkNameBody, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
+  return runEditorCommand(form, linkNameBody, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
 }
 
 /** Stores a picture, and returns its address. */

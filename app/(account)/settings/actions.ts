@@ -29,7 +29,7 @@ import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 
-function redirectToSection(part: string): never {
+function redirectToSettingsSection(part: string): never {
   // Without a refresh, a redirect that changes only the hash would show stale content.
   refresh()
   redirect(`${paths.settings()}#${part}`)
@@ -68,7 +68,7 @@ export async function callOffAddress(): Promise<void> {
 export async function switchInvitations(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriptionSwitch, {
     command: (actor, { to }) => setOwnSubscription(actor, to),
-    done: () => redirectToSection('invitations'),
+    done: () => redirectToSettingsSection('invitations'),
   })
 }
 
@@ -76,7 +76,7 @@ export async function switchInvitations(_before: FormState, form: FormData): Pro
 export async function switchRegular(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, regularSwitch, {
     command: (actor, { seriesId, to }) => setOwnRegularStatus(actor, seriesId, to),
-    done: () => redirectToSection('series'),
+    done: () => redirectToSettingsSection('series'),
   })
 }
 
@@ -84,13 +84,13 @@ export async function switchRegular(_before: FormState, form: FormData): Promise
 export async function switchFindable(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, findableBody, {
     command: (actor, { to }) => setOwnSearchVisibility(actor, to === 'on'),
-    done: () => redirectToSection('search'),
+    done: () => redirectToSettingsSection('search'),
   })
 }
 
 /** Replaces the secret URL of the member's personal calendar feed. */
 export async function replaceCalendar(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => redirectToSection('calendar') })
+  return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => redirectToSettingsSection('calendar') })
 }
 
 /** Signs out one device. */

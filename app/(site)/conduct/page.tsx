@@ -39,7 +39,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
         ) : (
           <>
             <p className="mb-6 max-w-[44rem] text-muted">
-              {reportReadersText(readers)} We don’t record who was signed in.
+              {whoReadsReportsText(readers)} We don’t record who was signed in.
             </p>
             <Card>
               <ReportForm draft={draft} />
@@ -51,7 +51,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   )
 }
 
-function reportReadersText(readers: number): string {
+function whoReadsReportsText(readers: number): string {
   if (readers === 0) return 'No one runs this site yet, so no one would read your report.'
   return readers === 1
     ? 'Only the person who runs this site reads your report. Is it about them? Then talk to someone you trust instead. They get an email that a report came in, but not what it says.'

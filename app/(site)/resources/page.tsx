@@ -35,7 +35,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
   const listQuery = parseLibraryQuery(await searchParams)
   if (!listQuery) return notFoundPage('Our library has no section like that.')
   const actor = await currentActor()
-  const search = await searchLibraryWithLimit(actor, listQuery.q ?? '')
+  const search = await searchLibraryWithRateLimit(actor, listQuery.q ?? '')
   const [library, choices] = await Promise.all([
     getLibrary(actor, listQuery, search?.ids),
     getLibraryFilterOptions(actor),
@@ -93,7 +93,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
 }
 
 /** Searches the library. Has the same rate limit as the search page. */
-async function searchLibraryWithLimit(actor: Actor, typed: string): Promise<Filter | null> {
+async function searchLibraryWithRateLimit(actor: Actor, typed: string): Promise<Filter | null> {
   if (typed.trim() === '') return null
   const limited = await limitTypeaheadRequests(
     actor.kind === 'member' ? actor.id : null,

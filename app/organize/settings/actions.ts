@@ -15,7 +15,7 @@ import { getSite, getSiteTexts } from '#lib/site/queries'
 import { prepareLogo } from '#lib/site/queries-logo'
 import { siteSettings } from '#lib/site/schema'
 
-function done(what: string): never {
+function redirectAfterSettingsChange(what: string): never {
   // Refresh the layouts too, since they show the site's name, logo and color.
   refresh()
   // The timestamp gives each success its own URL, so that the page resets the form.
@@ -26,7 +26,7 @@ function done(what: string): never {
 export async function saveSettings(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, siteSettings, {
     command: saveSiteSettings,
-    done: () => done('saved'),
+    done: () => redirectAfterSettingsChange('saved'),
     stale: async (actor, _input, values) => {
       const theirs = settingsFormValuesOf(await getSite(actor), await getSiteTexts(actor))
       return mergeSettingsEdit(values, theirs)
@@ -46,16 +46,19 @@ export async function changeLogo(_before: FormState, form: FormData): Promise<Fo
     const logo = await prepareLogo(actor, bytes)
     return logo.ok ? saveLogo(actor, logo.value, logoVersionInForm(form)) : logo
   })
-  return saved.ok ? done('logo') : { failure: saved.failure, values: {} }
+  return saved.ok ? redirectAfterSettingsChange('logo') : { failure: saved.failure, values: {} }
 }
 
 /** Deletes the logo. */
 export async function takeLogoAway(_before: FormState, form: FormData): Promise<FormState> {
   const removed = await runAction((actor) => removeLogo(actor, logoVersionInForm(form)))
-  return removed.ok ? done('no-logo') : { failure: removed.failure, values: {} }
+  return removed.ok ? redirectAfterSettingsChange('no-logo') : { failure: removed.failure, values: {} }
 }
 
 /** Switches a reminder on or off for all events. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, reminderSwitch.omit({ id: true }), { command: setReminderEnabled, done: () => done('reminder') })
+  return runForm(form, reminderSwitch.omit({ id: true }), {
+    command: setReminderEnabled,
+    done: () => redirectAfterSettingsChange('reminder'),
+  })
 }

@@ -95,22 +95,22 @@ type RoleForm = z.output<typeof RoleForm>
 
 /** Claims a role at the event. */
 export async function claim(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role }) => volunteerForRole(actor, eventId, role))
+  return runEventRoleCommand(form, (actor, { eventId, role }) => volunteerForRole(actor, eventId, role))
 }
 
 /** Gives up the member's role at the event. */
 export async function giveBack(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role }) => giveUpRole(actor, eventId, role))
+  return runEventRoleCommand(form, (actor, { eventId, role }) => giveUpRole(actor, eventId, role))
 }
 
 /** Shows or hides the member's name beside their role on the event's page. */
 export async function showName(_before: FormState, form: FormData): Promise<FormState> {
-  return changeRole(form, (actor, { eventId, role, named }) =>
+  return runEventRoleCommand(form, (actor, { eventId, role, named }) =>
     setOwnNameShownOnEvent(actor, eventId, role, named === 'on'),
   )
 }
 
-async function changeRole(
+async function runEventRoleCommand(
   form: FormData,
   command: (actor: Actor, input: RoleForm) => Promise<Result<null>>,
 ): Promise<FormState> {

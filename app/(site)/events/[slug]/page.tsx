@@ -71,7 +71,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   }
 }
 
-function talkFacts(talks: readonly string[]): { label: string; value: ReactNode }[] {
+function talkDetailRowsOf(talks: readonly string[]): { label: string; value: ReactNode }[] {
   const value = talks.map((talk) => (
     <span key={talk} dir="auto" className="block wrap-anywhere">
       {talk}
@@ -166,7 +166,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
   const facts = [
     ...guestAccessRowsOf(access),
-    ...talkFacts(talks),
+    ...talkDetailRowsOf(talks),
     ...privacySummaryRowsOf(privacy),
     ...(event.rsvpsUntil && !over
       ? [

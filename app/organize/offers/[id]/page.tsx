@@ -68,7 +68,7 @@ export default async function OrganizeOfferPage({
           state={offer.state}
           speaks={speaks}
           chosen={offer.event?.id ?? ''}
-          events={await eventChoices(actor, offer.event)}
+          events={await eventSelectOptionsOf(actor, offer.event)}
           action={plan}
         />
         {offer.state === 'done' && offer.event ? (
@@ -131,7 +131,10 @@ export default async function OrganizeOfferPage({
 }
 
 /** The options for the event field: upcoming events, and the one that is chosen now. */
-async function eventChoices(actor: Actor, chosen: OfferView['event']): Promise<{ id: string; label: string }[]> {
+async function eventSelectOptionsOf(
+  actor: Actor,
+  chosen: OfferView['event'],
+): Promise<{ id: string; label: string }[]> {
   const { events } = await getEventsPage(actor, 'upcoming', 1)
   const others = events
     .filter(({ id, status }) => status !== 'cancelled' && id !== chosen?.id)

@@ -77,15 +77,15 @@ export async function publish(_before: FormState, form: FormData): Promise<FormS
 
 /** Skips a date of a series. */
 export async function skip(_before: FormState, form: FormData): Promise<FormState> {
-  return changeDate(form, skipSeriesDate, 'date-skipped')
+  return runSeriesDateCommand(form, skipSeriesDate, 'date-skipped')
 }
 
 /** Restores a skipped date of a series. */
 export async function restore(_before: FormState, form: FormData): Promise<FormState> {
-  return changeDate(form, restoreSeriesDate, 'date-restored')
+  return runSeriesDateCommand(form, restoreSeriesDate, 'date-restored')
 }
 
-async function changeDate(form: FormData, command: typeof skipSeriesDate, done: string): Promise<FormState> {
+async function runSeriesDateCommand(form: FormData, command: typeof skipSeriesDate, done: string): Promise<FormState> {
   return runForm(form, seriesDateBody, {
     command: (actor, { id, date }) => command(actor, id, date),
     done: ({ id }) => redirectWithConfirmation(paths.organizeSeries(id), done),

@@ -86,14 +86,14 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
           </ProposeTopicLink>
         </Card>
       </div>
-      <Discussions title="Later discussions" topics={topic.later} />
-      <Discussions title="Earlier discussions" topics={topic.earlier} />
+      <TopicLinksSection title="Later discussions" topics={topic.later} />
+      <TopicLinksSection title="Earlier discussions" topics={topic.earlier} />
       <BacklinkSection backlinks={topic.backlinks} path={path} />
     </Page>
   )
 }
 
-function Discussions({ title, topics }: { title: string; topics: readonly TopicItem[] }): ReactNode {
+function TopicLinksSection({ title, topics }: { title: string; topics: readonly TopicItem[] }): ReactNode {
   if (topics.length === 0) return null
   const places = topics.map(({ id, title, slug, day, event }) => {
     return { kind: 'topic' as const, id, title, day, slug: event.slug, topic: slug, event: event.title, said: '' }

@@ -35,14 +35,14 @@ export default async function EditEventPage({
         seriesId={event.seriesId}
         zones={zoneOptions()}
         button="Save"
-        hint={saveHint(event, event.overAt <= now)}
+        hint={saveButtonHintOf(event, event.overAt <= now)}
       />
     </OrganizeEventLayout>
   )
 }
 
 /** The hint beside the button that says what saving will do. */
-function saveHint(event: ManagedEvent, past: boolean): string {
+function saveButtonHintOf(event: ManagedEvent, past: boolean): string {
   if (event.status === 'draft') return 'It stays a draft.'
   if (past) return 'This event is over, so no one gets an email.'
   if (event.status === 'cancelled') return 'This event is canceled, so no one gets an email.'

@@ -31,21 +31,21 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 
 /** Gives someone on the waitlist a free seat. */
 export async function seat(_before: FormState, form: FormData): Promise<FormState> {
-  return changeGuest(form, seatGuest, { going: 'seated' })
+  return runGuestCommand(form, seatGuest, { going: 'seated' })
 }
 
 /** Removes a guest, and emails them the reason. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
-  return changeGuest(form, removeGuest, { removed: 'guest-removed', declined: 'declined' })
+  return runGuestCommand(form, removeGuest, { removed: 'guest-removed', declined: 'declined' })
 }
 
 /** Declines an RSVP that waits for approval, and emails the guest the reason. */
 export async function decline(_before: FormState, form: FormData): Promise<FormState> {
-  return changeGuest(form, declineGuest, { declined: 'declined' })
+  return runGuestCommand(form, declineGuest, { declined: 'declined' })
 }
 
 /** Runs a command on one guest. `done` maps the resulting RSVP state to the key of the confirmation to show. */
-async function changeGuest(
+async function runGuestCommand(
   form: FormData,
   command: typeof removeGuest,
   done: Partial<Record<RsvpState, string>>,

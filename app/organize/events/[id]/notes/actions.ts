@@ -37,13 +37,13 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   if (!which.ok) return { failure: which.failure, values: formValues(form) }
   const { eventId } = which.value
   const text = { textKind: 'notes', textId: eventId } as const
-  const { values, failure: badPhoto } = await withChosenPhotos(text, form)
+  const { values, failure: badPhoto } = await storeUploadedPhotos(text, form)
   const step = await handleEditorButton(text, values, paths.organizeNotes(eventId))
   if (step) return { ...step, failure: step.failure ?? badPhoto }
 
   const intent = notesIntent.parse(values.intent)
   const refused = async (failure: Failure) =>
-    intent === 'unpublish' ? unpublishDespiteError(eventId, values, failure) : { failure, values }
+    intent === 'unpublish' ? unpublishAfterFailedSave(eventId, values, failure) : { failure, values }
   if (badPhoto) return refused(badPhoto)
   const input = parse(notesBody, {
     ...values,
@@ -66,7 +66,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
 }
 
 /** The form's values, after storing any photos that a browser without JavaScript has sent as files. */
-async function withChosenPhotos(text: TextRef, form: FormData): Promise<FormState> {
+async function storeUploadedPhotos(text: TextRef, form: FormData): Promise<FormState> {
   const values = formValues(form)
   for (const file of form.getAll('photoFiles')) {
     if (!(file instanceof File) || file.size === 0) continue
@@ -78,7 +78,7 @@ async function withChosenPhotos(text: TextRef, form: FormData): Promise<FormStat
 }
 
 /** Unpublishes the notes even though the form's text cannot be saved, and returns a message that says so. */
-async function unpublishDespiteError(
+async function unpublishAfterFailedSave(
   eventId: string,
   values: FormValues,
   failure: Failure,

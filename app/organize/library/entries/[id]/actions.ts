@@ -32,7 +32,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
 
   const intent = entryIntent.parse(values.intent)
   const refused = async (failure: Failure) =>
-    intent === 'withdraw' && id !== 'new' ? unpublishDespiteError(values, failure) : { failure, values }
+    intent === 'withdraw' && id !== 'new' ? unpublishAfterFailedSave(values, failure) : { failure, values }
   const input = parse(entryBody, values)
   if (!input.ok) return refused(input.failure)
   if (id === 'new') {
@@ -62,7 +62,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
 }
 
 /** Unpublishes a library page even though the form cannot be saved, and returns a message that says so. */
-async function unpublishDespiteError(
+async function unpublishAfterFailedSave(
   values: FormValues,
   failure: Failure,
 ): Promise<{ failure: Failure; values: FormValues }> {

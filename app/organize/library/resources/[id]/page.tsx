@@ -31,7 +31,7 @@ export default async function EditResourcePage({
   const actor = await requireMember(paths.organizeResource(id))
   if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
   const asked = await searchParams
-  if (id === 'new') return <NewResource actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
+  if (id === 'new') return <NewResourcePage actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
   const resource = await getResourceForEditor(actor, id)
   if (!resource.ok) return refusedPage(resource.failure)
   const like = searchText.parse(asked.q) || resource.value.title
@@ -84,7 +84,15 @@ export default async function EditResourcePage({
 }
 
 /** The form for a new resource. `title` is the link's text in the notes, used if the page at `url` can't be fetched. */
-async function NewResource({ actor, url, title }: { actor: Member; url: unknown; title: string }): Promise<ReactNode> {
+async function NewResourcePage({
+  actor,
+  url,
+  title,
+}: {
+  actor: Member
+  url: unknown
+  title: string
+}): Promise<ReactNode> {
   const typed = typeof url === 'string' ? url : ''
   const found = typed ? await lookUpUrlForSuggestionForm(actor, typed) : null
   const known = found?.ok && found.value.is === 'new' ? found.value.values : null
