@@ -35,7 +35,7 @@ const alertTexts: Record<AlertKind, { label: string; hint: string; cannot: strin
   },
 }
 
-function unsupportedReason(alertKind: AlertKind): string {
+function alertUnsupportedText(alertKind: AlertKind): string {
   const needsHttps = alertKind === 'notification' || alertKind === 'screen'
   return needsHttps && globalThis.isSecureContext === false
     ? 'This only works over https.'
@@ -63,7 +63,7 @@ export function AlertsForm(): ReactNode {
             scope="signals"
             name={alertKind}
             label={alertTexts[alertKind].label}
-            hint={isAlertSupported(alertKind) ? alertTexts[alertKind].hint : unsupportedReason(alertKind)}
+            hint={isAlertSupported(alertKind) ? alertTexts[alertKind].hint : alertUnsupportedText(alertKind)}
             errors={
               refused === alertKind
                 ? ['Your browser blocked this. Allow it in the browser’s settings for this site.']

@@ -81,7 +81,7 @@ export function BoardDialog({
     >
       <div className="dialog-body">
         <h2 ref={heading} id={titleId} tabIndex={-1} className="text-title">
-          {titleOf(dialog)}
+          {dialogTitleOf(dialog)}
         </h2>
         <DialogContent dialog={dialog} close={close} />
         {dialogsWithoutForm.includes(dialog.kind) ? (
@@ -97,7 +97,7 @@ export function BoardDialog({
   )
 }
 
-function titleOf(dialog: DialogKind): string {
+function dialogTitleOf(dialog: DialogKind): string {
   if (dialog.kind === 'confirm') return dialog.title
   return dialog.kind === 'join' && dialog.voting ? 'Join to vote' : titles[dialog.kind]
 }
@@ -131,7 +131,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
     case 'invite':
       return <InviteDialogContent address={dialog.address} slug={dialog.slug} />
     case 'tables':
-      return <LazySplitForm address={dialog.address} slug={dialog.slug} />
+      return <LazySplitTablesForm address={dialog.address} slug={dialog.slug} />
     case 'keys':
       return <ShortcutList />
     case 'settings':
@@ -173,7 +173,7 @@ const useSplitForm = createLazyModuleHook(
   () => true,
 )
 
-function LazySplitForm(props: { address: string | null; slug: string }): ReactNode {
+function LazySplitTablesForm(props: { address: string | null; slug: string }): ReactNode {
   const code = useSplitForm()
   return code && <code.SplitTablesForm {...props} />
 }

@@ -46,7 +46,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
               <span className="invite-address fact">{`${code.slice(0, 5)}-${code.slice(5)}`}</span>
             </p>
           ) : null}
-          <CopyButton text={linkWithCode} />
+          <CopyLinkButton text={linkWithCode} />
           <p>
             <a href={paths.wallScreen(slug)} target="_blank" rel="noreferrer">
               Open the big screen
@@ -72,7 +72,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
 }
 
 /** The "Copy link" button. It is hidden over plain http, where browsers have no clipboard API. */
-function CopyButton({ text }: { text: string }): ReactNode {
+function CopyLinkButton({ text }: { text: string }): ReactNode {
   const [copied, setCopied] = useState<boolean | null>(null)
   const clipboard = typeof navigator === 'undefined' ? undefined : navigator.clipboard
   if (!clipboard) return null
