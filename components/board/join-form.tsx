@@ -19,7 +19,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const closed = useBoard((state) => state.view.stage === 'closed')
   const member = useBoard((state) => state.viewer.member)
   const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
-  const lead = useBoard(({ view }) => joinIntroOf(view, idea))
+  const lead = useBoard(({ view }) => joinFormLeadTextOf(view, idea))
   // `idea` is a prefilled topic title, which the page may have truncated in the middle of an emoji.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
   // The sign-in page ignores a return path of more than 200 characters, so a longer one leaves out the title.
@@ -53,7 +53,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
 }
 
 /** The join form's opening sentence, which says what will happen after joining. */
-function joinIntroOf({ phase, proposing, settings }: BoardView, idea: string): string {
+function joinFormLeadTextOf({ phase, proposing, settings }: BoardView, idea: string): string {
   if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
   if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'
   return `Everyone proposes topics and votes, then we discuss the favorites for ${durationText(settings.ladder[0] ?? 300)} each.`

@@ -113,7 +113,7 @@ export function CloseBoardButton(): ReactNode {
 }
 
 /** Names the tables that are still discussing. The close dialog shows this, since the moderator sees only one table. */
-function activeTablesText({ view, index }: BoardState): string {
+function tablesStillDiscussingText({ view, index }: BoardState): string {
   const sentences = view.tables?.map(({ number, current }) => {
     const title = index.topics.get(current?.topicId ?? '')?.title
     return title ? `Table ${number} is still discussing “${bidiIsolate(title)}”. ` : ''
@@ -124,7 +124,7 @@ function activeTablesText({ view, index }: BoardState): string {
 /** Returns a function that asks for confirmation and then closes the board for everyone. */
 function useCloseBoard(): () => void {
   const from = useBoard(phaseAfterPendingCommands)
-  const running = useBoard(activeTablesText)
+  const running = useBoard(tablesStillDiscussingText)
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
   const notStartedWarning = () =>
     Date.parse(startsAt) > Date.now()
