@@ -22,12 +22,12 @@ export function boardChangeAnnouncement(before: BoardView, after: BoardView): st
   const phase = before.phase === after.phase ? null : phaseAnnouncement(before, after)
   const news = [
     phase,
-    tablesAnnouncement(before, after),
-    deputyAnnouncement(before, after),
+    tableCountAnnouncement(before, after),
+    actingModeratorAnnouncement(before, after),
     voteResetAnnouncement(before, after),
     phaseTimerAnnouncement(before, after),
     thumbVoteAnnouncement(before, after),
-    topicAnnouncement(before, after),
+    currentTopicAnnouncement(before, after),
   ].filter((text) => text !== null)
   return news.length > 0 ? news.join(' ') : null
 }
@@ -41,12 +41,15 @@ export function ownRoleChangeAnnouncement(before: Me | null, after: Me | null): 
   return after.moderator ? 'You’re a moderator now.' : 'You’re no longer a moderator.'
 }
 
-function tablesAnnouncement({ tables: was }: BoardView, { tables: is, phase }: BoardView): string | null {
+function tableCountAnnouncement({ tables: was }: BoardView, { tables: is, phase }: BoardView): string | null {
   if (was?.length === is?.length || phase === 'closed') return null
   return is ? `There are ${is.length} tables now.` : 'We’re back at one table.'
 }
 
-function deputyAnnouncement({ deputyId: was }: BoardView, { deputyId: is, people, phase }: BoardView): string | null {
+function actingModeratorAnnouncement(
+  { deputyId: was }: BoardView,
+  { deputyId: is, people, phase }: BoardView,
+): string | null {
   if (was === is || phase === 'closed') return null
   if (is === null) return 'There’s no acting moderator anymore.'
   const name = people.find(({ id }) => id === is)?.name
@@ -96,7 +99,7 @@ function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): str
   return parts.filter(Boolean).join(' ') || null
 }
 
-function topicAnnouncement(before: BoardView, after: BoardView): string | null {
+function currentTopicAnnouncement(before: BoardView, after: BoardView): string | null {
   const was = before.current
   const is = after.current
   const title = (topicId: string) => after.topics.find(({ id }) => id === topicId)?.title ?? 'a topic'

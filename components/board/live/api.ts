@@ -13,7 +13,7 @@ const retryableStatuses = new Set([408, 425, 429, 502, 503, 504])
 /** Sends a command. A retry after a lost response is safe, because the command's id makes it idempotent. */
 export async function sendCommand(boardId: Id, command: BoardCommand): Promise<SendResult> {
   try {
-    const response = await post(paths.api.boardCommands(boardId), command)
+    const response = await postJson(paths.api.boardCommands(boardId), command)
     if (retryableStatuses.has(response.status)) return { kind: 'again', afterMs: retryAfterMs(response) }
     if (!response.ok) return { kind: 'refused', refusal: await refusalOf(response) }
     const { version }: { version: number } = await response.json()
@@ -28,15 +28,15 @@ export function joinBoard(
   boardId: Id,
   guest: { id: Id; name: string; member?: true; watching?: true },
 ): Promise<Outcome> {
-  return outcomeOf(post(paths.api.boardParticipants(boardId), guest))
+  return awaitRequestOutcome(postJson(paths.api.boardParticipants(boardId), guest))
 }
 
 /** Signs this browser's guest out of the board, so that someone else can join from it. */
 export function leaveBoard(boardId: Id): Promise<Outcome> {
-  return outcomeOf(post(paths.api.boardLeave(boardId), {}))
+  return awaitRequestOutcome(postJson(paths.api.boardLeave(boardId), {}))
 }
 
-async function outcomeOf(request: Promise<Response>): Promise<Outcome> {
+async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {
   try {
     const response = await request
     return response.ok ? { ok: true } : { ok: false, refusal: await refusalOf(response) }
@@ -70,7 +70,7 @@ export async function fetchEarlierTopics(boardId: Id): Promise<Earlier> {
   return response.json()
 }
 
-function post(address: string, body: unknown): Promise<Response> {
+function postJson(address: string, body: unknown): Promise<Response> {
   return fetch(address, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

@@ -12,11 +12,11 @@ export type BoardIndex = {
 
 /** Builds the lookup maps for a board view. Reuses the maps of the `last` index whose data has not changed. */
 export function indexBoard(view: BoardView, last?: { view: BoardView; index: BoardIndex }): BoardIndex {
-  const topics = last?.view.topics === view.topics ? last.index.topics : byId(view.topics)
+  const topics = last?.view.topics === view.topics ? last.index.topics : indexById(view.topics)
   const people =
     last?.view.people === view.people
       ? last.index.people
-      : byId(view.people.map((person) => withDisplayName(person, view)))
+      : indexById(view.people.map((person) => withDisplayName(person, view)))
   const linesOf =
     last?.view.lines === view.lines ? last.index.linesOf : groupLinesByTopic(view.lines, last?.index.linesOf)
   return { topics, people, linesOf }
@@ -27,7 +27,7 @@ function withDisplayName(person: PersonView, { people }: BoardView): PersonView 
   return name === person.name ? person : { ...person, name }
 }
 
-function byId<T extends { id: Id }>(items: readonly T[]): ReadonlyMap<Id, T> {
+function indexById<T extends { id: Id }>(items: readonly T[]): ReadonlyMap<Id, T> {
   return new Map(items.map((item) => [item.id, item]))
 }
 

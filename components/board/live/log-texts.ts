@@ -74,27 +74,27 @@ export function logEntryText(
 ): string {
   const { kind, by, target, table } = act
   const unnamed = table ? 'Someone' : 'A moderator'
-  const who = kind.startsWith('vote-') ? 'The vote' : by === meId ? 'You' : nameOf(by, named, unnamed)
-  if (kind === 'moderator-back') return logTemplates[kind].replace('…', () => targetName(kind, target, named))
+  const who = kind.startsWith('vote-') ? 'The vote' : by === meId ? 'You' : personNameOf(by, named, unnamed)
+  if (kind === 'moderator-back') return logTemplates[kind].replace('…', () => logEntryTargetNameOf(kind, target, named))
   const what = hasLogTemplate(kind) ? logTemplates[kind] : 'did something'
-  return `${who} ${what.replace('…', () => targetName(kind, target, named))}${table ? ` at table ${table}` : ''}`
+  return `${who} ${what.replace('…', () => logEntryTargetNameOf(kind, target, named))}${table ? ` at table ${table}` : ''}`
 }
 
 /** Returns "undone by Mo", or just "undone" if the entry does not say by whom. */
 export function undoneByText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: NameIndex, meId?: string): string {
   if (!undoneBy) return 'undone'
-  return `undone by ${undoneBy === meId ? 'you' : nameOf(undoneBy, named, 'a moderator')}`
+  return `undone by ${undoneBy === meId ? 'you' : personNameOf(undoneBy, named, 'a moderator')}`
 }
 
-function nameOf(id: string | null, { people }: NameIndex, other: string): string {
+function personNameOf(id: string | null, { people }: NameIndex, other: string): string {
   const name = people.get(id ?? '')?.name
   return name ? bidiIsolate(name) : other
 }
 
-function targetName(kind: string, target: string | null, named: NameIndex): string {
+function logEntryTargetNameOf(kind: string, target: string | null, named: NameIndex): string {
   const topic = named.topics.get(target ?? '')
   const title = topic?.secret ? undefined : topic?.title
   if (title) return `“${bidiIsolate(title)}”`
   const aboutTopic = kind.includes('topic') || kind.includes('votes') || kind.startsWith('vote-')
-  return aboutTopic ? 'a topic' : nameOf(target, named, 'someone')
+  return aboutTopic ? 'a topic' : personNameOf(target, named, 'someone')
 }

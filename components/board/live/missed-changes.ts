@@ -79,7 +79,7 @@ function describeDiscussedTopics(before: SeenView, after: BoardView): MissedLine
     after.topics.filter(({ id, status }) => status === to && was.get(id) !== to)
   const done = changedTo('discussed')
   const now = changedTo('discussing').find(({ id }) => id === after.current?.topicId)
-  const text = [done.length > 0 && `${topicsAsSubject(done)} discussed.`, now && `Now it’s ${quotedTitleOf(now)}.`]
+  const text = [done.length > 0 && `${summarizeTopicTitles(done)} discussed.`, now && `Now it’s ${quotedTitleOf(now)}.`]
     .filter(Boolean)
     .join(' ')
   const mentioned = now ? [...done, now] : done
@@ -88,7 +88,7 @@ function describeDiscussedTopics(before: SeenView, after: BoardView): MissedLine
   return text ? { text, isStillTrue } : null
 }
 
-function topicsAsSubject(topics: readonly TopicView[]): string {
+function summarizeTopicTitles(topics: readonly TopicView[]): string {
   const [first, ...more] = topics
   if (!first) return ''
   if (more.length === 0) return `${quotedTitleOf(first)} was`
@@ -119,7 +119,10 @@ function describeNewTopics(before: SeenView, after: BoardView): MissedLine | nul
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
   return added.length > 0
-    ? { text: `${topicsAsSubject(added)} proposed.`, isStillTrue: ({ topics }) => isVisibilityUnchanged(added, topics) }
+    ? {
+        text: `${summarizeTopicTitles(added)} proposed.`,
+        isStillTrue: ({ topics }) => isVisibilityUnchanged(added, topics),
+      }
     : null
 }
 

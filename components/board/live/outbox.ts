@@ -45,7 +45,7 @@ const maxBackoffMs = 15_000
 /** Sends commands one at a time, in order, and retries each with the same id until it is saved or refused. */
 export function createCommandOutbox(port: OutboxOptions) {
   let storedKeys = port.keys()
-  let pending: PendingCommand[] = restorePending(port.storage, storedKeys)
+  let pending: PendingCommand[] = restorePendingCommands(port.storage, storedKeys)
   let running = false
   let stopped = true
   let stuck = false
@@ -161,7 +161,7 @@ export function createCommandOutbox(port: OutboxOptions) {
   }
 }
 
-function restorePending(storage: OutboxOptions['storage'], keys: readonly string[]): PendingCommand[] {
+function restorePendingCommands(storage: OutboxOptions['storage'], keys: readonly string[]): PendingCommand[] {
   try {
     const items = keys.flatMap((key): PendingCommand[] => JSON.parse(storage?.getItem(key) ?? '[]'))
     return items.map((item) => ({ ...item, state: 'waiting', version: null }))

@@ -110,7 +110,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   let state: BoardState = {
     ...initialPage,
     runsTable: null,
-    me: first.me ?? placeholderMe(first.view, viewer),
+    me: first.me ?? defaultViewerStateOf(first.view, viewer),
     joined: first.me !== null,
     viewer,
     signedOut: false,
@@ -157,7 +157,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     const commands = pending.map(({ command }) => command)
     const shown = applyPendingCommands(
       withOwnAuthorship(server.view, server.me),
-      server.me ?? placeholderMe(server.view, viewer),
+      server.me ?? defaultViewerStateOf(server.view, viewer),
       commands,
       now(),
     )
@@ -297,7 +297,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
 }
 
 /** Default participant state for a member who has not joined yet. Null for a visitor, or if the member may not join. */
-function placeholderMe(view: BoardView, viewer: Viewer): Me | null {
+function defaultViewerStateOf(view: BoardView, viewer: Viewer): Me | null {
   const { member, moderator } = viewer
   if (!member || checkAdmission(view, false, viewer) !== null) return null
   const votesLeft = view.settings.votesEach

@@ -63,7 +63,7 @@ export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisib
   return {
     /** Starts watching the tab's visibility. Returns a function that stops watching. */
     start(): () => void {
-      tabs = openTabChannel()
+      tabs = openCrossTabChannel()
       tabs?.addEventListener('message', onTabMessage)
       if (!isHidden()) broadcast(true)
       else if (!hasBackgroundAlerts()) sleep()
@@ -82,7 +82,7 @@ export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisib
 }
 
 /** Opens the channel between tabs. Null if the browser lacks BroadcastChannel or blocks site data. */
-function openTabChannel(): BroadcastChannel | null {
+function openCrossTabChannel(): BroadcastChannel | null {
   try {
     return new BroadcastChannel('quorum tabs')
   } catch {
