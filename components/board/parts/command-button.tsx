@@ -20,7 +20,7 @@ export function isSecondClick({ detail }: { detail: number }): boolean {
 }
 
 /** Whether a command was created from this draft, which means that it has all of the draft's values. */
-function matchesDraft(command: BoardCommand, draft: CommandDraft): boolean {
+function isCommandFromDraft(command: BoardCommand, draft: CommandDraft): boolean {
   const given = new Map<string, unknown>(Object.entries(command))
   return Object.entries(draft).every(([key, value]) => given.get(key) === value)
 }
@@ -46,7 +46,7 @@ export function CommandButton({
   const [pressed, press] = useState<CommandDraft | null>(null)
   const busy = useIsCommandPending(
     place,
-    (command) => matchesDraft(command, draft) || (pressed !== null && matchesDraft(command, pressed)),
+    (command) => isCommandFromDraft(command, draft) || (pressed !== null && isCommandFromDraft(command, pressed)),
   )
   return (
     <Button
