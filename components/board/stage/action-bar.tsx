@@ -21,7 +21,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   if (!joined && !runs) return null
   return (
     <div className="hand-bar needs-script">
-      <SpeakingTurn />
+      <SpeakingQueuePosition />
       {joined ? <ThumbVoteBar /> : null}
       {controls ? <controls.MainDiscussionButtons current={current} /> : null}
       {runs ? null : (
@@ -35,10 +35,10 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
 }
 
 /** Shows the viewer's position in the speaking queue, or that it is their turn. */
-function SpeakingTurn(): ReactNode {
+function SpeakingQueuePosition(): ReactNode {
   const hand = useBoard((state) => state.index.people.get(ownParticipantId(state) ?? '')?.hand ?? 0)
   const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownParticipantId(state))
-  useTurnAnnouncements(hand, speaks)
+  useSpeakingTurnAnnouncements(hand, speaks)
   if (hand > 0) return <p className="turn">{queuePositionText(hand)}</p>
   return speaks ? <p className="turn yours">Your turn to speak</p> : null
 }
@@ -48,7 +48,7 @@ function queuePositionText(hand: number): string {
 }
 
 /** Tells screen readers when the viewer's position in the speaking queue changes. Silent on page load. */
-function useTurnAnnouncements(hand: number, speaks: boolean): void {
+function useSpeakingTurnAnnouncements(hand: number, speaks: boolean): void {
   const { store } = useBoardLive()
   const last = useRef({ hand, speaks })
   useEffect(() => {
