@@ -22,8 +22,8 @@ export function TableBar(): ReactNode {
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const waiting = useBoard(({ view }) => view.tables?.filter(needsManualThumbDecision).length ?? 0)
   const [open, unfold] = useState(false)
-  const scanned = useScannedTable()
-  useRestoreRunTable()
+  const scanned = useJoinTableFromQrCode()
+  useRestoreTableControls()
   if (scanned) return <p className="guide-advice">You’ll be at table {scanned} once you’ve joined.</p>
   if (table === null && !moderator)
     return (
@@ -45,7 +45,7 @@ export function TableBar(): ReactNode {
           {waiting === 1 ? '1 table needs' : `${waiting} tables need`} a decision
         </span>
       ) : null}
-      {discussing && !moderator ? <RunTableButton /> : null}
+      {discussing && !moderator ? <TableControlsToggle /> : null}
       <TableList folded={!open} onChosen={() => unfold(false)} />
       <RefusalMessage place="table" />
     </section>
@@ -53,11 +53,11 @@ export function TableBar(): ReactNode {
 }
 
 /** The "Run this table" toggle. It only reveals the timer controls, since anyone at a table may use them. */
-function RunTableButton(): ReactNode {
+function TableControlsToggle(): ReactNode {
   const { store } = useBoardLive()
   const table = useBoard((state) => state.table)
   const runs = useBoard((state) => state.runsTable === state.table)
-  const name = useRunTableStorageKey()
+  const name = useTableControlsStorageKey()
   function toggle(): void {
     store.setRunsTable(runs ? null : table)
     storeTabDraft(name, runs ? '' : String(table))
@@ -69,16 +69,16 @@ function RunTableButton(): ReactNode {
   )
 }
 
-function useRunTableStorageKey(): string {
+function useTableControlsStorageKey(): string {
   const { boardId } = useBoardLive()
   const meId = useBoard(({ me }) => me?.id ?? '')
   return draftKey(meId, `runs ${boardId}`)
 }
 
 /** Restores the "Run this table" choice after a reload, because phones discard hidden pages. */
-function useRestoreRunTable(): void {
+function useRestoreTableControls(): void {
   const { store } = useBoardLive()
-  const name = useRunTableStorageKey()
+  const name = useTableControlsStorageKey()
   useEffect(() => {
     const table = Number(readTabDraft(name))
     if (table) store.setRunsTable(table)
@@ -86,7 +86,7 @@ function useRestoreRunTable(): void {
 }
 
 /** Moves the viewer to the table whose QR code they scanned. Returns its number until they have joined, then null. */
-function useScannedTable(): number | null {
+function useJoinTableFromQrCode(): number | null {
   const { run } = useBoardLive()
   const count = useBoard(({ view }) => view.tables?.length ?? 0)
   const mayAct = useBoard(({ me }) => me !== null)

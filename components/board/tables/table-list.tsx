@@ -43,7 +43,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
     <button type="button" className={cx('table-button', waits && 'waits')} aria-pressed={own} onClick={choose}>
       <span className="table-facts">
         <strong>Table {number}</strong> <span className="fact">{formatCount(people, 'person', 'people')}</span>{' '}
-        {current && !waits ? <TableTime current={current} /> : null}
+        {current && !waits ? <TableTimeLeft current={current} /> : null}
       </span>{' '}
       {discussing ? (
         <span dir="auto" className="table-topic fact">
@@ -55,7 +55,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   )
 }
 
-function TableTime({ current: { timebox, roundId } }: { current: Current }): ReactNode {
+function TableTimeLeft({ current: { timebox, roundId } }: { current: Current }): ReactNode {
   const time = formatMinutesSeconds(useSecondsLeft(timebox) * 1000)
   if (roundId) return <span className="table-time fact">Voting</span>
   return <span className="table-time fact font-mono">{timebox.endsAt === null ? 'Paused' : time}</span>
