@@ -102,7 +102,7 @@ function metadataTextOf(topic: TopicView, { author, intro }: { author: string; i
   const facts = [
     table && `table ${table}`,
     status === 'discussed' && formatMinutesSeconds(spentMs),
-    status === 'discussed' && continued > 0 && `extended ${timesText(continued)}`,
+    status === 'discussed' && continued > 0 && `extended ${formatNumberOfTimes(continued)}`,
     author,
     intro,
     dropped && 'dropped',
@@ -121,7 +121,7 @@ const titleClass = ({ hidden }: TopicView) => (hidden ? 'topic-title hidden-word
 
 const withNonBreakingSpaces = (fact: string) => fact.replaceAll(' ', '\u00a0')
 
-function timesText(count: number): string {
+function formatNumberOfTimes(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : formatCount(count, 'time')
 }
 

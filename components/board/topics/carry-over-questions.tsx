@@ -63,13 +63,13 @@ export function CarryOverQuestions({
           ) : null}
           <div className="flex flex-wrap gap-3">
             {revealsAuthor ? null : (
-              <AnswerForm token={token} action="bring" boardId={boardId} topicId={topicId} id={ids[at]}>
+              <CarryOverAnswerForm token={token} action="bring" boardId={boardId} topicId={topicId} id={ids[at]}>
                 Bring it back<span className="sr-only">: {title}</span>
-              </AnswerForm>
+              </CarryOverAnswerForm>
             )}
-            <AnswerForm token={token} action="let-go" boardId={boardId} topicId={topicId}>
+            <CarryOverAnswerForm token={token} action="let-go" boardId={boardId} topicId={topicId}>
               Drop it<span className="sr-only">: {title}</span>
-            </AnswerForm>
+            </CarryOverAnswerForm>
           </div>
         </div>
       ))}
@@ -93,7 +93,7 @@ export function CarryOverQuestions({
   )
 }
 
-function AnswerForm({
+function CarryOverAnswerForm({
   token,
   children,
   action,

@@ -92,9 +92,9 @@ export function TopicForm({
     if (!element.current) store.moveRefusalToBoard(place)
     focusField(form, outcome.refusal.fields?.details && !outcome.refusal.fields.title ? 'details' : 'title')
     // Restore the text, unless something new has been typed already.
-    restoreIfEmpty(form, 'title', title)
+    restoreFieldIfEmpty(form, 'title', title)
     type(String(new FormData(form).get('title')))
-    restoreIfEmpty(form, 'details', details)
+    restoreFieldIfEmpty(form, 'details', details)
     if (anonymousBox.current && anonymous) anonymousBox.current.checked = true
     saveFormDraft({
       title: titleField.current?.value ?? title,
@@ -212,7 +212,7 @@ function focusField(form: HTMLFormElement, name: string): void {
   if (here && field instanceof HTMLElement) field.focus()
 }
 
-function restoreIfEmpty(form: HTMLFormElement, name: string, text: string): void {
+function restoreFieldIfEmpty(form: HTMLFormElement, name: string, text: string): void {
   const field = form.elements.namedItem(name)
   if ((field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement) && field.value === '')
     field.value = text

@@ -46,7 +46,7 @@ export function MergedTopics({
               </CommandButton>
             ) : null}
             {word ? <p className="merged-word">{word}</p> : null}
-            {details ? <MergedDetails details={details} whole={whole} /> : null}
+            {details ? <MergedTopicDetails details={details} whole={whole} /> : null}
           </li>
         )
       })}
@@ -54,7 +54,7 @@ export function MergedTopics({
   )
 }
 
-function MergedDetails({ details, whole }: { details: string; whole: boolean }): ReactNode {
+function MergedTopicDetails({ details, whole }: { details: string; whole: boolean }): ReactNode {
   if (whole)
     return (
       <div className="merged-details">

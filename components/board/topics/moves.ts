@@ -9,7 +9,7 @@ export function openTopicIds({ topics }: Pick<BoardView, 'topics'>): Id[] {
   return topics.filter(({ status }) => status === 'open').map(({ id }) => id)
 }
 
-function indexBeside(others: readonly Id[], { beside, side }: Exclude<Move, string>): number | null {
+function insertionIndexOf(others: readonly Id[], { beside, side }: Exclude<Move, string>): number | null {
   const at = others.indexOf(beside)
   if (at < 0) return null
   return side === 'before' ? at : at + 1
@@ -27,7 +27,7 @@ export function moveCommandOf(
   const last = ids.length - 1
   const others = ids.filter((id) => id !== topicId)
   const steps = { up: from - 1, down: from + 1, top: 0, end: last }
-  const to = typeof move === 'string' ? Math.min(last, Math.max(0, steps[move])) : indexBeside(others, move)
+  const to = typeof move === 'string' ? Math.min(last, Math.max(0, steps[move])) : insertionIndexOf(others, move)
   if (from < 0 || to === null || to === from) return null
   return { command: { type: 'move-topic', topicId, beforeId: others[to] ?? null }, place: to + 1 }
 }
