@@ -39,7 +39,7 @@ export function VoteButton(props: Props): ReactNode {
   const stacking = useBoard((state) => state.view.settings.stacking)
   const own = useBoard((state) => ownVoteCount(state, props.topicId))
   if (!voting) return null
-  return stacking ? <StackingVoteButtons {...props} own={own} /> : <ToggleVoteButton {...props} own={own} />
+  return stacking ? <MultiVoteButtons {...props} own={own} /> : <ToggleVoteButton {...props} own={own} />
 }
 
 function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
@@ -78,7 +78,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
 /**
  * The buttons for boards that allow several votes on one topic: the first adds a vote, and the second takes one back.
  */
-function StackingVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
+function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useIsCommandPending(`topic ${topicId}`, isVote)
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
