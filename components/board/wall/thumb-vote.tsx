@@ -43,13 +43,13 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
           </li>
         ))}
       </ul>
-      {round.open ? <Countdown round={round} /> : <ClosedVoteFooter round={round} />}
+      {round.open ? <ThumbVoteCountdown round={round} /> : <ClosedVoteFooter round={round} />}
     </section>
   )
 }
 
 /** The time left for the thumb vote, with one dot per person, which is filled once they have voted. */
-function Countdown({ round }: { round: RoundView }): ReactNode {
+function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
   const length = useBoard(({ view }) => view.settings.romanVoteSeconds)
   const seconds = useSecondsUntil(round.endsAt)
   const timed = round.endsAt !== null

@@ -29,7 +29,7 @@ export default function TableTiles({ address }: { address: string }): ReactNode 
     <div className="wall-body wall-split">
       <ul aria-label="Tables" className={cx('wall-tiles', roomy && 'roomy')} style={style}>
         {tables.map((table) => (
-          <Tile key={table.number} table={table} roomy={roomy} />
+          <TableTile key={table.number} table={table} roomy={roomy} />
         ))}
       </ul>
       <div className="wall-side">
@@ -40,7 +40,7 @@ export default function TableTiles({ address }: { address: string }): ReactNode 
   )
 }
 
-function Tile({ table, roomy }: { table: TableView; roomy: boolean }): ReactNode {
+function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): ReactNode {
   const { number, people, current } = table
   const title = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.title)
   const round = table.round?.id === current?.roundId ? table.round : null
@@ -56,7 +56,7 @@ function Tile({ table, roomy }: { table: TableView; roomy: boolean }): ReactNode
         </p>
       </AutoFitPages>
       {current && round ? (
-        <TileVote current={current} round={round} />
+        <TableTileThumbVote current={current} round={round} />
       ) : current ? (
         <TileTimer current={current} people={people} roomy={roomy} />
       ) : roomy ? (
@@ -94,7 +94,7 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
 }
 
 /** A table's thumb vote, then its result. */
-function TileVote({ current, round }: { current: Current; round: RoundView }): ReactNode {
+function TableTileThumbVote({ current, round }: { current: Current; round: RoundView }): ReactNode {
   const { open, outcome, actsAt, tally, headCount } = round
   const seconds = useSecondsUntil(open ? round.endsAt : null)
   const result = useBoard(({ view }) =>
