@@ -71,7 +71,7 @@ export function EditorNotices({
             <p>
               <VersionLabel version={compared.version} zone={history.timeZone} />
             </p>
-            <Comparison {...compared} />
+            <VersionComparison {...compared} />
           </Section>
         ) : null}
         {isRestored ? (
@@ -93,7 +93,7 @@ function Section({ title, children }: { title: string; children: ReactNode }): R
   )
 }
 
-function Comparison({ version, changes }: NonNullable<TextFormState['compared']>): ReactNode {
+function VersionComparison({ version, changes }: NonNullable<TextFormState['compared']>): ReactNode {
   if (changes.length === 0) return <p>It’s the same as the text in the editor.</p>
   return (
     <>
