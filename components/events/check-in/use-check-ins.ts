@@ -13,7 +13,7 @@ import { paths } from '#lib/paths'
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const syncIntervalMs = 5_000
 
-function loadQueue(key: string): PendingCheckIn[] {
+function loadPendingCheckIns(key: string): PendingCheckIn[] {
   try {
     const stored = JSON.parse(localStorage.getItem(key) ?? '[]')
     return Array.isArray(stored) ? stored : []
@@ -22,7 +22,7 @@ function loadQueue(key: string): PendingCheckIn[] {
   }
 }
 
-function saveQueue(key: string, checkIns: readonly PendingCheckIn[]): void {
+function savePendingCheckIns(key: string, checkIns: readonly PendingCheckIn[]): void {
   try {
     if (checkIns.length === 0) localStorage.removeItem(key)
     else localStorage.setItem(key, JSON.stringify(checkIns))
@@ -79,7 +79,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
   const updateQueue = useCallback(
     (next: readonly PendingCheckIn[]) => {
       pending.current = next
-      saveQueue(key, next)
+      savePendingCheckIns(key, next)
       setCheckIns(next)
     },
     [key],
@@ -121,7 +121,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
   }, [eventId, updateQueue])
 
   useEffect(() => {
-    updateQueue(loadQueue(key))
+    updateQueue(loadPendingCheckIns(key))
     void sync()
     const timer = setInterval(sync, syncIntervalMs)
     addEventListener('online', sync)

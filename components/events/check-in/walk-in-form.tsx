@@ -24,7 +24,7 @@ export function WalkInForm({
   add: (who: Omit<WalkInInput, 'id'>) => string
   undo: (id: string) => void
 }): ReactNode {
-  const isOpen = useWalkInsOpen(opens)
+  const isOpen = useCanAddWalkIns(opens)
   const [typed, setTyped] = useState<string | null>(null)
   const [unfolded, unfold] = useState(false)
   const [last, setLast] = useState<{ id: string; name: string } | null>(null)
@@ -99,7 +99,7 @@ export function WalkInForm({
 }
 
 /** Whether hosts can add walk-in guests yet. Turns true without a reload when the time comes. */
-function useWalkInsOpen({ at, now }: WalkInStart): boolean {
+function useCanAddWalkIns({ at, now }: WalkInStart): boolean {
   const [isOpen, setOpen] = useState(now)
   useEffect(() => {
     if (isOpen) return
