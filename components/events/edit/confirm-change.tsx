@@ -52,7 +52,7 @@ export function ConfirmChange({
         </Select>
       ) : null}
       {readers ? (
-        <EmailCheckbox
+        <SendEmailCheckbox
           {...{ scope, values }}
           name="emailGuests"
           label="Email guests"
@@ -61,7 +61,7 @@ export function ConfirmChange({
       ) : null}
       {invited ? (
         <div className="grid gap-1">
-          <EmailCheckbox
+          <SendEmailCheckbox
             {...{ scope, values }}
             name="emailInvited"
             label="Email invited people"
@@ -94,7 +94,7 @@ export function ConfirmChange({
 }
 
 /** A checkbox that is checked unless the organizer unchecked it before the last submit. */
-function EmailCheckbox({
+function SendEmailCheckbox({
   values,
   ...box
 }: {

@@ -65,7 +65,7 @@ export function EventForm({
         <>
           <CollapsibleFields
             title="Repeat"
-            summary={seriesId ? 'In a series' : repeatSummary(live)}
+            summary={seriesId ? 'In a series' : describeRecurrence(live)}
             open={hasError('repeat', ...seriesOptionNames)}
           >
             {id ? (
@@ -140,7 +140,7 @@ export function EventForm({
   )
 }
 
-function repeatSummary(values: FormValues): string {
+function describeRecurrence(values: FormValues): string {
   if (!isRepeating(values)) return 'Never'
   return values.date ? describePattern(repeatPatternOfForm(values)) : 'Choose the first date'
 }

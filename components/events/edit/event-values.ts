@@ -25,14 +25,14 @@ export function commonEventFormValuesOf(saved: EventAndSeriesFields & EventSetti
     endTime: saved.endTime ?? '',
     timeZone: currentZoneName(saved.timeZone),
     mode: saved.mode,
-    ...mapSettings((name) => fieldValue(saved[name])),
+    ...mapSettings((name) => toFormFieldString(saved[name])),
     ...Object.fromEntries(Object.values(wantedFields).map((name) => [name, String(saved[name] || '')])),
     separateSeats: separateSeatsValue(saved.mode, saved.separateSeats),
     rsvpHours: String(saved.rsvpHours ?? 'end'),
   }
 }
 
-function fieldValue(value: string | number | boolean | null | undefined): string {
+function toFormFieldString(value: string | number | boolean | null | undefined): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off'
   return String(value ?? '')
 }
@@ -75,7 +75,7 @@ export function newEventFormDefaults(timeZone: string, last: EventView | null): 
     rsvpHours: 'end',
     approves: last?.approves ? 'on' : 'off',
     separateSeats: separateSeatsValue(last?.mode, last?.pools != null),
-    onlineSeats: fieldValue(last?.pools?.online.capacity),
+    onlineSeats: toFormFieldString(last?.pools?.online.capacity),
   }
 }
 
