@@ -38,7 +38,7 @@ export function EventDateTime({
       {hasTime ? null : <span className="block text-muted">Time not recorded</span>}
       {past || !hasTime ? null : (
         <span className="block text-muted">
-          <ReaderTime event={event} zone={readerZone} />
+          <ViewerLocalTime event={event} zone={readerZone} />
         </span>
       )}
     </>
@@ -73,7 +73,7 @@ export function DateTimeRow({
         </span>
         {past || !hasTime ? null : (
           <small>
-            <ReaderTime event={event} zone={readerZone} />
+            <ViewerLocalTime event={event} zone={readerZone} />
           </small>
         )}
       </p>
@@ -81,7 +81,7 @@ export function DateTimeRow({
   )
 }
 
-function ReaderTime({ event, zone }: { event: EventTimes; zone: string | null }): ReactNode {
+function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | null }): ReactNode {
   const { startsAt, endsAt, timeZone } = event
   if (zone)
     return (

@@ -14,7 +14,7 @@ const attendanceModes = {
  * Splits "Corner Café, 12 Main Street" into name and address. A first part with a digit may be the street, so the
  * address keeps it.
  */
-function splitPlace(place: string): { name: string; address?: string } {
+function splitVenueNameAndAddress(place: string): { name: string; address?: string } {
   const [name = place, ...rest] = place.split(',')
   const address = /\d/.test(name) ? place : rest.join(',').trim()
   return { name, ...(address && { address }) }
@@ -31,7 +31,7 @@ export function EventJsonLd({
   community: string
 }): ReactNode {
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
-  const place = event.place ? [{ '@type': 'Place', ...splitPlace(event.place) }] : []
+  const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
   const data = {
     '@context': 'https://schema.org',
