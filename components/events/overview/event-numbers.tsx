@@ -35,7 +35,7 @@ export function EventStatistics({
     ? seatModes.map((mode) => [`going ${modeLabel(mode)}`, seatsTakenValue(pools[mode])])
     : [['going', seatsTakenValue(event)]]
   const figures: Figure[] = past
-    ? [['had a seat', going], ['came', came ?? mutedText('not counted')], ratingFigure(ratings)]
+    ? [['had a seat', going], ['came', came ?? mutedText('not counted')], ratingStatisticOf(ratings)]
     : [...seats, ['waitlist', waiting], [topics === 1 ? 'topic' : 'topics', topics]]
   if (invited !== null) figures.unshift(['invited', invited])
   return (
@@ -50,7 +50,7 @@ export function EventStatistics({
   )
 }
 
-function ratingFigure(ratings: Ratings | null): Figure {
+function ratingStatisticOf(ratings: Ratings | null): Figure {
   if (!ratings) return ['rating', mutedText('none yet')]
   const average = averageRatingOf(ratings)
   const given = formatCount(ratings.count, 'rating')

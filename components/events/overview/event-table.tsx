@@ -59,7 +59,7 @@ export function EventTable({
             ) : null}
           </span>,
           <RsvpCounts key="coming" event={event} toApprove={toApprove?.get(event.id) ?? 0} />,
-          <ShortcutLink key="way" event={event} now={now} />,
+          <EventQuickActionLink key="way" event={event} now={now} />,
         ],
       }))}
     />
@@ -120,7 +120,7 @@ function RsvpCounts({
 /**
  * A link to the page that organizers most likely need now: Edit, Board or Notes. The title leads to the other pages.
  */
-function ShortcutLink({ event, now }: { event: EventView; now: Date }): ReactNode {
+function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null
   const [label, href] =
