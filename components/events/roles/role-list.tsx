@@ -47,7 +47,7 @@ export function RoleList({
               ) : null}
             </div>
             {acts && view.mine ? (
-              <OwnRole event={event} view={view} mine={view.mine} actions={acts} over={over} />
+              <OwnRoleControls event={event} view={view} mine={view.mine} actions={acts} over={over} />
             ) : null}
           </li>
         ))}
@@ -84,7 +84,7 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
   return open > 0 || mine ? `${roleWords[role].about}${open > 1 ? ` We need ${open}.` : ''}` : null
 }
 
-function OwnRole({
+function OwnRoleControls({
   event,
   view,
   mine,
