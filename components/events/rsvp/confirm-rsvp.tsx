@@ -16,7 +16,7 @@ import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 /** Explains what the Confirm button will do: save a seat, join the waitlist, or ask for approval. */
-function confirmExplanation(event: EventPageView, mode: string | null, plusOnes: number): string {
+function explainConfirmButton(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
   if (isFull(event))
     return 'This event is full. Confirm to join the waitlist, and we’ll email you if a seat opens up for you.'
@@ -114,7 +114,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
       <TimeZoneField />
       <p>
         {isNew
-          ? confirmExplanation(
+          ? explainConfirmButton(
               link.event,
               draft?.values.mode ?? link.mode,
               Number(draft?.values.plusOnes ?? link.plusOnes),

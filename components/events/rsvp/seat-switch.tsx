@@ -17,7 +17,7 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
   const seated = mine.state === 'going'
   if (wanted)
     return (
-      <SeatSwitchForm
+      <InPersonOrOnlineSwitchForm
         token={token}
         mode={mode}
         text={`You’re joining ${modeLabel(mode)}, and you’re #${place ?? 1} on the waitlist to join ${modeLabel(wanted)}. You keep your seat until then.`}
@@ -27,10 +27,17 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
   const currentSeatText = seated ? `You’re joining ${modeLabel(mode)}.` : `You’re waiting for an ${mode} seat.`
   const full = isFull(pools[other]) || pools[other].waiting > 0
   if (!full)
-    return <SeatSwitchForm token={token} mode={other} text={currentSeatText} button={`Switch to ${modeLabel(other)}`} />
+    return (
+      <InPersonOrOnlineSwitchForm
+        token={token}
+        mode={other}
+        text={currentSeatText}
+        button={`Switch to ${modeLabel(other)}`}
+      />
+    )
   const consequenceText = seated ? 'You’d keep your seat until you get one.' : 'You’d go to the end of that waitlist.'
   return (
-    <SeatSwitchForm
+    <InPersonOrOnlineSwitchForm
       token={token}
       mode={other}
       wait
@@ -40,7 +47,7 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
   )
 }
 
-function SeatSwitchForm({
+function InPersonOrOnlineSwitchForm({
   token,
   mode,
   wait = false,

@@ -26,10 +26,10 @@ export function StillComingPrompt({
         {roles.length > 0 ? ` You’d also give up ${rolesPhrase(roles)}.` : null}
       </p>
       <div className="grid gap-3 sm:grid-cols-2">
-        <AnswerForm token={token} action="keep">
+        <StillComingAnswerForm token={token} action="keep">
           <SubmitButton wide>Keep my seat</SubmitButton>
-        </AnswerForm>
-        <AnswerForm token={token} action="cancel">
+        </StillComingAnswerForm>
+        <StillComingAnswerForm token={token} action="cancel">
           {othersWait ? (
             <ConfirmButton
               wide
@@ -46,13 +46,21 @@ export function StillComingPrompt({
               Release my seat
             </SubmitButton>
           )}
-        </AnswerForm>
+        </StillComingAnswerForm>
       </div>
     </div>
   )
 }
 
-function AnswerForm({ token, action, children }: { token: string; action: string; children: ReactNode }): ReactNode {
+function StillComingAnswerForm({
+  token,
+  action,
+  children,
+}: {
+  token: string
+  action: string
+  children: ReactNode
+}): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)}>
       <input type="hidden" name="action" value={action} />
