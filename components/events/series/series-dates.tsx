@@ -59,7 +59,7 @@ export function SeriesDates({
             </Badge>
           ),
           date.event?.going ?? '',
-          <DateAction key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
+          <SkipOrRestoreDateButton key="change" seriesId={seriesId} date={date} skip={skip} restore={restore} />,
         ],
       }))}
     />
@@ -91,7 +91,7 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
   )
 }
 
-function DateAction({
+function SkipOrRestoreDateButton({
   seriesId,
   date: { date, event },
   skip,

@@ -36,7 +36,7 @@ export function SeriesPreview({
       </ol>
       {goesOn ? <p>More dates follow.</p> : null}
       <div className="mt-2 grid gap-1 empty:hidden">
-        {effectSentences(plan).map((sentence) => (
+        {describeEffectsOnEvents(plan).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
         {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettings }) => (
@@ -68,7 +68,7 @@ export function SeriesPreview({
 const countPhrase = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
 
 /** One sentence for each effect on the existing events. */
-function effectSentences({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
+function describeEffectsOnEvents({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
   const sent =
     emails > 0 ? ` We’ll send ${countPhrase(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
   return [
