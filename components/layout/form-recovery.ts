@@ -31,7 +31,7 @@ export function startFormRecovery(): void {
     ({ target }) => {
       if (!(target instanceof HTMLFormElement)) return
       const isKept = target.querySelector('[data-keeps-draft]') !== null
-      lastSubmitted = { path: location.pathname, at: Date.now(), fields: fieldsOf(target), isKept }
+      lastSubmitted = { path: location.pathname, at: Date.now(), fields: readTypedFields(target), isKept }
     },
     true,
   )
@@ -61,7 +61,7 @@ function controlsOf(form: HTMLFormElement): FormControl[] {
   )
 }
 
-function fieldsOf(form: HTMLFormElement): TypedField[] {
+function readTypedFields(form: HTMLFormElement): TypedField[] {
   return controlsOf(form)
     .filter((control) => !isCheckable(control))
     .map((control) => ({

@@ -48,7 +48,7 @@ export function SiteHeader({
             <Icon of={Search} />
             <span className="sr-only">Search</span>
           </NavLink>
-          <Account person={person} />
+          <AccountMenuOrSignIn person={person} />
         </nav>
         <details className="menu shrink-0 lg:hidden">
           <summary className="button button-secondary min-h-11 px-4">
@@ -102,7 +102,7 @@ function Brand({ name, logoUrl }: { name: string; logoUrl: string | null }): Rea
   )
 }
 
-function Account({ person }: { person: HeaderPerson | null }): ReactNode {
+function AccountMenuOrSignIn({ person }: { person: HeaderPerson | null }): ReactNode {
   if (!person)
     return (
       <ButtonLink href={paths.signIn()} variant="secondary" className="min-h-10 py-1">
