@@ -46,7 +46,7 @@ export function LocalMailbox({
   if (!open) return <EmptyState>No emails yet. Save a seat or sign in, and the email shows up here.</EmptyState>
   return (
     <div className="grid items-start gap-6 lg:grid-cols-[20rem_minmax(0,1fr)]">
-      <OpenMail mail={open} />
+      <SelectedMailView mail={open} />
       <ol aria-label="Emails" className="grid min-w-0 gap-1 lg:-order-1 lg:max-h-[52rem] lg:overflow-y-auto lg:p-1.5">
         {mails.map((mail) => (
           <li key={mail.id}>
@@ -70,7 +70,7 @@ export function LocalMailbox({
   )
 }
 
-function OpenMail({ mail }: { mail: LocalMailView }): ReactNode {
+function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
   return (
     <section aria-label="Open email" className="grid min-w-0 gap-2">
       <MailPreview mail={mail} live>
