@@ -4,10 +4,10 @@ type PublishState = { isPublished: boolean; mayPublish: boolean; eventIsDraft: b
 
 /** A sentence beside the editor's buttons that says who can read these notes, now or once published. */
 export function NotesVisibilityHint(publishState: PublishState): ReactNode {
-  return <p className="font-semibold">{readersText(publishState)}</p>
+  return <p className="font-semibold">{whoCanReadNotesText(publishState)}</p>
 }
 
-function readersText({ isPublished, mayPublish, eventIsDraft }: PublishState): string {
+function whoCanReadNotesText({ isPublished, mayPublish, eventIsDraft }: PublishState): string {
   const readers = 'everyone on the web can read these notes and see their photos.'
   if (eventIsDraft) return `Once these notes and their event are published, ${readers}`
   if (isPublished) return `Right now, ${readers}`

@@ -53,7 +53,7 @@ export function NotesText({ tree, known, next }: Text & { next: NextBoard | null
           <Card key={key} as="section" className="notes-parts">
             <header className="flex flex-wrap items-baseline gap-x-6 gap-y-1">
               <Markdown tree={rootOf([topic.heading])} shift={shift} className="entry notes-title" />
-              <TopicFacts {...topic} />
+              <TopicMetadataLine {...topic} />
             </header>
             {text}
             {next && topic.facts ? (
@@ -75,7 +75,7 @@ export function TopicNotesCard({ tree, known }: Text): ReactNode {
   const { parts, ...facts } = topicBodyOf(tree.children, known)
   return (
     <Card className="notes-parts">
-      <TopicFacts {...facts} />
+      <TopicMetadataLine {...facts} />
       <NotesSections parts={parts} shift={headingShiftOf(tree)} />
       {parts.length === 0 ? <p className="text-muted">No one wrote anything down about this topic.</p> : null}
     </Card>
@@ -113,7 +113,7 @@ function Takeaways({ lead, digest }: Omit<Outline, 'chapters'>): ReactNode {
   )
 }
 
-function TopicFacts({ votes, facts }: Omit<TopicBody, 'parts'>): ReactNode {
+function TopicMetadataLine({ votes, facts }: Omit<TopicBody, 'parts'>): ReactNode {
   if (!facts) return null
   return (
     <p className="fact flex flex-wrap items-center gap-x-2.5 text-muted">

@@ -47,7 +47,7 @@ export function NotesWorkspace({
       came={loaded.came}
     >
       {thanks && mayPublish ? (
-        <Recipients {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
+        <NotesRecipientsHint {...thanks} eventId={event.id} isDraft={notes.status === 'draft'} isOver={isOver} />
       ) : null}
     </NotesForm>
   )
@@ -68,7 +68,7 @@ function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNod
 }
 
 /** Says who gets the notes by email, and when. */
-function Recipients({
+function NotesRecipientsHint({
   guests,
   asked,
   isQueued,

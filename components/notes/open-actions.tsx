@@ -33,9 +33,9 @@ export function OpenActionItems({
         {actions.map((action) => (
           <li key={`${action.event.id} ${action.text}`}>
             {checkOff ? (
-              <CheckOffForm action={action} checkOff={checkOff} />
+              <ActionItemDoneForm action={action} checkOff={checkOff} />
             ) : (
-              <ActionText action={action} done={false} />
+              <ActionItemText action={action} done={false} />
             )}
           </li>
         ))}
@@ -44,7 +44,7 @@ export function OpenActionItems({
   )
 }
 
-function CheckOffForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
+function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
   // Without JavaScript, React may pass another row's result to this form after the list re-renders. Comparing the text
   // rules that out.
@@ -57,7 +57,7 @@ function CheckOffForm({ action, checkOff }: { action: OpenAction; checkOff: Form
       <input type="hidden" name="text" value={action.text} />
       <input type="hidden" name="done" value={String(!done)} />
       <div className="flex items-start justify-between gap-4">
-        <ActionText action={action} done={done} />
+        <ActionItemText action={action} done={done} />
         <SubmitButton variant="secondary" size="small" className="shrink-0" aria-label={`${label}: ${action.text}`}>
           {label}
         </SubmitButton>
@@ -66,7 +66,7 @@ function CheckOffForm({ action, checkOff }: { action: OpenAction; checkOff: Form
   )
 }
 
-function ActionText({ action: { text, event }, done }: { action: OpenAction; done: boolean }): ReactNode {
+function ActionItemText({ action: { text, event }, done }: { action: OpenAction; done: boolean }): ReactNode {
   return (
     <div className="min-w-0 wrap-anywhere">
       <p dir="auto">{done ? <s className="text-muted">{text}</s> : text}</p>
