@@ -74,7 +74,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
       {similar ? <p className="mt-3 text-fine text-muted">No exact match. These come closest.</p> : null}
       <div id={`${id}-list`} role="listbox" aria-label="Suggestions" className={count > 0 ? 'mt-4' : undefined}>
         {found?.map((result, at) => (
-          <Option
+          <SearchSuggestionOption
             key={`${result.kind} ${result.id}`}
             id={optionId(at)}
             result={result}
@@ -91,7 +91,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   )
 }
 
-function Option({
+function SearchSuggestionOption({
   id,
   result,
   chosen,
