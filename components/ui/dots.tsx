@@ -23,7 +23,7 @@ export function CountDots({
   label: string
   className?: string
 }): ReactNode {
-  if (total > maxDots) return <DotsBar filled={filled} total={total} label={label} className={className} />
+  if (total > maxDots) return <CountBar filled={filled} total={total} label={label} className={className} />
   const kinds = Array.from({ length: total }, (_, at) => (at < filled ? (at < own ? 'on own' : 'on') : undefined))
   const tens = Array.from({ length: Math.ceil(total / 10) }, (_, ten) => kinds.slice(ten * 10, ten * 10 + 10))
   return (
@@ -41,7 +41,7 @@ export function CountDots({
   )
 }
 
-function DotsBar({
+function CountBar({
   filled,
   total,
   label,

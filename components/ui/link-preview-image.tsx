@@ -142,7 +142,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
       <div style={column}>
         <LineClampedText
           lines={brief ? 2 : 5}
-          style={{ ...headingStyle, paddingBottom: 6, fontSize: titleSize(heading, brief) }}
+          style={{ ...headingStyle, paddingBottom: 6, fontSize: fitTitleFontSize(heading, brief) }}
         >
           {heading}
         </LineClampedText>
@@ -299,7 +299,7 @@ export function toDrawableText(text: string): string | null {
 }
 
 /** The font size at which a title, including its longest word, fits the card. With `brief` it must fit two lines. */
-function titleSize(title: string, brief: boolean): number {
+function fitTitleFontSize(title: string, brief: boolean): number {
   const longestWord = Math.max(...title.split(' ').map((word) => word.length))
   const fitting = brief ? 1500 / title.length : 340 / Math.sqrt(title.length)
   return Math.round(Math.max(brief ? 26 : 34, Math.min(brief ? 42 : 80, fitting, 820 / longestWord)))

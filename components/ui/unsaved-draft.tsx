@@ -39,7 +39,7 @@ function valuesOf(form: HTMLFormElement, read = currentValue): Values {
 }
 
 /** The value that the server rendered. It differs from the current value if the user typed before hydration. */
-function serverValue(control: FormControl): string {
+function serverRenderedValueOf(control: FormControl): string {
   if (isCheckable(control)) return String(control.defaultChecked)
   return 'defaultValue' in control && control.type !== 'hidden' ? control.defaultValue : control.value
 }
@@ -48,7 +48,7 @@ function serverValue(control: FormControl): string {
  * The changed values plus the base version fields, or null if nothing changed. Unchanged fields are left out, so that
  * restoring the draft doesn't overwrite what someone else has saved in them since.
  */
-function changesOf(values: Values, sent: Values): Values | null {
+function changedFormValuesOf(values: Values, sent: Values): Values | null {
   const changes = Object.entries(values).filter(
     ([name, value]) => baseVersionFields.includes(name) || value !== sent[name],
   )
@@ -80,7 +80,7 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
  * Deletes the stored draft if the URL says that Discard was pressed, which may have happened before hydration. It acts
  * only once per discard, because a reload has the same URL.
  */
-function completeDiscard(key: string): void {
+function deleteDraftIfDiscarded(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null
   if (at === null || readTabDraft(`${key} discarded`) === at) return
@@ -115,22 +115,22 @@ export function UnsavedDraft({
   useEffect(() => {
     const form = place.current?.closest('form')
     if (!form) return
-    const before = valuesOf(form, serverValue)
-    completeDiscard(key)
-    const stored = changesOf(readStoredChanges(key, pageId()), before)
+    const before = valuesOf(form, serverRenderedValueOf)
+    deleteDraftIfDiscarded(key)
+    const stored = changedFormValuesOf(readStoredChanges(key, pageId()), before)
     if (stored) {
       for (const [id, control] of controlsOf(form)) {
         const value = stored[id]
         if (value === undefined) continue
         if (baseVersionFields.includes(id)) restoredBaseVersion.current[id] = value
-        else if (currentValue(control) === serverValue(control)) setControlValue(control, value)
+        else if (currentValue(control) === serverRenderedValueOf(control)) setControlValue(control, value)
       }
       setRestored(true)
     }
     let autosavedText: string | null = null
     const storeChanges = (event?: Event): void => {
       if (event instanceof CustomEvent) autosavedText = event.detail
-      const now = changesOf({ ...valuesOf(form), ...restoredBaseVersion.current }, before)
+      const now = changedFormValuesOf({ ...valuesOf(form), ...restoredBaseVersion.current }, before)
       const [field] =
         controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === autosavedText) ?? []
       const mark = field && { autosavedField: field, autosavedOn: pageId() }
