@@ -22,12 +22,12 @@ export async function runBoardCommand(
   command: BoardCommand,
   from?: string,
 ): Promise<Result<Answer>> {
-  if (claim.sessionId === null && claim.guest === null) return refuseUnidentified(claim, boardId)
+  if (claim.sessionId === null && claim.guest === null) return refuseWithoutSessionOrGuest(claim, boardId)
   return countBoardCommand(command.type, boardQueues().push(boardId, { type: 'command', claim, command, from }))
 }
 
 /** Refuses clients without session or guest cookie before they reach the queue. */
-async function refuseUnidentified(claim: Claim, boardId: Id): Promise<Result<never>> {
+async function refuseWithoutSessionOrGuest(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
   return status === null ? refuseNoSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
 }
