@@ -82,13 +82,13 @@ export function decide(
   const hidden =
     checkConflictWithVotes(board, command) ??
     checkUndoConflict(board, command) ??
-    checkWithStoredData(board, command, by, at)
+    checkRulesNeedingStoredData(board, command, by, at)
   if (hidden) return refuse(hidden)
-  const events = eventsOf(board, command, by, at)
+  const events = eventsOfAcceptedCommand(board, command, by, at)
   const exceedsRole =
     isOnlyActingModerator(board, by.id) &&
     !by.appointed &&
-    checkDeputyLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
+    checkActingModeratorLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
   if (isRecordedInModeratorLog(command)) return ok(withLogEntry(board, command, by.id, events, at))
   // `remove-line` is logged only if a moderator removes someone else's note, not if authors remove their own.
@@ -100,7 +100,12 @@ export function decide(
  * Why an acting moderator may not make this change, or null. Compares the boards before and after the change, so that
  * an undo can't bypass the check.
  */
-function checkDeputyLimits(before: Board, after: Board, command: BoardCommand, deputyId: Id): RefusalCode | null {
+function checkActingModeratorLimits(
+  before: Board,
+  after: Board,
+  command: BoardCommand,
+  deputyId: Id,
+): RefusalCode | null {
   if (isLessPrivate(before.settings, after.settings)) return 'stays-private'
   if (command.type === 'undo' && before.acts.get(command.actId)?.by === deputyId) return null
   if (before.stage === 'closed' && after.stage !== 'closed') return 'not-for-deputies'
@@ -111,7 +116,7 @@ function checkDeputyLimits(before: Board, after: Board, command: BoardCommand, d
 }
 
 /** Checks the rules that need data from the database in addition to the board. */
-function checkWithStoredData(
+function checkRulesNeedingStoredData(
   board: Board,
   command: BoardCommand,
   { id, standIn, sources = new Map(), office }: ParticipantActor,
@@ -183,7 +188,7 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
 }
 
 /** Builds the events for a command that has passed all checks. */
-function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at: Instant): BoardEvent[] {
+function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: ParticipantActor, at: Instant): BoardEvent[] {
   const { id: participantId } = by
   if ('timeboxId' in command) return decideTimebox(board, command, participantId, at)
   switch (command.type) {
@@ -205,7 +210,7 @@ function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at:
     case 'offer-intro':
       return [{ type: 'intro-offered', topicId: command.topicId, participantId, at }]
     case 'withdraw-intro':
-      return withdrawIntro(board, command.topicId, at)
+      return withdrawOfferToIntroduce(board, command.topicId, at)
     case 'park-topic':
       return [{ type: 'topic-parked', topicId: command.topicId, at }]
     case 'unpark-topic':
@@ -247,7 +252,7 @@ function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at:
     case 'set-phase':
       return setPhase(board, command.phase, at)
     case 'reopen':
-      return [reopenEvent(board, by.started === true, at)]
+      return [boardReopenedEventOf(board, by.started === true, at)]
     case 'start-clock': {
       const lengthMs = command.seconds * 1000
       return [{ type: 'clock-started', clock: { id: command.id, lengthMs, endsAt: at + lengthMs }, at }]
@@ -325,7 +330,7 @@ function eventsOf(board: Board, command: BoardCommand, by: ParticipantActor, at:
  * The event that reopens a board: in the discussion phase if a topic was discussed and the meeting has started, else in
  * the collecting phase.
  */
-function reopenEvent(board: Board, started: boolean, at: Instant): BoardEvent {
+function boardReopenedEventOf(board: Board, started: boolean, at: Instant): BoardEvent {
   const resumesDiscussion = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
   const phase = resumesDiscussion ? 'discussing' : 'collecting'
   return { type: 'phase-set', phase, ...flagsOfPhase(phase, 'before', board.settings), at }
@@ -365,7 +370,7 @@ function importTopic(
 }
 
 /** Withdraws the offer to introduce a topic, whether it was made for this topic or for one merged into it. */
-function withdrawIntro(board: Board, topicId: Id, at: Instant): BoardEvent[] {
+function withdrawOfferToIntroduce(board: Board, topicId: Id, at: Instant): BoardEvent[] {
   const topics = [topicId, ...topicsMergedInto(board, topicId)].flatMap((id) => board.topics.get(id) ?? [])
   const [topic, ...merged] = topics
   const participantId = topic && introducerOf(board, topic, merged)

@@ -11,13 +11,15 @@ import type { SystemCommand } from './people.ts'
 /** Builds the events for a timebox command that has passed all checks. None if that timebox is no longer running. */
 export function decideTimebox(board: Board, command: TimeboxCommand, participantId: Id, at: Instant): BoardEvent[] {
   const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === command.timeboxId)
-  return current ? withTableNumber(board, current, timeboxEvents(board, current, command, participantId, at)) : []
+  return current
+    ? withTableNumber(board, current, eventsOfTimeboxCommand(board, current, command, participantId, at))
+    : []
 }
 
 const withTableNumber = (board: Board, { table }: RunningTopic, events: BoardEvent[]): BoardEvent[] =>
   events.map((event) => ({ ...event, ...tableFieldOf(board, table) }))
 
-function timeboxEvents(
+function eventsOfTimeboxCommand(
   board: Board,
   current: RunningTopic,
   command: TimeboxCommand,
@@ -78,15 +80,15 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
       if (round?.id !== command.roundId || round.endsAt !== command.endsAt) return refuse('timebox-gone')
       if (round.closedAt !== null) return refuse('timebox-gone')
       if (at < command.endsAt) return refuse('not-time-yet')
-      return ok([roundClosedEvent(board, current, round, at)])
+      return ok([thumbVoteClosedEventOf(board, current, round, at)])
     case 'outcome-due':
       if (round?.id !== command.roundId || round.actsAt !== command.actsAt) return refuse('timebox-gone')
       if (at < command.actsAt) return refuse('not-time-yet')
-      return ok(applyVoteOutcome(board, current, round, command.id, at))
+      return ok(eventsOfThumbVoteOutcome(board, current, round, command.id, at))
   }
 }
 
-function roundClosedEvent(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
+function thumbVoteClosedEventOf(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
   const outcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
   const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
   return {
@@ -99,7 +101,13 @@ function roundClosedEvent(board: Board, { timebox, table }: RunningTopic, round:
   }
 }
 
-function applyVoteOutcome(board: Board, current: RunningTopic, round: Round, id: Id, at: Instant): BoardEvent[] {
+function eventsOfThumbVoteOutcome(
+  board: Board,
+  current: RunningTopic,
+  round: Round,
+  id: Id,
+  at: Instant,
+): BoardEvent[] {
   const continues = round.outcome === 'continue'
   const events = continues ? startNextTimebox(board, current, id, at) : finishTopics(board, [current], at)
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
