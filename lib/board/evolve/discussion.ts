@@ -44,12 +44,12 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
     case 'thumb-raised': {
       const round = board.rounds.get(event.roundId)
       if (!round) return board
-      return withRound(board, round.id, { thumbs: withEntry(round.thumbs, event.participantId, event.value) })
+      return withThumbVoteChange(board, round.id, { thumbs: withEntry(round.thumbs, event.participantId, event.value) })
     }
     case 'round-closed':
-      return withRound(board, event.roundId, { closedAt: at, outcome: event.outcome, actsAt: event.actsAt })
+      return withThumbVoteChange(board, event.roundId, { closedAt: at, outcome: event.outcome, actsAt: event.actsAt })
     case 'outcome-held':
-      return withRound(board, event.roundId, { actsAt: null })
+      return withThumbVoteChange(board, event.roundId, { actsAt: null })
     case 'topic-continued': {
       const continued = (board.topics.get(event.topicId)?.continued ?? 0) + 1
       const clockStartedAt = current.clockStartedAt === null ? null : at
@@ -96,7 +96,7 @@ const MAX_OVERTIME_MS = 30 * 60 * 1000
 function endTimebox(board: Board, current: Current, at: Instant): Board {
   const { topicId, timebox, clockStartedAt, roundId } = current
   const round = roundId === null ? undefined : board.rounds.get(roundId)
-  const closed = round ? withRound(board, round.id, { closedAt: round.closedAt ?? at, actsAt: null }) : board
+  const closed = round ? withThumbVoteChange(board, round.id, { closedAt: round.closedAt ?? at, actsAt: null }) : board
   return addSpentTime(closed, { topicId, timebox, clockStartedAt }, at)
 }
 
@@ -119,6 +119,6 @@ function withTopic(board: Board, topicId: Id, change: Partial<Topic>): Board {
   return { ...board, topics: withFields(board.topics, topicId, change) }
 }
 
-function withRound(board: Board, roundId: Id, change: Partial<Round>): Board {
+function withThumbVoteChange(board: Board, roundId: Id, change: Partial<Round>): Board {
   return { ...board, rounds: withFields(board.rounds, roundId, change) }
 }

@@ -45,7 +45,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const lot = event.lot ?? board.lot
       const closedAt = stage === 'closed' ? at : null
       const topics = event.byVotes ? withoutManualOrder(board.topics) : board.topics
-      return resetWhenVotingOpens(
+      return resetDoneVotingAndTopicOrder(
         { ...board, phase, stage, proposing, voting, lot, closedAt, clock: null, topics },
         board.phase,
       )
@@ -187,7 +187,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withParticipant(board, event.participantId, { rating: event.value })
     case 'hidden':
     case 'restored':
-      return withHidden(board, event.what, event.targetId, event.type === 'hidden')
+      return withItemHidden(board, event.what, event.targetId, event.type === 'hidden')
     default:
       return event satisfies never
   }
@@ -250,7 +250,7 @@ const NEW_PARTICIPANT = {
 } as const
 
 /** When voting opens, clears every participant's "done voting" mark and the moderator's manual topic order. */
-function resetWhenVotingOpens(board: Board, before: Board['phase']): Board {
+function resetDoneVotingAndTopicOrder(board: Board, before: Board['phase']): Board {
   if (board.phase !== 'voting' || before === 'voting') return board
   const participants = mapValues(board.participants, (row) => (row.done ? { ...row, done: false } : row))
   return { ...board, participants, topics: withoutManualOrder(board.topics) }
@@ -264,7 +264,7 @@ function mapValues<V>(rows: ReadonlyMap<Id, V>, change: (row: V) => V): Readonly
   return new Map([...rows].map(([id, row]) => [id, change(row)]))
 }
 
-function withHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Board {
+function withItemHidden(board: Board, what: Hideable, id: Id, hidden: boolean): Board {
   if (what === 'topic') return withTopic(board, id, { hidden })
   if (what === 'person') return withParticipant(board, id, { hidden })
   return { ...board, lines: withFields(board.lines, id, { hidden }) }

@@ -91,7 +91,7 @@ export function mayUndo(board: Board, act: Act): boolean {
 type FieldChange = UndoData[number]
 const isVoteChange = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY as readonly string[]).includes(key)
 const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
-  canonicalJson(valueAt(board, path)) === canonicalJson(to)
+  canonicalJson(boardValueAtPath(board, path)) === canonicalJson(to)
 
 /**
  * Serializes a value with its fields and entries sorted, for comparison. Votes are read from the database in any order,
@@ -108,7 +108,7 @@ function canonicalJson(value: unknown): string {
   return `{${fields.toSorted().join()}}`
 }
 
-function valueAt(board: Board, [key = '', id, field]: readonly string[]): unknown {
+function boardValueAtPath(board: Board, [key = '', id, field]: readonly string[]): unknown {
   const value = (board as unknown as AnyFields)[key]
   if (id === undefined) return value ?? null
   const row = (value as ReadonlyMap<Id, unknown>).get(id)
