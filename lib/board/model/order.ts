@@ -39,7 +39,7 @@ export function sortTopics(
   votes: ReadonlyMap<Id, Votes> | null,
 ): Topic[] {
   const byVotes = votes !== null && (board.phase === 'discussing' || board.phase === 'closed')
-  const had = byVotes ? discussedAuthors(board) : new Set<Id>()
+  const had = byVotes ? authorsOfDiscussedTopics(board) : new Set<Id>()
   const keys = new Map(topics.map((topic) => [topic.id, sortKeyOf(topic)]))
   function sortKeyOf(topic: Topic): number[] {
     if (topic.discussedOrder !== null) return [2, topic.discussedOrder]
@@ -65,7 +65,7 @@ export function openTopicIdsOf(board: Board): Id[] {
 }
 
 /** The authors who have had a topic discussed. Anonymous topics do not count. */
-function discussedAuthors({ topics }: Pick<Board, 'topics'>): ReadonlySet<Id> {
+function authorsOfDiscussedTopics({ topics }: Pick<Board, 'topics'>): ReadonlySet<Id> {
   const authors = new Set<Id>()
   for (const { id, authorId, anonymous, status } of topics.values())
     if (!anonymous && (status === 'discussed' || status === 'discussing') && findTopic({ topics }, id))
