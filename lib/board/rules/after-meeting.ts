@@ -25,7 +25,7 @@ export function countUndiscussedTopics(
 
 type Closing = Pick<Situation, 'stage' | 'closedAt'>
 
-function checkClosedWithin(
+function checkBoardClosedRecently(
   { stage, closedAt }: Closing,
   now: Instant,
   ms: number,
@@ -39,12 +39,12 @@ function checkClosedWithin(
 
 /** Why the meeting may not be rated now, or null. */
 export function checkRateMeeting(board: Closing, now: Instant): RefusalCode | null {
-  return checkClosedWithin(board, now, RATING_PERIOD_MS, 'rating-over')
+  return checkBoardClosedRecently(board, now, RATING_PERIOD_MS, 'rating-over')
 }
 
 /** Why the closing round is not open now, or null. */
 export function checkClosingRound(board: Closing, now: Instant): RefusalCode | null {
-  return checkClosedWithin(board, now, CLOSING_ROUND_MS, 'closing-round-over')
+  return checkBoardClosedRecently(board, now, CLOSING_ROUND_MS, 'closing-round-over')
 }
 
 /** Why the sender may not add or change their takeaway, or null. */

@@ -35,7 +35,7 @@ export function checkCarryOver(
 ): RefusalCode | null {
   const source = sources.get(earlierTopicKey(from))
   if (!source) return 'no-such-earlier-topic'
-  if (source.taken || countCopies(board, from) > 0) return 'taken-already'
+  if (source.taken || countCarriedOverCopies(board, from) > 0) return 'taken-already'
   return source.stays ? null : 'no-such-earlier-topic'
 }
 
@@ -47,12 +47,13 @@ export function checkUndoDuplicatesCarryOver(
 ): RefusalCode | null {
   for (const { id, status, carried } of after.topics.values()) {
     if (!carried || status === 'removed' || before.topics.get(id)?.status !== 'removed') continue
-    if (sources.get(earlierTopicKey(carried))?.taken || countCopies(after, carried) > 1) return 'taken-already'
+    if (sources.get(earlierTopicKey(carried))?.taken || countCarriedOverCopies(after, carried) > 1)
+      return 'taken-already'
   }
   return null
 }
 
-function countCopies({ topics }: Pick<Board, 'topics'>, from: { boardId: Id; topicId: Id }): number {
+function countCarriedOverCopies({ topics }: Pick<Board, 'topics'>, from: { boardId: Id; topicId: Id }): number {
   let copies = 0
   for (const { status, carried } of topics.values())
     if (status !== 'removed' && carried?.boardId === from.boardId && carried.topicId === from.topicId) copies += 1

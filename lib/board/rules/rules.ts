@@ -165,13 +165,13 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'edit-topic':
       return checkEditTopic(situation, command.topicId)
     case 'withdraw-topic':
-      return checkOwnTopic(situation, command.topicId)
+      return checkOwnUndiscussedTopic(situation, command.topicId)
     case 'remove-topic':
       return checkRemoveTopic(situation, command.topicId)
     case 'offer-intro':
-      return checkOfferIntro(situation, command.topicId)
+      return checkOfferToIntroduce(situation, command.topicId)
     case 'withdraw-intro':
-      return checkWithdrawIntro(situation, command.topicId)
+      return checkWithdrawOfferToIntroduce(situation, command.topicId)
     case 'park-topic':
       return checkParkTopic(situation, command.topicId)
     case 'unpark-topic':
@@ -289,7 +289,7 @@ function checkAssignee({ person }: Situation, ownerId: Id | null | undefined): R
   return ownerId && !person(ownerId) ? 'no-such-participant' : null
 }
 
-function checkOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
+function checkOwnUndiscussedTopic(situation: Situation, topicId: Id): RefusalCode | null {
   const topic = situation.topic(topicId)
   if (!topic) return 'no-such-topic'
   if (!topic.mine) return 'not-yours'
@@ -297,7 +297,7 @@ function checkOwnTopic(situation: Situation, topicId: Id): RefusalCode | null {
 }
 
 function checkEditTopic(situation: Situation, topicId: Id): RefusalCode | null {
-  const refused = checkOwnTopic(situation, topicId) ?? checkNotHidden(situation.topic(topicId))
+  const refused = checkOwnUndiscussedTopic(situation, topicId) ?? checkNotHidden(situation.topic(topicId))
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
@@ -335,7 +335,7 @@ function checkChangeLine(situation: Situation, command: LineCommand<'edit-line' 
 }
 
 /** Why this participant may not offer to introduce a topic, or null. */
-function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode | null {
+function checkOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode | null {
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   const topic = situation.topic(topicId)
@@ -345,7 +345,7 @@ function checkOfferIntro(situation: Situation, topicId: Id): RefusalCode | null 
 }
 
 /** Why an offer to introduce a topic may not be withdrawn, or null. Moderators may withdraw anyone's. */
-function checkWithdrawIntro(situation: Situation, topicId: Id): RefusalCode | null {
+function checkWithdrawOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode | null {
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   const introducerId = situation.topic(topicId)?.introducerId

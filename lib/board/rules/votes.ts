@@ -13,10 +13,12 @@ export function checkConflictWithVotes(board: Board, command: BoardCommand): Ref
     case 'change-settings':
       return checkSettingsChange(board, command.settings)
     case 'set-paper-voters':
-      return paperVotesFit(board.settings, command.count, paperVotesOf(board)) ? null : 'too-many-paper-votes'
+      return arePaperVotesWithinLimits(board.settings, command.count, paperVotesOf(board))
+        ? null
+        : 'too-many-paper-votes'
     case 'set-paper-votes': {
       const votes = paperVotesOf(board).set(command.topicId, command.votes)
-      return paperVotesFit(board.settings, board.paperVoters, votes) ? null : 'too-many-paper-votes'
+      return arePaperVotesWithinLimits(board.settings, board.paperVoters, votes) ? null : 'too-many-paper-votes'
     }
     default:
       return null
@@ -27,7 +29,7 @@ function checkSettingsChange(board: Board, change: Partial<Settings>): RefusalCo
   const next = { ...board.settings, ...change }
   if (votesConflictWithSettings(board, next)) return 'votes-cast'
   for (const id of board.ballots.keys()) if (votesSpent(board, id) > next.votesEach) return 'votes-spent'
-  return paperVotesFit(next, board.paperVoters, paperVotesOf(board)) ? null : 'votes-spent'
+  return arePaperVotesWithinLimits(next, board.paperVoters, paperVotesOf(board)) ? null : 'votes-spent'
 }
 
 /**
@@ -41,7 +43,7 @@ export function paperVotesOf({ topics }: Pick<Board, 'topics'>): Map<Id, number>
 }
 
 /** Whether this many voters could have cast these votes without exceeding the limits per person and per topic. */
-function paperVotesFit(
+function arePaperVotesWithinLimits(
   settings: Pick<Settings, 'votesEach' | 'stacking'>,
   voters: number,
   votes: ReadonlyMap<Id, number>,
@@ -133,7 +135,8 @@ export function votesConflictWithSettings(
   const { settings, paperVoters } = board
   const rules = ['stacking', 'selfVotes', 'votesNamed'] as const
   if (rules.every((rule) => next[rule] === settings[rule])) return false
-  if (!paperVotesFit({ ...settings, stacking: next.stacking }, paperVoters, paperVotesOf(board))) return true
+  if (!arePaperVotesWithinLimits({ ...settings, stacking: next.stacking }, paperVoters, paperVotesOf(board)))
+    return true
   for (const id of board.ballots.keys()) if (votesCast(board, id) > 0) return true
   return [...board.merged.values()].some((people) => [...people.values()].some(({ released }) => released > 0))
 }
