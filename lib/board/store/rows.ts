@@ -80,10 +80,10 @@ export function boardFromRows({ own, settings, parts, ...rows }: StoredBoardRow)
   return {
     ...own,
     settings,
-    clock: clockFrom(parts),
-    deputy: deputyFrom(parts),
-    current: currentFrom(parts),
-    otherTables: otherTablesFrom(parts),
+    clock: phaseTimerFromColumns(parts),
+    deputy: actingModeratorFromColumns(parts),
+    current: currentTopicFromColumns(parts),
+    otherTables: otherTablesFromColumns(parts),
     topics: byId(topics),
     ballots: toNestedMap(votes ?? []),
     merged: mergedVotes,
@@ -98,7 +98,7 @@ export function boardFromRows({ own, settings, parts, ...rows }: StoredBoardRow)
 export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
   const busy = [...otherTables].flatMap(([number, table]) =>
     table.current || table.speakerId
-      ? [[number, { ...currentColumnsOf(table.current), speakerId: table.speakerId }] as const]
+      ? [[number, { ...currentTopicColumnsOf(table.current), speakerId: table.speakerId }] as const]
       : [],
   )
   return {
@@ -107,12 +107,12 @@ export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Boar
     clockId: clock?.id ?? null,
     clockLengthMs: clock?.lengthMs ?? null,
     clockEndsAt: clock?.endsAt ?? null,
-    ...currentColumnsOf(current),
+    ...currentTopicColumnsOf(current),
     otherTables: busy.length > 0 ? Object.fromEntries(busy) : null,
   }
 }
 
-function currentColumnsOf(current: Current | null): CurrentColumns {
+function currentTopicColumnsOf(current: Current | null): CurrentColumns {
   const { timebox } = current ?? {}
   return {
     currentTopicId: current?.topicId ?? null,
@@ -126,23 +126,27 @@ function currentColumnsOf(current: Current | null): CurrentColumns {
   }
 }
 
-function deputyFrom({ deputyId: id, deputyAt: at }: FlattenedColumns): Board['deputy'] {
+function actingModeratorFromColumns({ deputyId: id, deputyAt: at }: FlattenedColumns): Board['deputy'] {
   return id === null || at === null ? null : { id, at }
 }
 
-function clockFrom({ clockId: id, clockLengthMs: lengthMs, clockEndsAt: endsAt }: FlattenedColumns): Board['clock'] {
+function phaseTimerFromColumns({
+  clockId: id,
+  clockLengthMs: lengthMs,
+  clockEndsAt: endsAt,
+}: FlattenedColumns): Board['clock'] {
   return id === null || lengthMs === null || endsAt === null ? null : { id, lengthMs, endsAt }
 }
 
-function otherTablesFrom({ otherTables }: FlattenedColumns): Board['otherTables'] {
+function otherTablesFromColumns({ otherTables }: FlattenedColumns): Board['otherTables'] {
   const busy = Object.entries(otherTables ?? {}).map(([number, parts]): [Id, TableState] => [
     number,
-    { current: currentFrom(parts), speakerId: parts.speakerId },
+    { current: currentTopicFromColumns(parts), speakerId: parts.speakerId },
   ])
   return new Map([...IDLE_TABLES, ...busy])
 }
 
-function currentFrom(parts: CurrentColumns): Current | null {
+function currentTopicFromColumns(parts: CurrentColumns): Current | null {
   const { currentTopicId: topicId, timeboxId: id, timeboxNumber: number, timeboxLengthMs: lengthMs } = parts
   if (topicId === null || id === null || number === null || lengthMs === null) return null
   const timebox = { id, number, lengthMs, endsAt: parts.timeboxEndsAt, leftMs: parts.timeboxLeftMs }
