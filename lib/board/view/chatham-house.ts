@@ -10,13 +10,16 @@ import type { LineView, TopicView } from './schemas.ts'
  */
 export function ownChathamHouseItemIds({ settings, lines, topics }: Board, participantId: Id): Id[] {
   if (!settings.chathamHouse) return []
-  return [...idsOf(lines, 'authorId', participantId), ...idsOf(topics, 'introducerId', participantId)]
+  return [
+    ...rowIdsOfParticipant(lines, 'authorId', participantId),
+    ...rowIdsOfParticipant(topics, 'introducerId', participantId),
+  ]
 }
 
 // The rows grouped by participant, cached per board state, since they are looked up for every connected client.
 const cache = new WeakMap<object, ReadonlyMap<unknown, { id: Id }[]>>()
 
-function idsOf<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, participantId: Id): Id[] {
+function rowIdsOfParticipant<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, participantId: Id): Id[] {
   const groups = cache.get(rows) ?? Map.groupBy(rows.values(), (row) => row[field])
   cache.set(rows, groups)
   return groups.get(participantId)?.map(({ id }) => id) ?? []

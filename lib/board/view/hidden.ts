@@ -19,7 +19,7 @@ export function maskIfHidden<T extends object>(item: T, hidden: boolean, moderat
 
 /** A participant's own hidden texts, or null if there are none. Leaves out removed topics and their lines. */
 export function ownHiddenTextsOf(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): OwnHidden[] | null {
-  const { topics, lines } = hiddenByAuthor(board)
+  const { topics, lines } = groupHiddenItemsByAuthor(board)
   const hidden: OwnHidden[] = []
   for (const { id, title, details, status } of topics.get(participantId) ?? [])
     if (status !== 'removed') hidden.push({ id, title, details })
@@ -33,7 +33,7 @@ export function ownHiddenTextsOf(board: Pick<Board, 'topics' | 'lines'>, partici
  * texts.
  */
 export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
-  const { topics, lines } = hiddenByAuthor(board)
+  const { topics, lines } = groupHiddenItemsByAuthor(board)
   const ids = [...(topics.get(participantId) ?? []), ...(lines.get(participantId) ?? [])].map(({ id }) => id)
   return ids.join(' ')
 }
@@ -43,14 +43,14 @@ type Authored = { id: Id; authorId: Id; hidden: boolean }
 // Each author's hidden rows, cached per board state, since they are looked up for every connected client.
 const cache = new WeakMap<ReadonlyMap<Id, Authored>, ReadonlyMap<Id, Authored[]>>()
 
-function hiddenByAuthor({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {
+function groupHiddenItemsByAuthor({ topics, lines }: Pick<Board, 'topics' | 'lines'>): {
   topics: ReadonlyMap<Id, Topic[]>
   lines: ReadonlyMap<Id, Line[]>
 } {
-  return { topics: byAuthor(topics), lines: byAuthor(lines) }
+  return { topics: groupHiddenRowsByAuthor(topics), lines: groupHiddenRowsByAuthor(lines) }
 }
 
-function byAuthor<T extends Authored>(rows: ReadonlyMap<Id, T>): ReadonlyMap<Id, T[]> {
+function groupHiddenRowsByAuthor<T extends Authored>(rows: ReadonlyMap<Id, T>): ReadonlyMap<Id, T[]> {
   const found = cache.get(rows)
   if (found) return found as ReadonlyMap<Id, T[]>
   const groups = new Map<Id, T[]>()

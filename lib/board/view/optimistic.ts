@@ -28,7 +28,7 @@ export function checkCommandInBrowser(
   command: BoardCommand,
   now: Instant,
 ): Result<null> {
-  return refusalOfCommand(situationOfView({ view, me }), command, now) ?? ok(null)
+  return refusalOfCommand(buildSituationFromView({ view, me }), command, now) ?? ok(null)
 }
 
 /**
@@ -43,7 +43,7 @@ export function applyPendingCommands(
 ): ClientState {
   return pending.reduce<ClientState>(
     (state, command) =>
-      refusalOfCommand(situationOfView(state), command, now) ? state : applyOptimistically(state, command),
+      refusalOfCommand(buildSituationFromView(state), command, now) ? state : applyOptimistically(state, command),
     { view, me },
   )
 }
@@ -53,7 +53,7 @@ export function tableChosen({ view, me }: ClientState): number | null {
   return (view.tables && view.people.find(({ id }) => id === me?.id)?.table) ?? null
 }
 
-function situationOfView({ view, me }: ClientState): Situation {
+function buildSituationFromView({ view, me }: ClientState): Situation {
   const { stage, phase, proposing, voting, votesHidden, settings, locked, clock, closedAt } = view
   const tables = view.tables ?? [{ ...view, undoable: null }]
   return {
@@ -122,11 +122,14 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
   switch (command.type) {
     case 'vote': {
       const next = { ...me, votes: [...me.votes, command.topicId], votesLeft: me.votesLeft - 1 }
-      return { me: next, view: withVotes(view, command.topicId, 1) }
+      return { me: next, view: withVoteCountChanged(view, command.topicId, 1) }
     }
     case 'unvote': {
       const votes = me.votes.toSpliced(me.votes.lastIndexOf(command.topicId), 1)
-      return { me: { ...me, votes, votesLeft: me.votesLeft + 1 }, view: withVotes(view, command.topicId, -1) }
+      return {
+        me: { ...me, votes, votesLeft: me.votesLeft + 1 },
+        view: withVoteCountChanged(view, command.topicId, -1),
+      }
     }
     case 'set-done':
       return { me: { ...me, done: command.done }, view }
@@ -141,7 +144,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     }
     case 'raise-hand':
     case 'lower-hand':
-      return { me, view: withHand(view, command.participantId, command.type === 'raise-hand') }
+      return { me, view: withHandRaisedOrLowered(view, command.participantId, command.type === 'raise-hand') }
     case 'propose': {
       const { id, title, details } = command
       const next = {
@@ -150,7 +153,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         topicsLeft: me.topicsLeft - 1,
         ...(!me.moderator && isHiddenUntilVoting(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
       }
-      if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withTopic(view, me, command) }
+      if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withProposedTopic(view, me, command) }
       // A new topic whose text is still secret may arrive in the shared view before `me` brings its text.
       return next.secrets && !me.topics.includes(id) ? { me: next, view } : state
     }
@@ -164,7 +167,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     case 'offer-intro':
       return { me, view: withTopicChange(view, command.topicId, { introducerId: me.id }) }
     case 'withdraw-intro':
-      return { me, view: withoutIntro(view, command.topicId) }
+      return { me, view: withoutTopicIntroducer(view, command.topicId) }
     case 'withdraw-topic':
       return withTopicWithdrawn(view, me, command.topicId)
     case 'move-topic':
@@ -177,8 +180,12 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
       const { id, topicId, kind, text } = command
       if (view.lines.some((line) => line.id === id)) return state
       // The line's topic may have been merged into another since.
-      const under = situationOfView(state).topic(topicId)?.mergedInto ?? topicId
-      const shown = { text: lineTextOn(view, topicId, text), authorId: me.id, ...assignmentOf(view, command) }
+      const under = buildSituationFromView(state).topic(topicId)?.mergedInto ?? topicId
+      const shown = {
+        text: visibleLineTextOf(view, topicId, text),
+        authorId: me.id,
+        ...ownerAndDueDateOf(view, command),
+      }
       const line: LineView = { id, topicId: under, kind, ...shown, pending: true }
       return { me: { ...me, linesLeft: me.linesLeft - 1 }, view: { ...view, lines: [...view.lines, line] } }
     }
@@ -188,7 +195,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         if (line.id !== lineId) return line
         const { ownerId: _owner, due: _due, ...rest } = line
         const shown = line.text === SECRET_TEXT ? SECRET_TEXT : text
-        return { ...rest, kind, text: shown, ...assignmentOf(view, command), pending: true }
+        return { ...rest, kind, text: shown, ...ownerAndDueDateOf(view, command), pending: true }
       }
       return { me, view: { ...view, lines: view.lines.map(edited) } }
     }
@@ -200,7 +207,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     }
     case 'hide':
     case 'restore':
-      return { me, view: withHidden(view, command.what, command.targetId, command.type === 'hide') }
+      return { me, view: withItemHidden(view, command.what, command.targetId, command.type === 'hide') }
     default:
       return unchanged(state, command)
   }
@@ -222,7 +229,7 @@ function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }
 }
 
 /** Raises or lowers a hand. A raised hand is shown last in the queue until the server sends its place. */
-function withHand(view: BoardView, id: Id, up: boolean): BoardView {
+function withHandRaisedOrLowered(view: BoardView, id: Id, up: boolean): BoardView {
   const last = view.people.reduce((most, { hand = 0 }) => Math.max(most, hand), 0)
   const people: BoardView['people'] = view.people.map((person) => {
     if (person.id !== id) return person
@@ -233,7 +240,7 @@ function withHand(view: BoardView, id: Id, up: boolean): BoardView {
 }
 
 /** Marks a topic, line or person as hidden or not. The text stays, since the sender is a moderator. */
-function withHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
+function withItemHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
   const update = <T extends { id: Id; hidden?: true }>(list: T[]): T[] =>
     list.map((item) => {
       if (item.id !== id) return item
@@ -245,7 +252,7 @@ function withHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): B
   return withClosingRound({ ...view, lines: update(view.lines) }, update(view.closing ?? []))
 }
 
-function assignmentOf(
+function ownerAndDueDateOf(
   { settings }: BoardView,
   { ownerId, due }: { ownerId?: Id | null; due?: string | null },
 ): Pick<LineView, 'ownerId' | 'due'> {
@@ -253,7 +260,7 @@ function assignmentOf(
 }
 
 /** Adds a proposed topic after the open ones, and before the parked and discussed ones. */
-function withTopic(view: BoardView, me: Me, command: Extract<BoardCommand, { type: 'propose' }>): BoardView {
+function withProposedTopic(view: BoardView, me: Me, command: Extract<BoardCommand, { type: 'propose' }>): BoardView {
   const secret = !me.moderator && isHiddenUntilVoting(view)
   const unnamed = command.anonymous || secret || view.settings.chathamHouse
   const named = !unnamed && (me.moderator || !authorsAreHidden(view))
@@ -312,7 +319,7 @@ function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
  * The text of a line as the view shows it: notes on a secret topic are secret too. Merged topics are checked one by
  * one, since a carried-over topic, which is public, may have been merged into a secret one.
  */
-function lineTextOn(view: BoardView, topicId: Id, text: string): string {
+function visibleLineTextOf(view: BoardView, topicId: Id, text: string): string {
   const secret = view.topics.some(({ id, merged, ...topic }) =>
     id === topicId ? topic.secret : merged?.some((other) => other.id === topicId && other.title === SECRET_TEXT),
   )
@@ -334,7 +341,7 @@ function withoutOwnHiddenTexts({ hidden, ...me }: Me, ids: readonly Id[]): Me {
  * Updates a topic's vote count, if counts are shown. Does not reorder the topics, so they don't move while people
  * click.
  */
-function withVotes(view: BoardView, topicId: Id, by: 1 | -1): BoardView {
+function withVoteCountChanged(view: BoardView, topicId: Id, by: 1 | -1): BoardView {
   const votes = view.topics.find((topic) => topic.id === topicId)?.votes
   return votes === undefined ? view : withTopicChange(view, topicId, { votes: votes + by })
 }
@@ -344,7 +351,7 @@ function withTopicChange(view: BoardView, topicId: Id, change: Partial<TopicView
   return { ...view, topics }
 }
 
-function withoutIntro(view: BoardView, topicId: Id): BoardView {
+function withoutTopicIntroducer(view: BoardView, topicId: Id): BoardView {
   const topics = view.topics.map((topic) => {
     if (topic.id !== topicId) return topic
     const { introducerId: _introducer, ...rest } = topic
@@ -378,7 +385,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
  */
 function withTableChosen(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
-  const left = moves ? withThumb(withHand(view, me.id, false), me, null) : { view, me }
+  const left = moves ? withThumb(withHandRaisedOrLowered(view, me.id, false), me, null) : { view, me }
   const people = left.view.people.map((person) => (person.id === me.id ? { ...person, table } : person))
   return { me: left.me, view: { ...left.view, people } }
 }

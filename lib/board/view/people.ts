@@ -19,7 +19,11 @@ export function viewPeople({ participants, settings }: Board, kind: ViewKind, se
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
   const key = `${kind} ${seated} ${settings.chathamHouse}` as const
-  views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : peopleOf)([...participants.values()], kind, seated)
+  views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : buildParticipantViews)(
+    [...participants.values()],
+    kind,
+    seated,
+  )
   return views[key]
 }
 
@@ -29,17 +33,17 @@ export function viewPeople({ participants, settings }: Board, kind: ViewKind, se
  */
 function peopleUnderChathamHouse(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)
-  const { people, removed, ...counts } = peopleOf(shown, kind, seated)
+  const { people, removed, ...counts } = buildParticipantViews(shown, kind, seated)
   return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
 }
 
 const alphabet = new Intl.Collator('en')
 const byName = (a: PersonView, b: PersonView) => alphabet.compare(a.name, b.name)
 
-function peopleOf(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
+function buildParticipantViews(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const people = participants.filter((participant) => participant.removedAt === null)
   const removed = participants.filter(isRemovedByModerator)
-  const hands = handPositionsOf(people)
+  const hands = raisedHandQueuePositionsOf(people)
   const names = kind === 'public' ? null : numberDuplicateNames(participants)
   const shown = ({ id, name, personId, hidden, moderates, table }: Participant): PersonView => {
     const hand = hands.get(id) ?? 0
@@ -81,7 +85,7 @@ function numberDuplicateNames(participants: readonly Participant[]): ReadonlyMap
 }
 
 /** Each raised hand's place at its table: people who have not spoken come first, then those who have waited longest. */
-function handPositionsOf(people: readonly Participant[]): ReadonlyMap<Id, number> {
+function raisedHandQueuePositionsOf(people: readonly Participant[]): ReadonlyMap<Id, number> {
   const up = people
     .filter(({ handAt }) => handAt !== null)
     .toSorted((a, b) => a.spoke - b.spoke || (a.handAt ?? 0) - (b.handAt ?? 0))

@@ -97,25 +97,25 @@ const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
 export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
-  if (board.stage === 'closed') return closingCommand(board, id, random)
+  if (board.stage === 'closed') return simulateTakeawayOrRating(board, id, random)
   if (board.tableCount > 1 && me.table === null) return { type: 'sit', table: emptiestTable(board) }
   if (board.phase === 'discussing')
-    return tableControlCommand(board, tableNumberOf(me)) ?? discussionCommand(board, id, random)
+    return simulateStartOrFinishTopic(board, tableNumberOf(me)) ?? simulateDiscussion(board, id, random)
   const wantsToVote = board.voting && (board.phase === 'voting' || random() < 0.3)
-  return wantsToVote ? votingCommand(board, id, random) : proposeCommand(board, id, random)
+  return wantsToVote ? simulateVoting(board, id, random) : simulateTopicProposal(board, id, random)
 }
 
 function pick<T>(from: readonly T[], random: () => number): T | undefined {
   return from[Math.floor(random() * from.length)]
 }
 
-function closingCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function simulateTakeawayOrRating(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const text = takeaways[simulatedIds.indexOf(id)]
   if (text && !findClosingTakeaway(board, id)) return { type: 'set-takeaway', text }
   return board.participants.get(id)?.rating === null ? { type: 'rate', value: 3 + Math.floor(random() * 3) } : null
 }
 
-function proposeCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function simulateTopicProposal(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   if (!board.proposing || board.topics.size >= maxTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
   const topic = pick(
@@ -128,7 +128,7 @@ function proposeCommand(board: Board, id: Id, random: () => number): SimulatedCo
   return { type: 'propose', title, details, ...(random() < 0.15 && { anonymous: true as const }) }
 }
 
-function votingCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function simulateVoting(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (votesSpent(board, id) >= board.settings.votesEach) return me?.done ? null : { type: 'set-done', done: true }
   const given = board.ballots.get(id)
@@ -149,7 +149,7 @@ function emptiestTable(board: Board): number {
  * The command that starts or finishes a topic at a table of simulated people, if one is due. Null for the moderator's
  * table.
  */
-function tableControlCommand(board: Board, table: number): SimulatedCommand | null {
+function simulateStartOrFinishTopic(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)
   const round = thumbVoteAtTable(board, table)
@@ -162,7 +162,7 @@ function tableControlCommand(board: Board, table: number): SimulatedCommand | nu
   return topicId ? { type: 'start-topic', topicId, table } : null
 }
 
-function discussionCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
+function simulateDiscussion(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const table = tableNumberOf(board.participants.get(id))
   const { current } = tableOf(board, table)
   if (!current) return null
@@ -175,7 +175,7 @@ function discussionCommand(board: Board, id: Id, random: () => number): Simulate
   }
   const under = [...board.lines.values()].filter(({ topicId }) => topicId === current.topicId)
   const chance = random()
-  if (chance < 0.12 && under.length < maxLines) return addLineCommand(board, current.topicId, random)
+  if (chance < 0.12 && under.length < maxLines) return simulateAddingLine(board, current.topicId, random)
   const raised = board.participants.get(id)?.handAt != null
   const hands = [...board.participants.values()].filter(
     (one) => one.handAt !== null && tableNumberOf(one) === table,
@@ -185,7 +185,7 @@ function discussionCommand(board: Board, id: Id, random: () => number): Simulate
     : null
 }
 
-function addLineCommand(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
+function simulateAddingLine(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
   const known = new Set([...board.lines.values()].map(({ text }) => text))
   const line = pick(
     lines.filter(([, text]) => !known.has(text)),

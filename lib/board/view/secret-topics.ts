@@ -9,7 +9,7 @@ export function ownSecretTopicsOf(
   board: Pick<Board, 'stage' | 'settings' | 'topics'>,
   authorId: Id,
 ): OwnSecret[] | null {
-  const own = isHiddenUntilVoting(board) ? byAuthor(board.topics).get(authorId) : undefined
+  const own = isHiddenUntilVoting(board) ? groupTopicsByAuthor(board.topics).get(authorId) : undefined
   return own?.map(({ id, title, details }) => ({ id, title, details })) ?? null
 }
 
@@ -21,7 +21,7 @@ export function secretTopicsKey(board: Pick<Board, 'stage' | 'settings' | 'topic
 // Each author's topics, cached per board state, since they are looked up for every connected client.
 const cache = new WeakMap<Board['topics'], ReadonlyMap<Id, Topic[]>>()
 
-function byAuthor(topics: Board['topics']): ReadonlyMap<Id, Topic[]> {
+function groupTopicsByAuthor(topics: Board['topics']): ReadonlyMap<Id, Topic[]> {
   const cached = cache.get(topics)
   if (cached) return cached
   // Not `Map.groupBy`: the practice board runs this in browsers, and Safari has it only since 17.4.

@@ -34,7 +34,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   const named = seesNames(board, kind)
   const unnamed = board.settings.chathamHouse || (!moderator && (secret || authorsAreHidden(board)))
   const status = cancelled && topic.status === 'discussing' ? 'open' : topic.status
-  const all = { id, ...textsOf(topic, secret), status, position, spentMs, continued, discussedOrder }
+  const all = { id, ...visibleTitleAndDetailsOf(topic, secret), status, position, spentMs, continued, discussedOrder }
   const shown: TopicView = maskIfHidden(all, topic.hidden, moderator)
   if (secret) shown.secret = true
   if (topic.anonymous) shown.anonymous = true
@@ -53,7 +53,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   if (others.length > 0)
     shown.merged = others.map((other) =>
       maskIfHidden(
-        { id: other.id, ...textsOf(other, !moderator && isHiddenUntilVoting(board, other)) },
+        { id: other.id, ...visibleTitleAndDetailsOf(other, !moderator && isHiddenUntilVoting(board, other)) },
         other.hidden,
         moderator,
       ),
@@ -67,7 +67,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   return shown
 }
 
-function textsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
+function visibleTitleAndDetailsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
   return secret ? { title: SECRET_TEXT, details: '' } : { title, details }
 }
 

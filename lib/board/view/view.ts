@@ -79,7 +79,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
     removed: participant.removedAt !== null,
     votes,
     votesLeft: Math.max(0, board.settings.votesEach - votesSpent(board, participantId)),
-    released: votesReleasedByMerges(board, participantId),
+    released: votesRefundedByMerges(board, participantId),
     done: participant.done,
     topicsLeft: remainingTopicQuotaOf(board, participantId, moderator),
     linesLeft: remainingLineQuotaOf(board, participantId, moderator),
@@ -93,7 +93,7 @@ export function privateView(board: Board, participantId: Id, moderator: boolean)
   }
 }
 
-function votesReleasedByMerges(board: Board, participantId: Id): Me['released'] {
+function votesRefundedByMerges(board: Board, participantId: Id): Me['released'] {
   return [...board.topics.values()].flatMap(({ id: topicId, mergedInto: intoId }) => {
     const votes = board.merged.get(topicId)?.get(participantId)?.released ?? 0
     return votes > 0 && intoId ? [{ topicId, intoId, votes }] : []
