@@ -34,25 +34,29 @@ export class CommandRateLimiter {
     // Without a session or guest cookie only joining is possible, which is limited by IP address.
     if (who === null) return ok(null)
     const key = `${boardId} ${who}`
-    const atOnce = await consumeOrRefuse(
+    const atOnce = await consumeRateLimitOrRefuse(
       this.#burst,
       `${key} ${isRetry ? 'again' : 'new'}`,
       'That was a lot at once. Please wait a moment.',
     )
     if (!atOnce.ok || isRetry) return atOnce
-    const spread = await consumeOrRefuse(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
+    const spread = await consumeRateLimitOrRefuse(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
     if (!spread.ok || sessionId !== null) return spread
     const message = 'Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.'
     const from = request.type === 'command' ? request.from : undefined
     const near =
       from === undefined
         ? spread
-        : await consumeOrRefuse(this.#guestsPerAddress, `${boardId} ${rateLimitKeyOf(from)}`, message)
-    return near.ok ? consumeOrRefuse(this.#guests, boardId, message) : near
+        : await consumeRateLimitOrRefuse(this.#guestsPerAddress, `${boardId} ${rateLimitKeyOf(from)}`, message)
+    return near.ok ? consumeRateLimitOrRefuse(this.#guests, boardId, message) : near
   }
 }
 
-async function consumeOrRefuse(limiter: RateLimiterMemory, key: string, message: string): Promise<Result<null>> {
+async function consumeRateLimitOrRefuse(
+  limiter: RateLimiterMemory,
+  key: string,
+  message: string,
+): Promise<Result<null>> {
   try {
     await limiter.consume(key)
     return ok(null)
