@@ -44,7 +44,7 @@ const prodId = { company: 'Quorum', product: 'Quorum', language: 'EN' }
 const withFinalCrlf = (text: string) => `${text.trimEnd()}\r\n`
 
 /** The fields that invitations and feeds have in common. Times are UTC, so no VTIMEZONE is needed. */
-function fieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEventData {
+function commonICalendarFieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEventData {
   return {
     id: event.uid,
     sequence: event.sequence,
@@ -63,7 +63,7 @@ function fieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEventData {
 /** An event as iCalendar text (RFC 5545, RFC 5546). */
 export function toICalendar(message: CalendarMessage, event: CalendarEvent, organizer: CalendarPerson): string {
   const calendar = ical({ prodId, method: ICalCalendarMethod[message.method] })
-  const entry = calendar.createEvent({ ...fieldsOf(event), status: statusOf(message, event), organizer })
+  const entry = calendar.createEvent({ ...commonICalendarFieldsOf(event), status: statusOf(message, event), organizer })
   if (message.method !== 'PUBLISH')
     entry.createAttendee({
       ...message.attendee,
@@ -88,7 +88,7 @@ export function toCalendarFeed(name: string, events: readonly FeedEvent[], organ
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })
   for (const event of events)
     calendar.createEvent({
-      ...fieldsOf(event),
+      ...commonICalendarFieldsOf(event),
       lastModified: event.stampedAt,
       status: event.cancelled
         ? ICalEventStatus.CANCELLED
