@@ -19,7 +19,7 @@ import { printStep, runCommand } from './steps.ts'
 await runCommand(async (lifecycle) => {
   requireExistingSite(await checkEnvironment())
   const env = await connectDatabase(lifecycle)
-  await lifecycle.open(() => requirePeople(env))
+  await lifecycle.open(() => refuseDatabaseWithoutPeople(env))
   const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)
   const { file, rows, bytes } = await lifecycle.open(() => saveBackup(folder, env.directUrl))
   printStep(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
@@ -32,7 +32,7 @@ await runCommand(async (lifecycle) => {
 })
 
 /** Refuses a database without people, which is probably the wrong one: every site has at least an organizer. */
-async function requirePeople(env: Env): Promise<void> {
+async function refuseDatabaseWithoutPeople(env: Env): Promise<void> {
   const client = newClient(env.directUrl, 'quorum-backup')
   await client.connect()
   try {

@@ -44,13 +44,13 @@ export function isNewDataFolder(folder: string): boolean {
 export function dataFolderIdentityOf(folder: string): { instance: string; secret: string } {
   mkdirSync(folder, { recursive: true })
   return {
-    instance: readOrCreate(join(folder, 'id'), () => randomBytes(4).toString('hex'), 0o644),
-    secret: readOrCreate(join(folder, 'secret'), () => randomBytes(32).toString('base64url'), 0o600),
+    instance: readOrCreateFile(join(folder, 'id'), () => randomBytes(4).toString('hex'), 0o644),
+    secret: readOrCreateFile(join(folder, 'secret'), () => randomBytes(32).toString('base64url'), 0o600),
   }
 }
 
 /** Reads a file, first creating it atomically from `make()` if it is missing or was left empty by a system crash. */
-function readOrCreate(file: string, make: () => string, mode: number): string {
+function readOrCreateFile(file: string, make: () => string, mode: number): string {
   try {
     const stored = readFileSync(file, 'utf8')
     if (stored !== '') return stored

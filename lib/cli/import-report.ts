@@ -26,21 +26,21 @@ export const meansOptionHint =
 export function formatReport(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
   const lines = [
-    ...(isPeople ? peopleLines(report) : itemLines(report, options)),
+    ...(isPeople ? formatPeopleReport(report) : formatImportedItems(report, options)),
     ...(usesSite ? outcomes.map((outcome) => `${outcomeLabels[outcome]}: ${report.counts[outcome]}`) : []),
-    options.dryRun ? 'This was a dry run. Nothing was changed.' : summaryLine(report, options, isPeople),
+    options.dryRun ? 'This was a dry run. Nothing was changed.' : formatImportSummary(report, options, isPeople),
   ]
   // Removes control characters, so that an imported file cannot send escape sequences to the terminal.
   return lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n')
 }
 
-function summaryLine({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
+function formatImportSummary({ counts, added }: Report, { consent }: ImportOptions, isPeople: boolean): string {
   if (isPeople && consent === 'ask')
     return `The site emails your request to ${formatPeopleCount(counts.new)} while it runs.`
   return `Imported ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'nothing new'}. No email was sent.`
 }
 
-function peopleLines({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {
+function formatPeopleReport({ found, problems, headers, columns, statusColumns, undecided, rows }: Report): string[] {
   return [
     `Found ${formatPeopleCount(found.people)}.`,
     ...columnKinds
@@ -64,7 +64,7 @@ function peopleLines({ found, problems, headers, columns, statusColumns, undecid
  * The report's lines about imported events, notes and other items. A dry run lists each new item; a real import lists
  * only those with a remark (`note`).
  */
-function itemLines(
+function formatImportedItems(
   { canReplaceLinks, items, added, problems, boards: [board] }: Report,
   { dryRun }: ImportOptions,
 ): string[] {

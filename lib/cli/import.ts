@@ -42,7 +42,9 @@ await runCommand(async (lifecycle) => {
     const usesSite =
       !options.dryRun || options.consent !== undefined || values.event !== undefined || values.compare === true
     const report = valueOrThrow(
-      await (usesSite ? runOnSite(lifecycle, source, options, values.event) : runWithoutSite(source, options)),
+      await (usesSite
+        ? runImportOnSite(lifecycle, source, options, values.event)
+        : dryRunImportWithoutDatabase(source, options)),
     )
     const questions = report.questions.map(({ name, message, ...origin }) => ({
       ...origin,
@@ -84,7 +86,7 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
     ...{ dryRun: values['dry-run'], timeZone: values['time-zone'], replaceTexts: values['replace-texts'] },
     replaceLinks: values['replace-links'],
     columns: Object.fromEntries(pairs.map(([kind, column]) => [kind, Number(column)])),
-    meanings: values.means?.map(parseMeansOption),
+    meanings: values.means?.map(parseColumnMeaningOption),
     as: values.as?.map((pair) => ({
       path: pair.slice(0, Math.max(0, pair.lastIndexOf('='))),
       kind: pair.split('=').at(-1),
@@ -94,13 +96,13 @@ function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOp
   return options.data
 }
 
-function parseMeansOption(flag: string): object {
+function parseColumnMeaningOption(flag: string): object {
   const [, column, value, means] = /^(\d+)(?::(.*))?=([^=]*)$/s.exec(flag) ?? []
   if (!column) throw new Refusal(`We can’t read --means ${flag}. ${meansOptionHint}`)
   return { column: Number(column), value, means }
 }
 
-async function runWithoutSite(source: Source, options: ImportOptions): Promise<Result<Report>> {
+async function dryRunImportWithoutDatabase(source: Source, options: ImportOptions): Promise<Result<Report>> {
   const plan = await readFilesIntoPlan(source, options, { now: new Date(), timeZone: 'UTC' }, progressPrinter())
   return plan.ok ? ok(reportOf(plan.value)) : plan
 }
@@ -109,7 +111,7 @@ async function runWithoutSite(source: Source, options: ImportOptions): Promise<R
  * Imports into the site. Loads the database code lazily, so that a dry run starts quickly and works before the first
  * build.
  */
-async function runOnSite(
+async function runImportOnSite(
   lifecycle: Lifecycle,
   source: Source,
   options: ImportOptions,

@@ -33,7 +33,8 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   const build = await lifecycle.open(ensureBuild)
   const files: Files = new Map()
-  for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml}', { cwd: root })) addSource(files, path)
+  for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml}', { cwd: root }))
+    addSourceFileToPackage(files, path)
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }
   const imports = { '#lib/*': './lib/*.js', '#prisma/*': './prisma/*.js' }
   const manifest = { name: 'quorum-site', version, private: true, type: 'module', imports }
@@ -68,7 +69,7 @@ function writePackageFile(path: string, content: Buffer | string): void {
 }
 
 /** Adds a source file. TypeScript is converted to JavaScript. */
-function addSource(files: Files, path: string): void {
+function addSourceFileToPackage(files: Files, path: string): void {
   const text = readFileSync(join(root, path), 'utf8')
   const relativeImport = /(\b(?:from|import)[\s(]*)(['"])(\.[^'"]*)\.ts\2/g
   const script = () => stripTypeScriptTypes(text).replace(relativeImport, '$1$2$3.js$2')

@@ -8,7 +8,7 @@ import { printStep, runCommand } from './steps.ts'
 // npm run seed: loads the sample community. npm run seed -- --empty "Name": creates an empty community.
 
 await runCommand(async (lifecycle) => {
-  const name = readCommunityName()
+  const name = readCommunityNameArgument()
   const { mode } = await checkEnvironment()
   if (mode === 'production' && name === undefined) {
     throw new Refusal(
@@ -22,7 +22,7 @@ await runCommand(async (lifecycle) => {
   printStep(name === undefined ? 'sample community is loaded' : `${name} is ready, without events or people`)
 })
 
-function readCommunityName(): string | undefined {
+function readCommunityNameArgument(): string | undefined {
   const usage = `${commandLine('seed')}, or ${commandLine('seed', '--empty "Name of the community"')}`
   try {
     const { empty } = parseArgs({ options: { empty: { type: 'string' } } }).values
