@@ -15,7 +15,7 @@ const newline = /[\n\r]/
  * @type {(text: string) => Record<string, string>}
  */
 export function readEnvironmentText(text) {
-  const assignments = readEntries(text).filter((entry) => entry.value !== null)
+  const assignments = parseEnvFileLines(text).filter((entry) => entry.value !== null)
   return Object.fromEntries(
     assignments.filter(({ name }) => /^[A-Za-z_]\w*$/.test(name)).map(({ name, value }) => [name, value]),
   )
@@ -35,7 +35,7 @@ export function decodeFile(bytes) {
  * @type {(text: string, settings: readonly string[]) => string[]}
  */
 export function envFileWarningsOf(text, settings) {
-  return readEntries(text).flatMap((entry) => {
+  return parseEnvFileLines(text).flatMap((entry) => {
     const warning =
       settings.includes(entry.name) && entry.value !== null
         ? warningAboutValue(entry)
@@ -79,7 +79,7 @@ function warningAboutName({ name, value }, settings) {
  * Every line that is not blank or a comment, with its number. `value` is null if it has no `=`.
  * @type {(text: string) => Entry[]}
  */
-function readEntries(text) {
+function parseEnvFileLines(text) {
   const entries = []
   let at = 0
   let line = 1
@@ -119,7 +119,7 @@ function readValue(characters, from) {
     const character = characters.charAt(at)
     if (newline.test(character)) break
     if (!plain && (character === "'" || character === '"')) {
-      const quoted = readQuoted(characters, at + 1, character)
+      const quoted = parseQuotedValue(characters, at + 1, character)
       value += quoted.text
       trimmedLength = value.length
       at = quoted.end
@@ -139,7 +139,7 @@ function readValue(characters, from) {
 }
 
 /** @type {(characters: string, from: number, quote: string) => { text: string, end: number }} */
-function readQuoted(characters, from, quote) {
+function parseQuotedValue(characters, from, quote) {
   let text = ''
   let at = from
   for (; at < characters.length && characters[at] !== quote; at += 1) {

@@ -52,7 +52,7 @@ export function resolveSettings(command, args, env, place) {
         `Some settings are missing or invalid:\n${problems.map((problem) => `  - ${problem}`).join('\n')}`,
       )
   }
-  if (siteCommands.includes(command)) requireSiteOwner(commandLineOf(command, place), resolved, place.home)
+  if (siteCommands.includes(command)) refuseRootIfSiteHasAccount(commandLineOf(command, place), resolved, place.home)
   return { args: rest, env: resolved }
 }
 
@@ -66,7 +66,7 @@ const commandLineOf = (command, { call = 'npm run' }) => `${call} ${command}`
  * Refuses to run as root if the site has an account of its own, which could not read files created by root.
  * @type {(call: string, env: Env, home: string) => void}
  */
-function requireSiteOwner(call, { QUORUM_DATA: data }, home) {
+function refuseRootIfSiteHasAccount(call, { QUORUM_DATA: data }, home) {
   const made = data ? statSync(join(resolve(home, data), 'id'), { throwIfNoEntry: false }) : undefined
   if (process.getuid?.() !== 0 || !made || made.uid === 0) return
   const account = accountNameOf(made.uid)
@@ -95,7 +95,7 @@ function extractEnvFileOption(args) {
  * @type {(file: string) => Env}
  */
 function readSettings(file) {
-  return pickSettings(readEnvironmentText(readText(file)))
+  return pickSettings(readEnvironmentText(readSettingsFileText(file)))
 }
 
 /**
@@ -103,7 +103,7 @@ function readSettings(file) {
  * @type {(file: string, warn: Warn) => Env}
  */
 function readEnvFileOption(file, warn) {
-  const text = readText(file)
+  const text = readSettingsFileText(file)
   if (text.includes('\0') || text.startsWith('{\\rtf')) throw new SettingsError(`Save ${file} as plain text in UTF-8.`)
   const warnings = envFileWarningsOf(text, environmentNames)
   for (const warning of warnings) warn(`Warning: ${file}, ${warning}`)
@@ -141,7 +141,7 @@ function isEnvFileApplied(file, resolved) {
 }
 
 /** @type {(file: string) => string} */
-function readText(file) {
+function readSettingsFileText(file) {
   try {
     return decodeFile(readFileSync(file))
   } catch (error) {
@@ -163,7 +163,7 @@ const pickSettings = (values) =>
 /** @type {(call: string, env: Env, place: Place) => Env} */
 function findSiteSettings(call, env, { home, units = '/etc/systemd/system' }) {
   if (env.SITE_URL || env.DATABASE_URL) return {}
-  const sites = readSiteRecords(home).filter(
+  const sites = readStartedSites(home).filter(
     ({ data, port }) =>
       (!env.QUORUM_DATA || resolve(home, env.QUORUM_DATA) === data) && (!env.PORT || Number(env.PORT) === port),
   )
@@ -191,7 +191,7 @@ function findSiteSettings(call, env, { home, units = '/etc/systemd/system' }) {
  * The sites that were started from this folder, latest first, as recorded by lib/cli/serve/running.ts.
  * @type {(home: string) => { data: string, port: number, signature: string, settings: string[] }[]}
  */
-function readSiteRecords(home) {
+function readStartedSites(home) {
   const folder = join(home, '.data', 'sites')
   if (!existsSync(folder)) return []
   return readdirSync(folder)
