@@ -30,7 +30,7 @@ export async function ensurePrismaClient(): Promise<void> {
   await withBuildLock('generate', async () => {
     const hash = hashOfFiles(root, ['prisma/schema', 'prisma.config.ts', 'package-lock.json'])
     const stamp = join(root, GENERATED, '.stamp')
-    if (stampMatches(stamp, hash)) return
+    if (stampFileMatchesHash(stamp, hash)) return
     await runToolOrThrow(['prisma', 'generate'], 'The Prisma client could not be made.')
     writeFileSync(stamp, hash)
   })
@@ -95,7 +95,7 @@ function currentSourcesHash(): string {
   return hashOfFiles(root, [...SOURCES, ...CONFIGS], [GENERATED])
 }
 
-function stampMatches(stamp: string, hash: string): boolean {
+function stampFileMatchesHash(stamp: string, hash: string): boolean {
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === hash
 }
 

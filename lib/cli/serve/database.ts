@@ -28,7 +28,7 @@ export async function superviseDatabase(folder: string): Promise<SupervisedDatab
     }
   }
   const timer = setInterval(() => {
-    if (!isAlive(current.pid)) restarting ??= restart()
+    if (!isProcessAlive(current.pid)) restarting ??= restart()
   }, CHECK_INTERVAL_MS)
   timer.unref()
   const { url, port, version, reused } = current
@@ -40,7 +40,7 @@ export async function superviseDatabase(folder: string): Promise<SupervisedDatab
   return { url, port, version, reused, stop }
 }
 
-function isAlive(pid: number): boolean {
+function isProcessAlive(pid: number): boolean {
   try {
     process.kill(pid, 0)
     return true

@@ -33,7 +33,7 @@ export function registerRunningSite(port: number, build: string): () => void {
   mkdirSync(dataFolder(modeOf(process.env)), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, JSON.stringify(site))
   renameSync(`${file}.${process.pid}`, file)
-  if (supervisor) recordSiteForCommands(site.signature, port)
+  if (supervisor) saveSiteInfoForCli(site.signature, port)
   return () => {
     if (findRunningSite(port)?.signature === site.signature) rmSync(file, { force: true })
   }
@@ -43,7 +43,7 @@ export function registerRunningSite(port: number, build: string): () => void {
  * Records the site for later commands that lack its settings (bootstrap/settings.mjs). Stores setting names, never
  * values.
  */
-function recordSiteForCommands(signature: string, port: number): void {
+function saveSiteInfoForCli(signature: string, port: number): void {
   const settings = environmentNames.filter((name) => process.env[name])
   const folder = join(home, '.data', 'sites')
   mkdirSync(folder, { recursive: true })
