@@ -91,7 +91,7 @@ const cityPart = (name: string) => normalizeName(name.split('/').at(-1) ?? name)
 const zoneGroupByName = new Map(rawTimeZones.flatMap((group) => group.group.map((name) => [name, group] as const)))
 
 /** The zones with this abbreviation or common name: "EST", "EDT", "ET", "Eastern Time". */
-function zonesNamed(typed: string): typeof rawTimeZones {
+function findZonesByCommonName(typed: string): typeof rawTimeZones {
   return rawTimeZones.filter(({ abbreviation, dstAbbreviation, alternativeName }) => {
     const allYear = abbreviation.replace(/ST$/, 'T')
     return [abbreviation, dstAbbreviation, allYear, alternativeName].some(
@@ -110,12 +110,12 @@ export function zoneOptions(): ZoneOption[] {
   const zones = timeZonesNames.filter((name) => name.includes('/') && supported.has(name))
   cachedOptions = [...new Set(['UTC', ...zonePlaces.keys(), ...zones])].map((value) => {
     const aliases = zonePlaces.get(value)
-    return { value, words: value === 'UTC' ? '' : searchTermsOf(value), ...(aliases && { aliases }) }
+    return { value, words: value === 'UTC' ? '' : timeZoneSearchTermsOf(value), ...(aliases && { aliases }) }
   })
   return cachedOptions
 }
 
-function searchTermsOf(zone: string): string {
+function timeZoneSearchTermsOf(zone: string): string {
   const group = zoneGroupByName.get(zone)
   if (!group) return ''
   const { name, alternativeName, countryName, abbreviation, dstAbbreviation, mainCities } = group
@@ -134,8 +134,8 @@ export function parseTimeZoneInput(typed: string): { zone: string } | { cities: 
   for (const [zone, places] of zonePlaces) if (places.some((place) => normalizeName(place) === wanted)) return { zone }
   // Abbreviations are tried before zone names: the zone "EST" has no daylight saving time, so in July it differs from
   // New York.
-  const [meant, ...others] = zonesNamed(wanted)
-  if (meant) return others.length === 0 ? { zone: meant.name } : { cities: suggestedCities([meant, ...others]) }
+  const [meant, ...others] = findZonesByCommonName(wanted)
+  if (meant) return others.length === 0 ? { zone: meant.name } : { cities: suggestTimeZoneCities([meant, ...others]) }
   const named = [...timeZonesNames, ...zoneGroupByName.keys()].find((name) => normalizeName(name) === wanted)
   if (named)
     return { zone: named.includes('/') ? canonicalZoneName(named) : (zoneGroupByName.get(named)?.name ?? named) }
@@ -146,7 +146,7 @@ export function parseTimeZoneInput(typed: string): { zone: string } | { cities: 
     [...mainCities, countryName].some((at) => normalizeName(at) === wanted),
   )
   const found = [...new Set(here.length > 0 ? here : near.map(({ name }) => name))]
-  if (found.length > 1) return { cities: suggestedCities(near) }
+  if (found.length > 1) return { cities: suggestTimeZoneCities(near) }
   if (found[0]) return { zone: found[0] }
   return isTimeZone(typed.trim()) ? { zone: typed.trim() } : { cities: [] }
 }
@@ -161,7 +161,7 @@ function canonicalZoneName(name: string): string {
  * Up to three cities to suggest. Zones with short aliases, such as "PST8PDT" or "Japan", come first: most people mean
  * those.
  */
-function suggestedCities(groups: typeof rawTimeZones): string[] {
+function suggestTimeZoneCities(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
     group.length + 10 * group.filter((name) => !name.includes('/')).length
   const sorted = groups.toSorted((one, other) => weight(other) - weight(one))

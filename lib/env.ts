@@ -100,13 +100,13 @@ export function readEnv(
       worker: given('WORKER') === 'apart' ? 'apart' : 'inside',
       backups: given('BACKUPS') === 'off' ? 'off' : 'daily',
       data: defaults?.data ?? null,
-      signInProviders: providersOf(source),
+      signInProviders: signInProvidersOf(source),
     },
   }
 }
 
 /** The configured sign-in providers, in the order of their buttons. */
-function providersOf(source: Record<string, string | undefined>): SignInProvider[] {
+function signInProvidersOf(source: Record<string, string | undefined>): SignInProvider[] {
   const providers: SignInProvider[] = []
   const client = (clientId?: string, clientSecret?: string) =>
     clientId && clientSecret ? { clientId, clientSecret } : null

@@ -31,7 +31,7 @@ const directionControlPair = /[\u202A\u202B\u202D\u202E\u2066-\u2068]([^\u202A-\
 const has = (pattern: RegExp, text: string): boolean => text.search(pattern) >= 0
 
 /** The text without invisible characters, except where a script or an emoji needs them. */
-function withoutInvisible(text: string): string {
+function withoutInvisibleCharacters(text: string): string {
   return text
     .replace(invisible, (_, kept?: string) => kept ?? '')
     .replace(straySelector, '')
@@ -125,7 +125,7 @@ export function label(what: string, max: number): z.ZodString {
     .refine(hasVisibleText, `${what} is missing.`)
     .refine((text) => isStorable(text, control), { error: invalidCharacterError(what, control) })
     .refine(
-      (text) => withoutInvisible(text) === text,
+      (text) => withoutInvisibleCharacters(text) === text,
       `${what} has an invisible character. Type it instead of pasting it.`,
     )
 }
@@ -140,7 +140,7 @@ export function prose(what: string, max: number, lines: 'one' | 'many' = 'many')
     .string(`${what} is missing.`)
     .overwrite((text) => {
       const broken = text.replace(/\r\n?/g, '\n').replace(/[\v\f\u0085\u2028\u2029]/g, lines === 'one' ? ' ' : '\n')
-      return withoutInvisible(withoutFormattingMarks(broken))
+      return withoutInvisibleCharacters(withoutFormattingMarks(broken))
     })
     .trim()
     .normalize('NFC')
@@ -169,7 +169,7 @@ const mailPattern =
 /** An email address, normalized for comparing, storing and sending: trimmed, lower case, domain in ASCII. */
 export const emailAddress = z
   .string('The email address is missing.')
-  .overwrite((text) => withAsciiDomain(withoutInvisible(withoutFormattingMarks(text)).trim()))
+  .overwrite((text) => withAsciiDomain(withoutInvisibleCharacters(withoutFormattingMarks(text)).trim()))
   .toLowerCase()
   .max(254, 'That email address is too long.')
   .pipe(z.email({ pattern: mailPattern, error: 'That doesn’t look like an email address.' }))
@@ -179,7 +179,7 @@ const longestUrl = 2000
 /** The schema of an http or https URL that a user enters. */
 export const webAddress = z
   .string('The web address is missing.')
-  .overwrite((text) => withoutInvisible(withoutFormattingMarks(text)))
+  .overwrite((text) => withoutInvisibleCharacters(withoutFormattingMarks(text)))
   .trim()
   .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
