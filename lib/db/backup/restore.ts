@@ -41,14 +41,19 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
     await applyMigrations(databaseUrl, head.migrations)
     await migrateJobQueueTables(databaseUrl)
     await client.query('BEGIN')
-    await loadTables(client, file, await listTablesToBackUp(client))
+    await restoreTables(client, file, await listTablesToBackUp(client))
     await client.query('COMMIT')
   })
   const migrated = await migrate(databaseUrl)
-  return { madeAt: head.madeAt, rows: end.rows, migrated, tokens: await withMigrationLock(databaseUrl, listTokens) }
+  return {
+    madeAt: head.madeAt,
+    rows: end.rows,
+    migrated,
+    tokens: await withMigrationLock(databaseUrl, listRestoredAccessTokens),
+  }
 }
 
-async function listTokens(client: Client): Promise<RestoredToken[]> {
+async function listRestoredAccessTokens(client: Client): Promise<RestoredToken[]> {
   const { rows } = await client.query<RestoredToken>(
     `SELECT t."name", p."email" AS "owner" FROM "AccessToken" t JOIN "Person" p ON p."id" = t."personId" ORDER BY 2, 1`,
   )
@@ -96,7 +101,7 @@ async function assertEmptyDatabase(client: Client, head: BackupHeader): Promise<
  * Loads all tables in one transaction. Foreign keys are dropped first and added again at the end, which checks all
  * rows.
  */
-async function loadTables(client: Client, file: string, known: TableHeader[]): Promise<void> {
+async function restoreTables(client: Client, file: string, known: TableHeader[]): Promise<void> {
   await client.query("SET LOCAL search_path = ''; SET LOCAL timezone = 'UTC'; SET LOCAL datestyle = 'ISO'")
   const { rows: keys } = await client.query<{ table: string; name: string; definition: string }>(
     `SELECT conrelid::regclass::text AS "table", quote_ident(conname) AS "name", pg_get_constraintdef(oid) AS "definition"
@@ -110,13 +115,13 @@ async function loadTables(client: Client, file: string, known: TableHeader[]): P
     let next = await lines.next()
     for (; 'table' in next; next = await lines.next()) {
       assertKnownTable(next, known, file)
-      await loadTable(client, lines, next)
+      await restoreTable(client, lines, next)
     }
     for (const { name, value } of next.sequences) await setSequence(client, name, value)
   } finally {
     await lines.close()
   }
-  await endSessionsAndLinks(client, known)
+  await revokeSessionsAndAuthLinks(client, known)
   // These two tables describe the machine that made the backup. Once they are empty, the worker makes a backup right
   // away.
   for (const { table } of known)
@@ -130,7 +135,7 @@ async function loadTables(client: Client, file: string, known: TableHeader[]): P
  * Ends all sessions, sign-in links and email-change links, so that the restore revives none that ended after the
  * backup. AddressChange rows are kept, because deleting a person looks up their former addresses there.
  */
-async function endSessionsAndLinks(client: Client, known: TableHeader[]): Promise<void> {
+async function revokeSessionsAndAuthLinks(client: Client, known: TableHeader[]): Promise<void> {
   await client.query('DELETE FROM public."Session"')
   for (const { table } of known)
     if (['public."SignInRequest"', 'public."AddressChange"'].includes(table))
@@ -152,7 +157,7 @@ async function setSequence(client: Client, name: string, value: string): Promise
   )
 }
 
-async function loadTable(client: Client, lines: BackupLines, { table, columns }: TableHeader): Promise<void> {
+async function restoreTable(client: Client, lines: BackupLines, { table, columns }: TableHeader): Promise<void> {
   await client.query(`ALTER TABLE ${table} DISABLE TRIGGER USER`)
   await pipeline(lines.rows(), client.query(copyFrom(`COPY ${table} (${columns.join(', ')}) FROM STDIN`)))
   await client.query(`ALTER TABLE ${table} ENABLE TRIGGER USER`)
