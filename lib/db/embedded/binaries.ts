@@ -33,7 +33,7 @@ export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Pro
       failure = `${error.message}\n\n`
     }
   }
-  const found = installedServers(folders).find((one) => (major ? one.major === major : one.major >= OLDEST_MAJOR))
+  const found = listInstalledPostgres(folders).find((one) => (major ? one.major === major : one.major >= OLDEST_MAJOR))
   if (found) return found.binaries
   const advice = major
     ? `This site's database was created by PostgreSQL ${major}, and no other version can open it. Install it ` +
@@ -55,7 +55,7 @@ export function postgresVersionOf({ postgres }: Binaries): string {
 }
 
 /** The installed servers, newest first. */
-function installedServers(folders: string[]): { binaries: Binaries; major: number }[] {
+function listInstalledPostgres(folders: string[]): { binaries: Binaries; major: number }[] {
   return [...(process.env.PATH ?? '').split(delimiter), ...globSync(folders)]
     .map(binariesIn)
     .filter(({ postgres }) => existsSync(postgres))

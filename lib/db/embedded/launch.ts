@@ -43,7 +43,7 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
   if (reachesPrograms && canEnterFolder(home, account)) return asAccount
   if (home === dataDir && canUseUserNamespaces(binaries))
     return { ...direct, prefix: UNSHARE, files: { uid: 0, gid: 0 } }
-  return reachesPrograms ? asAccount : { ...asAccount, binaries: await copyForAllAccounts(binaries, copies) }
+  return reachesPrograms ? asAccount : { ...asAccount, binaries: await copyBinariesForAllOsUsers(binaries, copies) }
 }
 
 /** The programs that can open this data folder's database, or create it. */
@@ -64,7 +64,7 @@ function databaseHomeOf(dataDir: string): string {
   throw new EmbeddedError(`The database folder ${home} is missing. Bring it back, or delete ${note} to start over.`)
 }
 
-async function copyForAllAccounts(binaries: Binaries, copies: string): Promise<Binaries> {
+async function copyBinariesForAllOsUsers(binaries: Binaries, copies: string): Promise<Binaries> {
   const problem = `PostgreSQL does not run as root, and no other account can reach ${binaries.postgres}.`
   const advice = 'Start as a normal user, or set DATABASE_URL.'
   if (binaries.postgres !== findProgram('postgresql')) throw new EmbeddedError(`${problem} ${advice}`)

@@ -60,7 +60,9 @@ export async function startPostmaster(
     if (attempt.pid) return { pid: attempt.pid, port }
     if (/could not create any TCP\/IP sockets|Address already in use/.test(attempt.log)) refused.add(port)
     else if (!/postmaster\.pid|shared memory block/.test(attempt.log) || Date.now() > end) {
-      throw new EmbeddedError(`PostgreSQL did not start: ${lastErrorOf(attempt.log)} (all of it: ${attempt.logFile})`)
+      throw new EmbeddedError(
+        `PostgreSQL did not start: ${lastErrorInLog(attempt.log)} (all of it: ${attempt.logFile})`,
+      )
     }
     await wait(100)
   }
@@ -159,7 +161,7 @@ function readLines(file: string): string[] {
   }
 }
 
-function lastErrorOf(log: string): string {
+function lastErrorInLog(log: string): string {
   const lines = log.trim().split('\n')
   return (lines.findLast((line) => /FATAL|ERROR|PANIC/.test(line)) ?? lines.at(-1) ?? '').replace(
     /^.*?(FATAL|ERROR|PANIC): +/,

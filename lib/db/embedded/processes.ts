@@ -27,7 +27,7 @@ export function isSignatureAlive(written: string): boolean {
  * Processes whose working directory is `folder`, as it is for a postmaster and its children. Undefined without /proc.
  */
 export function processesWorkingInFolder(folder: string): number[] | undefined {
-  return allProcessIds()?.filter((pid) => workingFolder(pid) === folder)
+  return allProcessIds()?.filter((pid) => workingFolderOfProcess(pid) === folder)
 }
 
 /** All process ids. Undefined without /proc. */
@@ -64,7 +64,7 @@ function commandLineOfProcess(pid: number): string[] {
   }
 }
 
-function workingFolder(pid: number): string | undefined {
+function workingFolderOfProcess(pid: number): string | undefined {
   try {
     return readlinkSync(`/proc/${pid}/cwd`)
   } catch {

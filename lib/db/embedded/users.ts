@@ -7,21 +7,21 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 
 /** Writes a marker file for this process, so that other processes don't stop the database while this one uses it. */
 export async function registerProcess(dataDir: string, key: string): Promise<void> {
-  await mkdir(markerFolderOf(dataDir), { recursive: true })
-  await writeFile(join(markerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), '')
+  await mkdir(processMarkerFolderOf(dataDir), { recursive: true })
+  await writeFile(join(processMarkerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), '')
 }
 
 /** Unregisters this process. Returns true if no other process uses the database. */
 export async function unregisterProcess(dataDir: string, key: string): Promise<boolean> {
-  await rm(join(markerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
+  await rm(join(processMarkerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
   let others = 0
-  for (const name of await readdir(markerFolderOf(dataDir))) {
+  for (const name of await readdir(processMarkerFolderOf(dataDir))) {
     if (isSignatureAlive(name.split('.')[0] ?? '')) others++
-    else await rm(join(markerFolderOf(dataDir), name), { force: true })
+    else await rm(join(processMarkerFolderOf(dataDir), name), { force: true })
   }
   return others === 0
 }
 
-function markerFolderOf(dataDir: string): string {
+function processMarkerFolderOf(dataDir: string): string {
   return join(dataDir, 'postgres-users')
 }
