@@ -11,11 +11,11 @@ const POLL_MS = 100
  */
 export async function getOrCreateInstallationId(offered: string, yieldMs = 0): Promise<string> {
   const end = performance.now() + yieldMs
-  while (performance.now() < end && (await hasSessionsButNoInstance())) await wait(POLL_MS)
+  while (performance.now() < end && (await hasSessionsButNoInstallationId())) await wait(POLL_MS)
   await db().installation.createMany({ data: [{ instance: offered }], skipDuplicates: true })
   return (await db().installation.findFirstOrThrow()).instance
 }
 
-async function hasSessionsButNoInstance(): Promise<boolean> {
+async function hasSessionsButNoInstallationId(): Promise<boolean> {
   return (await db().installation.count()) === 0 && (await db().session.findFirst({ select: { id: true } })) !== null
 }
