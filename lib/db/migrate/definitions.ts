@@ -42,10 +42,10 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
   await client.connect()
   try {
     await client.query('BEGIN')
-    const before = (await readCatalog(client)).reverse()
+    const before = (await listSqlFunctionsAndTriggers(client)).reverse()
     for (const { drop } of before) await client.query(`${drop} CASCADE`)
     for (const script of [['prisma/schema', tableChanges] as const, ...files]) await runSqlScript(client, script)
-    const after = await readCatalog(client)
+    const after = await listSqlFunctionsAndTriggers(client)
     const removed = before.filter(({ identity }) => !after.some((other) => other.identity === identity))
     const written = after.filter(({ create }) => !before.some((other) => other.create === create))
     return [
@@ -65,7 +65,7 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
  * Lists our SQL functions and triggers. First recreates each trigger from the definition that PostgreSQL prints,
  * because that changes how its condition is printed, and the texts are compared.
  */
-async function readCatalog(client: Client): Promise<Definition[]> {
+async function listSqlFunctionsAndTriggers(client: Client): Promise<Definition[]> {
   const { rows } = await client.query<Definition>(catalogQuery)
   for (const { drop, create } of rows) if (drop.startsWith('DROP TRIGGER')) await client.query(`${drop}; ${create}`)
   return (await client.query<Definition>(catalogQuery)).rows

@@ -108,13 +108,13 @@ export async function assertPrivileges(client: Client): Promise<void> {
   )
   const advice = rows[0] && missingPrivilegesAdvice(rows[0])
   if (advice) throw new DatabaseError(advice)
-  await assertTrigramsVisible(client)
+  await assertPgTrgmOnSearchPath(client)
 }
 
 /**
  * Checks that pg_trgm is on the role's search path. Managed databases often put it in a separate schema for extensions.
  */
-async function assertTrigramsVisible(client: Client): Promise<void> {
+async function assertPgTrgmOnSearchPath(client: Client): Promise<void> {
   const { rows } = await client.query<{ schema: string; role: string; database: string }>(
     `SELECT quote_ident(n.nspname) AS schema, quote_ident(current_user) AS role, quote_ident(current_database()) AS database
        FROM pg_extension e JOIN pg_namespace n ON n.oid = e.extnamespace

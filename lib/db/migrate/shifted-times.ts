@@ -46,22 +46,26 @@ const shiftedColumns: (readonly [table: string, column: string, condition?: stri
  * @throws DatabaseError if the earlier release still runs
  */
 export async function correctShiftedTimes(client: Client, serverZone: string): Promise<void> {
-  const events = await readEvents(client)
-  const samples = [...events, ...(await readSignIns(client))]
-  if (!samples.some(isShifted)) return
+  const events = await readEventTimeSamples(client)
+  const samples = [...events, ...(await readSignInTimeSamples(client))]
+  if (!samples.some(differsByZoneOffset)) return
   await assertOldReleaseStopped(client)
-  const zone = await findZone(client, samples, ['UTC', serverZone, ...new Set(events.map(({ timeZone }) => timeZone))])
+  const zone = await inferZoneFromTimeShifts(client, samples, [
+    'UTC',
+    serverZone,
+    ...new Set(events.map(({ timeZone }) => timeZone)),
+  ])
   await client.query('BEGIN; SET LOCAL statement_timeout = 0')
-  const shifted = events.filter(isShifted)
+  const shifted = events.filter(differsByZoneOffset)
   for (const { id, right, rightEnd } of shifted)
     await client.query('UPDATE "Event" SET "startsAt" = $2, "endsAt" = $3 WHERE "id" = $1', [id, right, rightEnd])
-  if (zone !== 'UTC') await correctColumns(client, zone)
+  if (zone !== 'UTC') await correctShiftedTimeColumns(client, zone)
   await client.query('COMMIT')
   log().info({ zone, events: shifted.length }, 'corrected times that were stored in the time zone of the database')
 }
 
 /** Whether the stored time differs from the correct one by an amount that could be a time zone offset. */
-function isShifted({ stored, right }: Sample): boolean {
+function differsByZoneOffset({ stored, right }: Sample): boolean {
   const minutes = Math.abs(stored.getTime() - right.getTime()) / 60_000
   return minutes > 0 && minutes <= 14 * 60 && minutes % 15 === 0
 }
@@ -71,7 +75,7 @@ type EventRow = Record<'id' | 'date' | 'timeZone', string> &
   Record<'startsAt' | 'endsAt', Date>
 
 /** Reads each event's stored start, and computes the correct one from its local date, time and zone (rule 7). */
-async function readEvents(client: Client): Promise<EventSample[]> {
+async function readEventTimeSamples(client: Client): Promise<EventSample[]> {
   const { rows } = await client.query<EventRow>(
     'SELECT "id", "date", "startTime", "endTime", "timeZone", "startsAt", "endsAt" FROM "Event"',
   )
@@ -90,7 +94,7 @@ async function readEvents(client: Client): Promise<EventSample[]> {
  * Reads the latest sign-in request's stored and correct creation time, for sites without events. The correct one is ten
  * minutes before its expiry, which the database's clock set.
  */
-async function readSignIns(client: Client): Promise<Sample[]> {
+async function readSignInTimeSamples(client: Client): Promise<Sample[]> {
   const { rows } = await client.query<Sample>(
     `SELECT "createdAt" AS "stored", "createdAt" + interval '15 minutes'
               * round(extract(epoch FROM "expiresAt" - interval '10 minutes' - "createdAt") / 900) AS "right"
@@ -100,7 +104,7 @@ async function readSignIns(client: Client): Promise<Sample[]> {
 }
 
 /** Finds the time zone whose offset explains the most samples. Ties go to the earliest one in `likely`. */
-async function findZone(client: Client, samples: Sample[], likely: string[]): Promise<string> {
+async function inferZoneFromTimeShifts(client: Client, samples: Sample[], likely: string[]): Promise<string> {
   const { rows } = await client.query<{ name: string }>(
     `SELECT name FROM pg_timezone_names, unnest($1::timestamptz[], $2::timestamptz[]) AS sample("stored", "right")
       WHERE "right" AT TIME ZONE 'UTC' AT TIME ZONE name = "stored"
@@ -127,7 +131,7 @@ async function assertOldReleaseStopped(client: Client): Promise<void> {
   )
 }
 
-async function correctColumns(client: Client, zone: string): Promise<void> {
+async function correctShiftedTimeColumns(client: Client, zone: string): Promise<void> {
   for (const [table, column, condition = 'true'] of shiftedColumns) {
     const name = table.includes('.') ? table : `public."${table}"`
     // Skip columns that don't exist yet in a database of the first release.
