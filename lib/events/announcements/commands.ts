@@ -77,11 +77,11 @@ export async function startAllDueAnnouncements(): Promise<void> {
  * interrupted job resumes without duplicates.
  */
 export async function queueAnnouncementMails(eventId: string): Promise<void> {
-  while (await queueMailBatch(eventId));
+  while (await queueAnnouncementMailBatch(eventId));
 }
 
 /** Queues the next batch of emails. Returns whether there may be more. */
-async function queueMailBatch(eventId: string): Promise<boolean> {
+async function queueAnnouncementMailBatch(eventId: string): Promise<boolean> {
   return transaction(async (tx) => {
     const announcement = await store.lockAnnouncement(tx, eventId)
     if (!announcement || announcement.finishedAt) return false

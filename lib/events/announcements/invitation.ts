@@ -60,7 +60,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
   const guest = member ?? invited
   const [event, { name, state }] = await Promise.all([
     readEventById(invited.eventId),
-    readGuest(invited.eventId, guest),
+    readInviteeRsvpState(invited.eventId, guest),
   ])
   if (!event || event.status === 'draft') return noSuchEvent()
   const open = checkEventAcceptsRsvps({ status: event.status, overAt: new Date(event.overAt) }, new Date())
@@ -75,7 +75,7 @@ export async function getInvitation(actor: Actor, tokenText: string): Promise<Re
   })
 }
 
-async function readGuest(
+async function readInviteeRsvpState(
   eventId: string,
   { email, name }: Pick<Invited, 'email' | 'name'>,
 ): Promise<Pick<InvitationView, 'name' | 'state'>> {
@@ -100,7 +100,7 @@ export async function getRsvpFromInvitationCookie(
   const tokenText = actor.kind === 'visitor' && readInvitationCookie(cookies, eventId)
   const invited = tokenText && (await resolveInvitation(tokenText))
   if (!invited || invited.eventId !== eventId) return null
-  const { name, state } = await readGuest(eventId, invited)
+  const { name, state } = await readInviteeRsvpState(eventId, invited)
   return state && state !== 'ended' ? { name, state } : null
 }
 

@@ -27,7 +27,7 @@ export function rsvpButton(event: Event, recipient: Recipient | null): { link: M
 /**
  * The organizer's note as Markdown, or as plain text if it can't be parsed: earlier releases didn't limit its nesting.
  */
-function noteBlock(note: string): MailBlock {
+function organizerNoteBlock(note: string): MailBlock {
   const rendered = renderMarkdown(note)
   return rendered.ok ? { markdown: rendered.value.tree, siteUrl: env().siteUrl } : { text: note }
 }
@@ -46,7 +46,7 @@ async function renderInvitation(
     eventMailSubjectOf(subject, event),
     site,
     [
-      ...(event.inviteNote ? [noteBlock(event.inviteNote)] : []),
+      ...(event.inviteNote ? [organizerNoteBlock(event.inviteNote)] : []),
       await eventCard(event, site, false),
       button,
       ...(event.summary
@@ -80,7 +80,7 @@ export async function announcementMail(
 }
 
 /** The organizer's test copy of the announcement, without personal links. */
-function testMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
+function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return renderInvitation(event, teaser, {
     subject: '[Test] You’re invited',
     button: { link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } },
@@ -96,7 +96,7 @@ export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'eve
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
-    if (!subscriptionId) return testMail(event, await readApprovedTopicBlocks(event, teaser))
+    if (!subscriptionId) return testAnnouncementMail(event, await readApprovedTopicBlocks(event, teaser))
     const recipient = { id: subscriptionId, email: to }
     return (await shouldReceiveAnnouncement(eventId, recipient))
       ? announcementMail(event, recipient, await readApprovedTopicBlocks(event, teaser))
