@@ -42,10 +42,10 @@ async function listAuditEntries(
     ${where} ORDER BY a."at" DESC, a."id" LIMIT ${range.limit} OFFSET ${range.offset}`
   const [count] = await db().$queryRaw<{ total: number }[]>`
     SELECT count(*)::int AS total FROM "AuditEntry" a ${where}`
-  return { rows: rows.map(toRow), total: count?.total ?? 0 }
+  return { rows: rows.map(toAuditRow), total: count?.total ?? 0 }
 }
 
-function toRow({ actorId, actorName, ...row }: Row): AuditRow {
+function toAuditRow({ actorId, actorName, ...row }: Row): AuditRow {
   if (actorId !== null && actorName !== null) return { ...row, by: { kind: 'person', name: actorName } }
   return { ...row, by: { kind: row.detail.by === 'command-line' ? 'command-line' : 'gone' } }
 }

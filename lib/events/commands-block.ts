@@ -32,7 +32,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     await setPersonBlocked(tx, personId, await readDatabaseTime(tx))
     await deleteSessions(tx, personId)
     await deleteSubscriptionsOf(tx, [person.email])
-    await freeSeatsOf(tx, personId, person.email)
+    await cancelUpcomingRsvpsOfPerson(tx, personId, person.email)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     await removeRegularEverywhere(tx, personId)
     const moderated = await store.removeModeratorEverywhere(tx, personId)
@@ -63,7 +63,7 @@ export async function unblockPerson(actor: Actor, personId: string): Promise<Res
 }
 
 /** Cancels a person's RSVPs to events that are not over. Locks the events in id order, to avoid deadlocks. */
-async function freeSeatsOf(tx: Tx, personId: string, to: string): Promise<void> {
+async function cancelUpcomingRsvpsOfPerson(tx: Tx, personId: string, to: string): Promise<void> {
   for (const eventId of await listActiveRsvpEventIds(tx, personId)) {
     const seats = await store.lockSeats(tx, eventId)
     const rsvp = seats && (await store.findRsvp(tx, eventId, personId))

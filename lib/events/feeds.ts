@@ -16,7 +16,7 @@ import { placeLabel } from './view.ts'
 
 /** The iCalendar feed of all public events. It never contains details for guests only, such as the link to join. */
 export async function getPublicCalendar(actor: Actor): Promise<string> {
-  const [site, events] = await Promise.all([getSite(actor), listPublicEvents(calendarSpan(new Date()))])
+  const [site, events] = await Promise.all([getSite(actor), listPublicEvents(calendarFeedDateRange(new Date()))])
   const name = siteNameWithSampleSuffix(site)
   const entries = events.map((event) => feedEntryOf(event, name, { sequence: event.sequence }))
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
@@ -29,7 +29,10 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
 export async function getPersonalCalendarFeed(actor: Actor, token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null
-  const [{ name }, events] = await Promise.all([getSite(actor), listOwnEvents(owner, calendarSpan(new Date()))])
+  const [{ name }, events] = await Promise.all([
+    getSite(actor),
+    listPersonalCalendarEvents(owner, calendarFeedDateRange(new Date())),
+  ])
   return toCalendarFeed(
     `My events, ${name}`,
     events.map((event) => personalFeedEntryOf(event, name)),
@@ -84,7 +87,7 @@ export type EventNews = { id: string; url: string; title: string; text: string; 
 
 /** Public events for news feeds, most recently changed first. */
 export async function getEventNewsFeedItems(actor: Actor, limit: number): Promise<EventNews[]> {
-  const [{ hourCycle }, events] = await Promise.all([getSite(actor), listLatestEvents(limit)])
+  const [{ hourCycle }, events] = await Promise.all([getSite(actor), listRecentlyChangedEvents(limit)])
   return events.map((event) => newsItemOf(event, hourCycle, new Date()))
 }
 
@@ -103,7 +106,7 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
 
 /** The slug and modification time of every public event. */
 export async function getEventSitemapEntries(_actor: Actor): Promise<{ slug: string; updatedAt: Date }[]> {
-  return listEventPages()
+  return listEventSitemapEntries()
 }
 
 /** Which events a feed contains. */
@@ -121,7 +124,7 @@ const dayMs = 86_400_000
  * The range of a calendar feed. Events stay for a year after they end, because calendars delete what leaves the feed.
  * Canceled ones stay for 30 days, so that every calendar sees the cancellation.
  */
-function calendarSpan(now: Date): FeedSpan {
+function calendarFeedDateRange(now: Date): FeedSpan {
   const before = (days: number) => new Date(now.getTime() - days * dayMs)
   return { endedAfter: before(365), cancelledAfter: before(30), limit: 1_000 }
 }
@@ -177,7 +180,7 @@ type OwnEvent = PublicEvent & {
 }
 
 /** The events in this span for which a person has a seat or waits for one, and those that they moderate. */
-async function listOwnEvents(personId: string, span: FeedSpan): Promise<OwnEvent[]> {
+async function listPersonalCalendarEvents(personId: string, span: FeedSpan): Promise<OwnEvent[]> {
   const { where, ...range } = spanQuery(span)
   const activeRsvp = { personId, status: { in: ['going' as const, 'waitlisted' as const] } }
   const theirs = { OR: [{ rsvps: { some: activeRsvp } }, { moderators: { some: { personId } } }] }
@@ -200,7 +203,7 @@ async function listOwnEvents(personId: string, span: FeedSpan): Promise<OwnEvent
 }
 
 /** Public events, most recently changed first. */
-async function listLatestEvents(limit: number): Promise<PublicEvent[]> {
+async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> {
   const rows = await db().event.findMany({
     where: { status: { not: 'draft' } },
     orderBy: [{ updatedAt: 'desc' }, { id: 'asc' }],
@@ -211,7 +214,7 @@ async function listLatestEvents(limit: number): Promise<PublicEvent[]> {
 }
 
 /** The slug and modification time of public events, up to 20,000. */
-async function listEventPages(): Promise<{ slug: string; updatedAt: Date }[]> {
+async function listEventSitemapEntries(): Promise<{ slug: string; updatedAt: Date }[]> {
   return db().event.findMany({
     where: { status: { not: 'draft' } },
     select: { slug: true, updatedAt: true },

@@ -42,7 +42,7 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
   })
 }
 
-type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
+type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>>
 
 /**
  * The RSVP of a personal link; null if the link is not valid. It does not expire before the event is over, even if the event
@@ -50,7 +50,7 @@ type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForJoin>>>
  */
 async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
-  const rsvp = token && (await findRsvpForJoin(tx, token.id))
+  const rsvp = token && (await findRsvpForMeetingLink(tx, token.id))
   if (!rsvp || rsvp.person.removedAt || rsvp.event.status === 'draft') return null
   return checkToken(token, meetingLinkTokenScope(rsvp), new Date()) === 'bad' ? null : rsvp
 }
@@ -102,8 +102,8 @@ export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView
 
 /** The personal link of someone with a seat online; null for everyone else. */
 export async function findPersonalMeetingPath(eventId: string, personId: string): Promise<string | null> {
-  const seat = await findSeatOf(eventId, personId)
-  return seat && joinPath({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
+  const seat = await findUpcomingSeatOfPerson(eventId, personId)
+  return seat && personalMeetingPathOf({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
 }
 
 /**
@@ -122,7 +122,7 @@ export async function getMyJoinPath(
 export type JoinLinkFields = { id: string; generation: number; event: { id: string; endsAt: Date; mode: string } }
 
 /** The path of a guest's personal link to the meeting; null if they attend in person. */
-function joinPath({ id, generation, event }: JoinLinkFields): string | null {
+function personalMeetingPathOf({ id, generation, event }: JoinLinkFields): string | null {
   if (event.mode === 'in-person') return null
   return paths.join(
     makeToken(id, rsvpLinkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation })),
@@ -131,18 +131,18 @@ function joinPath({ id, generation, event }: JoinLinkFields): string | null {
 
 /** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */
 export function joinUrlOf(rsvp: JoinLinkFields): string | null {
-  const path = joinPath(rsvp)
+  const path = personalMeetingPathOf(rsvp)
   return path && env().siteUrl + path
 }
 
 /** An RSVP with its person and event, for a personal link; null if there is none. */
-async function findRsvpForJoin(tx: Tx, id: string) {
+async function findRsvpForMeetingLink(tx: Tx, id: string) {
   const event = { include: { notes: { select: { status: true } } } } as const
   return tx.rsvp.findUnique({ where: { id }, include: { person: true, event } })
 }
 
 /** A person's seat at a published event that is not over; null if they have none. */
-async function findSeatOf(eventId: string, personId: string) {
+async function findUpcomingSeatOfPerson(eventId: string, personId: string) {
   const event = { status: 'published' as const, overAt: { gt: new Date() } }
   return db().rsvp.findFirst({ where: { eventId, personId, status: 'going', event }, include: { event: true } })
 }

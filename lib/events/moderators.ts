@@ -24,7 +24,7 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const detail = { personId: null }
-    if (await removeInvitation(tx, eventId, email))
+    if (await deleteModeratorInvitation(tx, eventId, email))
       await recordAuditEntry(tx, actor, { act: 'moderator-released', subject: 'event', subjectId: eventId, detail })
     return ok(null)
   })
@@ -66,14 +66,14 @@ export async function assignModerator(
     if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))
       return volunteerNotPendingError()
     if (!person) {
-      if (!(await addInvitation(tx, eventId, email))) return ok(null)
+      if (!(await addModeratorInvitation(tx, eventId, email))) return ok(null)
       await enqueueMail(tx, { kind: 'moderator-chosen', to: email, payload: { eventId } })
       const detail = { personId: null }
       await recordAuditEntry(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
       return ok(null)
     }
     // Deletes an invitation from before they had an account. It would make them a moderator again after their removal.
-    await removeInvitation(tx, eventId, email)
+    await deleteModeratorInvitation(tx, eventId, email)
     const isNew = await addModerator(tx, eventId, person.id)
     await deleteModeratorVolunteerRow(tx, eventId, person.id)
     if (!isNew) return ok(null)
@@ -115,7 +115,7 @@ export async function getInvitedModerators(actor: Actor, eventId: string): Promi
 const becauseModerator = 'You got this email because an organizer asked you to moderate.'
 
 /** The next steps in a moderator's email. A draft gets no links, because moderators can't see drafts. */
-function nextSteps(event: Event & { invited: boolean }): MailBlock[] {
+function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
   if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
   if (isOver(event))
@@ -150,7 +150,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
       [
         { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
         await eventCard(event, site, joinLink(event)),
-        ...nextSteps(event),
+        ...moderatorInstructionBlocks(event),
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
       becauseModerator,
@@ -174,12 +174,12 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
 }
 
 /** Invites someone without an account to moderate. Returns false if they already were invited. */
-async function addInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
+async function addModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
   return (await tx.moderatorInvitation.createMany({ data: [{ eventId, email }], skipDuplicates: true })).count === 1
 }
 
 /** Deletes an invitation. Returns false if there was none. */
-async function removeInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
+async function deleteModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
   return (await tx.moderatorInvitation.deleteMany({ where: { eventId, email } })).count === 1
 }
 

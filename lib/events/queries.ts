@@ -188,7 +188,7 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
   if (!event || !maySeeEvent(actor, event)) return noSuchEvent()
   const person = link.rsvp ? link.person : await findPersonByEmail(db(), link.email)
   const rsvp = link.rsvp ?? (person && (await findRsvp(db(), link.eventId, person.id)))
-  const { first: confirmSignsIn, mayActForGuest } = await linkHolderRights(actor, link, person, rsvp)
+  const { first: confirmSignsIn, mayActForGuest } = await rsvpLinkPermissionsOf(actor, link, person, rsvp)
   const isConfirmed = link.request?.confirmedAt !== null
   return ok({
     state: link.rsvp && person && isConfirmed ? guestState(link.rsvp, person) : 'unconfirmed',
@@ -199,7 +199,8 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
     personId: link.rsvp?.personId ?? null,
     email: link.email,
     name: person?.name || link.request?.name || '',
-    known: person?.name && link.request && !isConfirmed ? knownPersonOf(person, rsvp, link.request.name) : null,
+    known:
+      person?.name && link.request && !isConfirmed ? existingGuestDetailsOf(person, rsvp, link.request.name) : null,
     topic: link.request?.confirmedAt ? '' : (link.request?.topic ?? ''),
     mode: (link.request?.mode ?? null) as SeatMode | null,
     plusOnes: link.request?.plusOnes ?? 0,
@@ -214,7 +215,7 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
   })
 }
 
-function knownPersonOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
+function existingGuestDetailsOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLinkView['known'] {
   const earlier = rsvp && { state: guestState(rsvp, person), plusOnes: rsvp.plusOnes }
   return {
     otherName: differsFromAccountName(person, typed) ? typed : null,
@@ -225,7 +226,7 @@ function knownPersonOf(person: Person, rsvp: Rsvp | null, typed: string): RsvpLi
 /**
  * Whether confirming the RSVP signs this visitor in, and whether they may change the guest's name and propose topics.
  */
-async function linkHolderRights(
+async function rsvpLinkPermissionsOf(
   actor: Actor,
   { request, rsvp }: RsvpLink,
   person: Person | null,

@@ -59,11 +59,11 @@ export function mergeSettings(sent: SentSettings, saved: KeptSettings = pickFrom
   const before: Partial<EventSettings> = saved
   const all = mapSettings((name) => (sent[name] === undefined ? before[name] : sent[name])) as EventSettings
   const { place: _place, joinUrl: _link, capacity: _seats, ...merged } = all
-  return { ...merged, ...separateSeatSettings(sent, saved), ...(sent.mode === 'in-person' && { joinDetails: '' }) }
+  return { ...merged, ...resolveOnlineSeatSettings(sent, saved), ...(sent.mode === 'in-person' && { joinDetails: '' }) }
 }
 
 /** Resolves `separateSeats` and `onlineSeats` together. Sending a number of online seats turns separate seats on. */
-function separateSeatSettings({ mode, separateSeats, onlineSeats = null }: SentSettings, saved: KeptSettings) {
+function resolveOnlineSeatSettings({ mode, separateSeats, onlineSeats = null }: SentSettings, saved: KeptSettings) {
   if (mode !== 'hybrid' || separateSeats === false) return { separateSeats: false, onlineSeats: null }
   if (separateSeats === undefined && onlineSeats === null) return pick(saved, ['separateSeats', 'onlineSeats'])
   return { separateSeats: true, onlineSeats }

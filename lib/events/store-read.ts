@@ -80,7 +80,7 @@ const pageColumns = (
     WHERE g."seriesId" = e."seriesId" AND g."personId" = ${personId}::uuid) AS "regular"
   FROM "Event" e LEFT JOIN "Rsvp" mine ON mine."eventId" = e."id" AND mine."personId" = ${personId}::uuid`
 
-function toView(row: ViewRow): EventView {
+function eventViewOfRow(row: ViewRow): EventView {
   const { startTime, startsAt, endsAt, id, slug, title, status, mode, timeZone, place, capacity, sequence, links } = row
   const { cover, generatedCover, going, waiting, offered, pools, came, rsvpsUntil: until, hasNotes } = row
   return {
@@ -114,7 +114,7 @@ function toView(row: ViewRow): EventView {
 function toEventPageView(row: PageRow): EventPageView {
   const { summary, summaryTree, cancelReason, rsvpsClosed, moderates, mine, seriesId, regular } = row
   return {
-    ...toView(row),
+    ...eventViewOfRow(row),
     summary,
     summaryTree,
     cancelReason,
@@ -158,7 +158,7 @@ export const isUpcoming: Prisma.Sql = Prisma.sql`(e."overAt" > clock_timestamp()
 
 type EventFilter = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet<string> | undefined }
 
-function conditionOf({ ahead, drafts, among }: EventFilter): Prisma.Sql {
+function eventFilterToSql({ ahead, drafts, among }: EventFilter): Prisma.Sql {
   const side = ahead ? isUpcoming : ahead === false ? Prisma.sql`NOT ${isUpcoming}` : Prisma.sql`true`
   const listed = among ? Prisma.sql`${side} AND e."id" = ANY(${[...among]}::uuid[])` : side
   return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND e."status" <> 'draft'`
@@ -168,16 +168,16 @@ function conditionOf({ ahead, drafts, among }: EventFilter): Prisma.Sql {
 export async function listEvents(filter: EventFilter & { limit: number; offset?: number }): Promise<EventView[]> {
   const order = filter.ahead ? Prisma.sql`ASC` : Prisma.sql`DESC`
   const found = await db().$queryRaw<ViewRow[]>`
-    SELECT ${columns} FROM "Event" e WHERE ${conditionOf(filter)}
+    SELECT ${columns} FROM "Event" e WHERE ${eventFilterToSql(filter)}
      ORDER BY e."startsAt" ${order}, e."id" LIMIT ${filter.limit} OFFSET ${filter.offset ?? 0}`
-  return found.map(toView)
+  return found.map(eventViewOfRow)
 }
 
 /** The events with these ids, latest first. */
 export async function listEventsById(ids: readonly string[]): Promise<EventView[]> {
   const found = await db().$queryRaw<ViewRow[]>`
     ${prepared} SELECT ${columns} FROM "Event" e WHERE e."id" = ANY(${idArrayParameterSql(ids)}) ORDER BY e."startsAt" DESC, e."id"`
-  return found.map(toView)
+  return found.map(eventViewOfRow)
 }
 
 /** Titles that start with `beginning`, ignoring case. */
@@ -189,7 +189,7 @@ export async function listTitlesStartingWith(beginning: string, tx: Tx = db()): 
 /** The total number of events that match a filter of `listEvents`, for pagination. */
 export async function countEvents(filter: EventFilter): Promise<number> {
   const [count] = await db().$queryRaw<{ total: number }[]>`
-    SELECT count(*)::int AS "total" FROM "Event" e WHERE ${conditionOf(filter)}`
+    SELECT count(*)::int AS "total" FROM "Event" e WHERE ${eventFilterToSql(filter)}`
   return count?.total ?? 0
 }
 
@@ -200,10 +200,10 @@ export async function listEventsAfter(after: { id: string; startsAt: string }, l
      WHERE e."status" = 'published' AND ${isUpcoming}
        AND (e."startsAt", e."id") > (${new Date(after.startsAt)}::timestamptz, ${after.id}::uuid)
      ORDER BY e."startsAt", e."id" LIMIT ${limit}`
-  return found.map(toView)
+  return found.map(eventViewOfRow)
 }
 
-/** Events as the JSON text of `{ events, next }`, latest first. Must have the same fields as `toView`. */
+/** Events as the JSON text of `{ events, next }`, latest first. Must have the same fields as `eventViewOfRow`. */
 export async function readEventsJson(filter: {
   drafts: boolean
   limit: number
@@ -234,7 +234,7 @@ export async function readEventsJson(filter: {
           ${headcountWhere(isOffered)} AS "offered"
           FROM "Rsvp" q WHERE q."eventId" = e."id") r ON true
       LEFT JOIN "Notes" n ON n."eventId" = e."id" AND n."status" = 'published'
-     WHERE ${conditionOf({ ahead: null, drafts: filter.drafts })} ${after}
+     WHERE ${eventFilterToSql({ ahead: null, drafts: filter.drafts })} ${after}
      ORDER BY e."startsAt" DESC, e."id" LIMIT ${limit + 1}`
   const shown = found.slice(0, limit)
   const last = shown.at(-1)

@@ -16,13 +16,13 @@ import { isSlugFree } from './store-slugs.ts'
  */
 export async function lockSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const [event] = await tx.$queryRaw<Event[]>`SELECT * FROM "Event" WHERE "id" = ${eventId}::uuid FOR NO KEY UPDATE`
-  return event ? readSeatsOf(tx, event) : null
+  return event ? querySeatsAndWaitlist(tx, event) : null
 }
 
 /** Reads an event's seats and waitlist without locking. Only for display, not for decisions. */
 export async function readSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const event = await tx.event.findUnique({ where: { id: eventId } })
-  return event && readSeatsOf(tx, event)
+  return event && querySeatsAndWaitlist(tx, event)
 }
 
 /** An event's seats at the database's time `now`. `queueEnd` is a `queuedAt` time after everyone on the waitlist. */
@@ -42,7 +42,7 @@ type SeatRows = {
 }
 
 /** Reads seats and waitlist in one statement, because it runs under the event's lock while other RSVPs wait. */
-async function readSeatsOf(tx: Tx, event: Event): Promise<Seats> {
+async function querySeatsAndWaitlist(tx: Tx, event: Event): Promise<Seats> {
   const [rows] = await tx.$queryRaw<[SeatRows]>`
     SELECT clock_timestamp() AS "now", (SELECT count(*)::int FROM "WalkIn" WHERE "eventId" = ${event.id}::uuid) AS "walkIns",
       (SELECT coalesce(json_agg(g), '[]') FROM (
@@ -54,10 +54,10 @@ async function readSeatsOf(tx: Tx, event: Event): Promise<Seats> {
       ) AS "waiting"`
   const last = rows.waiting.at(-1)
   const queueEnd = new Date(Math.max(rows.now.getTime(), last ? Date.parse(last.queuedAt) + 1 : 0))
-  return { event, plan: seatPlanOf(event, rows), now: rows.now, queueEnd }
+  return { event, plan: seatOccupancyOf(event, rows), now: rows.now, queueEnd }
 }
 
-function seatPlanOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPlan {
+function seatOccupancyOf(event: Event, { going, waiting, walkIns }: SeatRows): SeatPlan {
   const { status, startsAt, overAt, capacity, onlineSeats, separateSeats } = event
   const approved = waiting.filter(({ awaitsApproval, status: held }) => held === 'going' || !awaitsApproval)
   const queue = approved.map(({ id, status: held, mode, wantedMode, plusOnes, offeredUntil }) => ({

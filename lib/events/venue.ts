@@ -116,7 +116,7 @@ export async function getEditablePlace(actor: Actor, eventId: string): Promise<R
 
 /** How to join online, and the door code, for guests with a seat, the event's moderators, and organizers. */
 export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): Promise<EventAccess | null> {
-  return actor.kind === 'member' ? readEventAccess(eventId, isOrganizer(actor) ? null : actor.id) : null
+  return actor.kind === 'member' ? readMeetingLinkAndDoorCode(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 
 /**
@@ -125,7 +125,7 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
  */
 export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
-  const access = await readEventAccess(link.event.id, link.personId)
+  const access = await readMeetingLinkAndDoorCode(link.event.id, link.personId)
   return access && { ...access, joinUrl: await findPersonalMeetingPath(link.event.id, link.personId) }
 }
 
@@ -134,7 +134,7 @@ export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView
  * end, since meetings run over.
  * @param personId - only if this person has a seat or moderates; null for organizers
  */
-async function readEventAccess(eventId: string, personId: string | null): Promise<EventAccess | null> {
+async function readMeetingLinkAndDoorCode(eventId: string, personId: string | null): Promise<EventAccess | null> {
   // With separate seats, online guests get only the link, and guests in person only the door code.
   const [row = null] = await db().$queryRaw<EventAccess[]>`
     ${prepared} SELECT CASE WHEN online THEN e."joinUrl" END AS "joinUrl",

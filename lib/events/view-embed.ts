@@ -14,7 +14,7 @@ const frameHeight = 360
 type Site = Pick<SiteView, 'name' | 'accent' | 'hourCycle'>
 
 /** The iframe's CSS. It sets its own background, since it can't know the host page's. */
-function styleOf(accent: string | null, theme: string | null): string {
+function embedCssOf(accent: string | null, theme: string | null): string {
   const { light, dark } = accentShades(accent)
   return `
 html{color-scheme:${theme === 'dark' ? 'dark' : theme === 'auto' ? 'light dark' : 'light'};font:15px/1.3 system-ui,sans-serif;
@@ -38,7 +38,7 @@ p{margin:auto;padding:16px;color:var(--muted);text-align:center}
 main>a{margin-top:auto;padding:6px 8px;color:var(--rim);font-weight:600;text-decoration:underline}`
 }
 
-function itemOf(event: EventView, { hourCycle }: Site, siteUrl: string, now: Date): string {
+function renderEventListItem(event: EventView, { hourCycle }: Site, siteUrl: string, now: Date): string {
   const { cover, timeZone } = event
   const start = new Date(event.startsAt)
   const time = event.hasTime ? `${formatTime(start, timeZone, hourCycle)} ${shortZoneName(timeZone)} · ` : ''
@@ -59,7 +59,7 @@ export function renderEmbedPage(
   { siteUrl, theme, now }: { siteUrl: string; theme: string | null; now: Date },
 ): string {
   const name = escapeHtml(site.name)
-  const items = events.map((event) => itemOf(event, site, siteUrl, now))
+  const items = events.map((event) => renderEventListItem(event, site, siteUrl, now))
   const link = (path: string, words: string) => `<a href="${escapeHtml(siteUrl + path)}" target="_blank">${words}</a>`
   const content =
     items.length > 0
@@ -67,7 +67,7 @@ export function renderEmbedPage(
       : `<p>The next date isn’t set yet.</p>${link(paths.subscribe(), 'Get invited by email')}`
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
-<meta name="robots" content="noindex"><title>Next events · ${name}</title><style>${styleOf(site.accent, theme)}</style></head>
+<meta name="robots" content="noindex"><title>Next events · ${name}</title><style>${embedCssOf(site.accent, theme)}</style></head>
 <body><main><h1><bdi>${name}</bdi></h1>${content}</main></body></html>`
 }
 
