@@ -70,7 +70,7 @@ export async function applyChanges(
     if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChangeInAuditLog(tx, actor, plan)
   }
   mails.push(deletionMails(done))
-  const all = changes.length > 1 ? await mergeByRecipient(tx, mails.flat(), now) : mails.flat()
+  const all = changes.length > 1 ? await mergeMailsByRecipient(tx, mails.flat(), now) : mails.flat()
   const { bulk = [], personal = [] } = Object.groupBy(all, (mail) => (isForSubscriber(mail) ? 'bulk' : 'personal'))
   await enqueueMails(tx, personal)
   await enqueueMails(tx, bulk, { bulk: true })
@@ -151,7 +151,7 @@ function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }
  * Merges all emails to the same person into one. A calendar app may read only an email's first attachment, so the other
  * calendar invitations are sent again shortly before their events.
  */
-async function mergeByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
+async function mergeMailsByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
   const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]
   const later = byRecipient.flatMap(([, parts]) =>
     parts.flatMap(({ payload }) => ('sequence' in payload && 'rsvpId' in payload ? [payload.rsvpId] : [])).slice(1),

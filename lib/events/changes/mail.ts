@@ -34,7 +34,7 @@ const deletedEventText = (title: string) => `${isolateBidi(title)} won’t take 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
 /** Collects the event's old values and the organizers' notes from the payloads of these emails. */
-function editsAndNotesOf(parts: readonly MailPart[]): { edits: EventBefore[]; notes: string[] } {
+function oldValuesAndOrganizerNotesOf(parts: readonly MailPart[]): { edits: EventBefore[]; notes: string[] } {
   const edits = parts.flatMap(({ payload }) => ('before' in payload && payload.before) || [])
   return { edits, notes: [...new Set(parts.flatMap(({ payload }) => ('note' in payload && payload.note) || []))] }
 }
@@ -62,7 +62,7 @@ async function updatedInvitationMail(
   const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
   const parts = [...(await readUnsentMails(db(), { kinds, to, rsvpId })), own]
   const [, subject = 'Changed', opening] = openings.find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
-  const { edits, notes } = editsAndNotesOf(parts)
+  const { edits, notes } = oldValuesAndOrganizerNotesOf(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
   const before = edits[0] && { ...edits[0], link: any('link'), details: any('details'), choice: any('choice') }
   return calendarInvitationMail(rsvpId, to, sequence, subject, (event, site) => {
@@ -215,7 +215,7 @@ export async function mergedSeriesMail(
       ? ['Published', 'are published now']
       : ['Changed', 'changed']
   const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
-    const [before] = editsAndNotesOf([part]).edits
+    const [before] = oldValuesAndOrganizerNotesOf([part]).edits
     const headline = before && summarizeChanges(before, event, hasSeat, site.hourCycle)?.headline
     const about = { ...(await eventCard(event, site, false, zone)), cover: undefined }
     return isCancelled
@@ -230,7 +230,7 @@ export async function mergedSeriesMail(
     site,
     [
       { news: [`These events ${opening}.`] },
-      ...paragraphs(first.event.cancelReason, ...editsAndNotesOf(parts).notes),
+      ...paragraphs(first.event.cancelReason, ...oldValuesAndOrganizerNotesOf(parts).notes),
       ...(await Promise.all(blocks)).flat(),
       ...paragraphs(deleted && deletedEventText(deleted.title)),
       ...(moreCalendars.length > 0

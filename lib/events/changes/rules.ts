@@ -90,17 +90,18 @@ function eventAfterChange(
     ...after,
     sequence: event.sequence + (needsNewSequence && !isFirst ? 1 : 0),
     cancelReason: isCancelled ? (cancelReason ?? event.cancelReason) : null,
-    cancelledAs: isCancelled ? (event.cancelledAs ?? snapshotOf(event)) : null,
+    cancelledAs: isCancelled ? (event.cancelledAs ?? pickNotifiedEventFields(event)) : null,
   }
 }
 
-function snapshotOf({ title, mode, separateSeats, place, timeZone, startsAt, endsAt }: NotifiedFields) {
+function pickNotifiedEventFields({ title, mode, separateSeats, place, timeZone, startsAt, endsAt }: NotifiedFields) {
   return { title, mode, separateSeats, place, timeZone, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }
 }
 
 /** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
 export function eventAsGuestsLastSawIt(event: EventVersion): NotifiedFields {
-  const known = event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof snapshotOf> | null) : null
+  const known =
+    event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof pickNotifiedEventFields> | null) : null
   return known ? { ...event, ...known, startsAt: new Date(known.startsAt), endsAt: new Date(known.endsAt) } : event
 }
 
@@ -180,7 +181,7 @@ function deletionNotices(
 /** The emails about a change, and the invitees it affects. Only a new time, place, mode or status affects invitees. */
 function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = input
-  const notices = noticesOf(input, situation)
+  const notices = changeMailsPerPerson(input, situation)
   const known = eventAsGuestsLastSawIt(before)
   const isMoved = notifiableChangesOf(known, after).some(
     (what) => what === 'time' || what === 'place' || what === 'mode',
@@ -200,11 +201,11 @@ function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Con
 }
 
 /** One email for each person. Someone with both an RSVP and a role gets the guest's email. */
-function noticesOf(input: NoticeInput, { guests, roleHolders }: ChangeContext): Notice[] {
+function changeMailsPerPerson(input: NoticeInput, { guests, roleHolders }: ChangeContext): Notice[] {
   const { headline, after } = input
   if (headline === 'published')
-    return roleHolders.map((holder) => ({ group: 'role', mail: publishedMail(after.id, holder) }))
-  const toGuests = guests.flatMap((guest) => guestNotice(input, guest) ?? [])
+    return roleHolders.map((holder) => ({ group: 'role', mail: roleMailOnPublish(after.id, holder) }))
+  const toGuests = guests.flatMap((guest) => changeMailForGuest(input, guest) ?? [])
   if (input.emailGuests === false) return toGuests
   const seated = guests.filter(({ status }) => status === 'going').map(({ person }) => person.email)
   const covered = new Set([...seated, ...toGuests.map(({ mail }) => mail.to)])
@@ -221,7 +222,7 @@ function noticesOf(input: NoticeInput, { guests, roleHolders }: ChangeContext): 
   return [...toGuests, ...toRoleHolders]
 }
 
-function publishedMail(eventId: string, { email: to, role }: RoleHolder): UnlimitedMail {
+function roleMailOnPublish(eventId: string, { email: to, role }: RoleHolder): UnlimitedMail {
   return role === 'moderator'
     ? { kind: 'moderator-chosen', to, payload: { eventId, published: true } }
     : { kind: 'event-role-assigned', to, payload: { eventId, role } }
@@ -232,7 +233,7 @@ const changeDetails = (before: EventBefore | null, { note }: Choices) => ({
   ...(note && { note }),
 })
 
-function guestNotice(input: NoticeInput, guest: Guest): Notice | null {
+function changeMailForGuest(input: NoticeInput, guest: Guest): Notice | null {
   const { headline, before, after, seats } = input
   const { id: rsvpId, person } = guest
   const to = person.email

@@ -41,12 +41,12 @@ function recipientsSummaryOf(notices: readonly Notice[]): string | null {
 const maxNames = 100
 
 /** Counts and names the invited people. Each counts once, even if invited to several of the events. */
-function invitedOf(plans: readonly Consequences[]): Confirmation['invited'] {
+function summarizeInvitees(plans: readonly Consequences[]): Confirmation['invited'] {
   const names = new Map(plans.flatMap(({ invited }) => invited).map(({ email, name }) => [email, name ?? email]))
   return names.size > 0 ? { count: names.size, names: [...names.values()].slice(0, maxNames) } : null
 }
 
-function seatEffects(plans: readonly Consequences[]): string[] {
+function describeSeatChanges(plans: readonly Consequences[]): string[] {
   const describeCount = (what: keyof Consequences['seats'], one: string, several: string) => {
     const count = plans
       .map(({ seats }) => seats[what])
@@ -96,9 +96,9 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
   const place = plans.find((plan) => plan.place)?.place
   return {
     changes: words?.details ?? [],
-    effects: [...seatEffects(plans), ...new Set(effects)],
+    effects: [...describeSeatChanges(plans), ...new Set(effects)],
     readers: recipientsSummaryOf(plans.flatMap(({ notices }) => notices)),
-    invited: invitedOf(plans),
+    invited: summarizeInvitees(plans),
     place: place ? { from: place.from, to: place.to } : null,
   }
 }
