@@ -153,7 +153,7 @@ export async function removeGuest(
   personId: string,
   reason?: string,
 ): Promise<Result<ChangedGuest>> {
-  return withLockedGuest(actor, eventId, personId, (tx, guest) => cancelByOrganizer(tx, actor, guest, reason))
+  return withLockedGuest(actor, eventId, personId, (tx, guest) => cancelRsvpByOrganizer(tx, actor, guest, reason))
 }
 
 /** As `removeGuest`, but refused if another organizer has approved the RSVP in the meantime. */
@@ -166,11 +166,11 @@ export async function declineGuest(
   return withLockedGuest(actor, eventId, personId, async (tx, guest) =>
     guest.state === 'going' || isOnWaitlist(guest.state)
       ? editConflict('approved this RSVP', 'Reload the page to remove the guest.')
-      : cancelByOrganizer(tx, actor, guest, reason),
+      : cancelRsvpByOrganizer(tx, actor, guest, reason),
   )
 }
 
-async function cancelByOrganizer(tx: Tx, actor: Actor, guest: LockedGuest, reason?: string): Promise<Result<null>> {
+async function cancelRsvpByOrganizer(tx: Tx, actor: Actor, guest: LockedGuest, reason?: string): Promise<Result<null>> {
   const { seats, person, rsvp, state } = guest
   if (!isActiveRsvp(state)) return ok(null)
   const done = await cancelLockedRsvp(tx, seats, rsvp, person.email, { byDesk: true, ...(reason && { reason }) })

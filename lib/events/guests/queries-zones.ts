@@ -10,7 +10,7 @@ export async function listLocalStartTimes(
   events: readonly { id: string; startsAt: Date; timeZone: string }[],
 ): Promise<LocalStartSummary[]> {
   if (events.length === 0 || !mayEditEvents(actor)) return []
-  const [zones, { hourCycle }] = await Promise.all([countZones(events.map(({ id }) => id)), getSite(actor)])
+  const [zones, { hourCycle }] = await Promise.all([countGuestsByTimeZone(events.map(({ id }) => id)), getSite(actor)])
   return describeLocalStarts(
     events.map((event) => ({ ...event, zones: zones.get(event.id) ?? [] })),
     hourCycle,
@@ -21,7 +21,7 @@ export async function listLocalStartTimes(
  * Counts the guests of each event by time zone, with or without a seat. A zone in a person's settings overrides their
  * browser's.
  */
-async function countZones(eventIds: readonly string[]): Promise<ReadonlyMap<string, ZoneCount[]>> {
+async function countGuestsByTimeZone(eventIds: readonly string[]): Promise<ReadonlyMap<string, ZoneCount[]>> {
   const rows = await db().$queryRaw<(ZoneCount & { id: string })[]>`
     SELECT r."eventId" AS "id", coalesce(p."timeZone", r."timeZone") AS "timeZone", count(*)::int AS "guests"
       FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"

@@ -12,7 +12,7 @@ const isNight = (time: string) => time >= '22:00' || time < '07:00'
 
 const countGuests = (zones: readonly ZoneCount[]) => zones.reduce((sum, { guests }) => sum + guests, 0)
 /** Merges the counts of time zones that browsers report under an old and a new name. Sorts by most guests first. */
-function mergeZones(zones: readonly ZoneCount[]): ZoneCount[] {
+function mergeCountsOfRenamedZones(zones: readonly ZoneCount[]): ZoneCount[] {
   const counts = new Map<string, number>()
   for (const { timeZone, guests } of zones) {
     const name = currentZoneName(timeZone)
@@ -35,7 +35,7 @@ export function describeLocalStart(
 ): string[] | null {
   const { startsAt, timeZone: eventZone } = start
   const eventDay = dayOf(startsAt, eventZone)
-  const known = mergeZones(zones)
+  const known = mergeCountsOfRenamedZones(zones)
   const clock = (zone: string) => `${dayOf(startsAt, zone)} ${formatTimeInput(startsAt, zone)}`
   const atNight = countGuests(known.filter(({ timeZone }) => isNight(formatTimeInput(startsAt, timeZone))))
   if (atNight === 0 && known.every(({ timeZone }) => clock(timeZone) === clock(eventZone))) return null

@@ -30,7 +30,7 @@ const orders: Record<GuestSort, Prisma.Sql> = {
   latest: Prisma.sql`r."createdAt" DESC, r."id"`,
 }
 
-function filterSql(eventId: string, show: GuestListFilter): Prisma.Sql {
+function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql {
   if (show === 'all') return Prisma.sql`true`
   if (show === 'came') return guestAttended
   if (show === 'absent')
@@ -60,7 +60,7 @@ export async function listGuestsPage(
   const before = (at - 1) * pageSize
   const guests = await db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${person} JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."eventId" = ${eventId}::uuid AND ${filterSql(eventId, show)} AND ${where}
+     WHERE r."eventId" = ${eventId}::uuid AND ${guestListFilterSql(eventId, show)} AND ${where}
      ORDER BY ${orders[sort]} LIMIT ${pageSize} OFFSET ${before}`
   const unconfirmed = await countUnconfirmedRsvps(eventId)
   return { guests, page: at, pages, found, similar: isSimilar && found > 0, counts, unconfirmed, before }
@@ -74,13 +74,13 @@ async function countMatchingGuests(
 ): Promise<number> {
   const [row] = await db().$queryRaw<{ found: number }[]>`
     SELECT count(*)::int AS "found" FROM "Rsvp" r ${person}
-     WHERE r."eventId" = ${eventId}::uuid AND ${filterSql(eventId, show)} AND ${condition}`
+     WHERE r."eventId" = ${eventId}::uuid AND ${guestListFilterSql(eventId, show)} AND ${condition}`
   return row?.found ?? 0
 }
 
 async function countGuests(eventId: string): Promise<GuestsPage['counts']> {
   const each = guestListFilters.map(
-    (show) => Prisma.sql`count(*) FILTER (WHERE ${filterSql(eventId, show)})::int AS "${Prisma.raw(show)}"`,
+    (show) => Prisma.sql`count(*) FILTER (WHERE ${guestListFilterSql(eventId, show)})::int AS "${Prisma.raw(show)}"`,
   )
   const [counts] = await db().$queryRaw<[GuestsPage['counts']]>`
     SELECT ${Prisma.join(each)} FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid`
