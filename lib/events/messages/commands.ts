@@ -26,7 +26,7 @@ const alreadyScheduled = () =>
   )
 
 /** Whether a request repeats an earlier Send, with the same subject, audience and time. */
-function isSameSend(
+function isRepeatedSendRequest(
   { subject, audience, sendAt, updatedAt }: GuestMessage,
   input: MessageInput,
   timeZone: string,
@@ -61,7 +61,7 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
     const now = await readDatabaseTime(tx)
     if (known && known.eventId !== eventId) return noSuchEvent()
     if (known && messageStateOf(known, now) !== 'draft') {
-      const isRepeat = known.markdown === text.value.markdown && isSameSend(known, input, timeZone)
+      const isRepeat = known.markdown === text.value.markdown && isRepeatedSendRequest(known, input, timeZone)
       return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? alreadyScheduled() : alreadySending()
     }
     if (known && known.revision !== revision) return editConflict('saved this message', 'Saving again replaces theirs.')
@@ -79,12 +79,12 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
       await enqueueJob(tx, 'send-message', { messageId: id }, { key: `message:${id}`, runAt: sendAt.value })
     if (intent === 'try')
       await enqueueMail(tx, { kind: 'guest-message', to: actor.email, payload: { messageId: id, test: true } })
-    await recordMessageAction(tx, actor, intent === 'send' ? 'sent' : 'saved', eventId)
+    await recordMessageInAuditLog(tx, actor, intent === 'send' ? 'sent' : 'saved', eventId)
     return ok(null)
   })
 }
 
-function recordMessageAction(
+function recordMessageInAuditLog(
   tx: Tx,
   actor: Actor,
   what: 'saved' | 'sent' | 'stopped',
@@ -116,7 +116,7 @@ export async function cancelScheduledMessage(actor: Actor, id: string, eventId: 
     if (state === 'draft') return ok(null)
     if (state !== 'scheduled') return alreadySending()
     await store.unscheduleMessage(tx, id)
-    await recordMessageAction(tx, actor, 'stopped', eventId)
+    await recordMessageInAuditLog(tx, actor, 'stopped', eventId)
     return ok(null)
   })
 }

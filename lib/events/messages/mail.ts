@@ -44,7 +44,7 @@ type MessagePayload = MailPayloads['guest-message']
  * Loads the recipient-specific parts of a message. Null if the recipient has since canceled, unsubscribed or been
  * blocked. Also null if the event was canceled after this email was queued, since guests get another email about that.
  */
-async function recipientPartsOf(
+async function readPersonalizedMailParts(
   { rsvpId, subscriptionId, tagged, test, published }: MessagePayload,
   to: string,
 ): Promise<RecipientParts | null> {
@@ -109,7 +109,7 @@ export const messageMails: Pick<MailTemplates, 'guest-message'> = {
   'guest-message': async (payload, to) => {
     const message = await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
-    const recipient = message && (await recipientPartsOf(payload, to))
+    const recipient = message && (await readPersonalizedMailParts(payload, to))
     // A draft has no public page for the email to link to.
     const hidden = event?.status === 'draft' && !payload.test
     // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
