@@ -143,7 +143,7 @@ const stripes = (step: number, thickness: number, angle: number) =>
   `<path d="M-600 0H600" stroke-width="1200" stroke-dasharray="${thickness} ${step - thickness}" transform="rotate(${angle})"/>`
 
 /** The background pattern: plain, planks, tiles, gingham, stripes, a table runner, or a round tablecloth. */
-function patternOf({ between, pick }: SeededRandom): string {
+function backgroundPatternOf({ between, pick }: SeededRandom): string {
   const angle = pick([-24, -12, 12, 24, 45])
   return pick([
     '',
@@ -172,7 +172,7 @@ export function drawCover(spec: CoverSpec, use: keyof typeof frames = 'cover'): 
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${left} ${-height / 2} ${width} ${height}">`,
     `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.background}"/>`,
-    `<g stroke="${colors.shade}">${patternOf(seededRandom(-spec.seed))}</g>`,
+    `<g stroke="${colors.shade}">${backgroundPatternOf(seededRandom(-spec.seed))}</g>`,
     '<g stroke-linecap="round" stroke-linejoin="round">',
     `<g fill="${colors.shade}" color="${colors.shade}" opacity=".42">`,
     ...placed.map((one) => at(one, one.coverItem.height, one.coverItem.outline)),
