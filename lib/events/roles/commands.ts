@@ -36,7 +36,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
       const { holders, taken } = await store.readRoles(tx, eventId)
       if (holders.some((holder) => holder.personId === actor.id && holder.role === role)) return ok(null)
       if (unfilledRoleCountsOf(seats.event, taken, seats.now)[role] === 0) return roleFilledError()
-      const seated = role === 'moderator' ? ok(null) : await saveSeat(tx, seats, actor)
+      const seated = role === 'moderator' ? ok(null) : await reserveSeatForVolunteer(tx, seats, actor)
       if (!seated.ok) return seated
       await store.addRoleHolder(tx, { eventId, personId: actor.id, role })
       await notifyOrganizersOfRoles(tx, { eventId, roles: [role], change: 'claimed' }, actor.email)
@@ -45,7 +45,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
   )
 }
 
-async function saveSeat(tx: Tx, seats: LockedSeats, actor: Member): Promise<Result<null>> {
+async function reserveSeatForVolunteer(tx: Tx, seats: LockedSeats, actor: Member): Promise<Result<null>> {
   const done = await seatOrWaitlistGuest(tx, seats, { personId: actor.id, email: actor.email, rsvpId: newId() })
   if (!done.ok) return done
   return done.value.status === 'going' ? ok(null) : roleNeedsSeatError()

@@ -36,7 +36,7 @@ export async function setVolunteerOfferState(
   actor: Actor,
   input: SeenOffer & { state: OfferState | 'open' },
 ): Promise<Result<null>> {
-  return updateOfferPlan(actor, input, ({ answer, eventId }) => {
+  return setPlannedEventOfOffer(actor, input, ({ answer, eventId }) => {
     const open = answer === null ? 'new' : 'talking'
     return { state: input.state === 'open' ? open : input.state, eventId }
   })
@@ -47,14 +47,18 @@ export async function markVolunteerOfferPlanned(
   actor: Actor,
   input: SeenOffer & { eventId?: string | null | undefined },
 ): Promise<Result<null>> {
-  return updateOfferPlan(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
+  return setPlannedEventOfOffer(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
 }
 
 /**
  * Saves an offer's state and event. If it is a planned talk, the speaker gets the speaker role and a seat at that
  * event, and loses the role at the event it was planned for before.
  */
-async function updateOfferPlan(actor: Actor, seen: SeenOffer, planOf: (offer: Offer) => Plan): Promise<Result<null>> {
+async function setPlannedEventOfOffer(
+  actor: Actor,
+  seen: SeenOffer,
+  planOf: (offer: Offer) => Plan,
+): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
   return runTransactionOrRollBack<null>(async (tx) => {
     // Read without a lock first: to avoid deadlocks, the person and the events must be locked before the offer (rule
