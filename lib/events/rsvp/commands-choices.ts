@@ -38,7 +38,7 @@ export async function switchSeatModeByLink(
   }
   if (rsvp.wantedMode === mode) return ok(null)
   const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
-  if (!wait && !isFree && !rsvp.awaitsApproval) return seatsTaken(rsvp.status === 'going', mode)
+  if (!wait && !isFree && !rsvp.awaitsApproval) return allSeatsTakenError(rsvp.status === 'going', mode)
   // Rate-limited, because each switch sends an email.
   const rateLimit = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
   if (!rateLimit.ok) return rateLimit
@@ -130,7 +130,7 @@ export async function saveAnswersAndPlusOnes(
   return party.ok ? answerQuestions(tx, text, given) : party
 }
 
-function seatsTaken(hasSeat: boolean, mode: SeatMode) {
+function allSeatsTakenError(hasSeat: boolean, mode: SeatMode) {
   const seats = `All ${mode} seats are taken.`
   const kept = hasSeat ? 'You still have your seat.' : 'You’re still on your waitlist.'
   return fail('conflict', 'seats-taken', `${seats} ${kept}`)

@@ -91,7 +91,7 @@ async function confirmRsvpBatch(
       earlier && differsFromAccountName(person, request.name)
         ? { ...request, answers: null, subscribe: false }
         : request
-    guests.push({ ...guestOf(seats, typed, person.id, answers), attempt, request: typed, earlier })
+    guests.push({ ...guestFromRsvpRequest(seats, typed, person.id, answers), attempt, request: typed, earlier })
   }
   const admitted = await seatOrWaitlistGuests(tx, seats, guests)
   if (!admitted.ok) return admitted
@@ -140,7 +140,12 @@ async function confirmRsvpBatch(
 }
 
 /** The guest to admit. Choices made on the confirmation page override those from the RSVP form. */
-function guestOf({ event }: LockedSeats, request: RsvpRequest, personId: string, answers: ConfirmInput): Guest {
+function guestFromRsvpRequest(
+  { event }: LockedSeats,
+  request: RsvpRequest,
+  personId: string,
+  answers: ConfirmInput,
+): Guest {
   return {
     ...answers,
     ...(!didFormShowQuestions(answers) && answersToFormFields(questionsOf(event), (request.answers ?? []) as Answer[])),

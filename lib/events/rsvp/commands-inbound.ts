@@ -58,7 +58,7 @@ async function handleCalendarReply(reply: CalendarReply, from: string | null): P
   }
   const done = await applyCalendarReply(reply, rsvp.status, rsvpToken(rsvp))
   if (done === 'ignored') return done
-  const repliedLeft = await readSequence(rsvp.id)
+  const repliedLeft = await readCalendarSequence(rsvp.id)
   await saveCalendarReply(rsvp.id, { repliedAt: reply.at, repliedTo: latest, repliedLeft })
   return done
 }
@@ -103,6 +103,6 @@ async function saveCalendarReply(
 }
 
 /** The SEQUENCE of the last calendar message to a guest. */
-async function readSequence(id: string): Promise<number> {
+async function readCalendarSequence(id: string): Promise<number> {
   return (await db().rsvp.findUnique({ where: { id }, select: { sequence: true } }))?.sequence ?? 0
 }

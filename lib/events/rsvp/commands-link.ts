@@ -45,16 +45,18 @@ async function runUnbatchedAction(
   input: Exclude<RsvpAction, { action: 'confirm' }>,
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
-  if (input.action === 'change') return changeRsvp(actor, token, input, visit)
+  if (input.action === 'change') return saveNameAndTopicByLink(actor, token, input, visit)
   if (input.action === 'save')
-    return changeRsvp(actor, token, { named: input.named }, visit, (tx) => saveAnswersAndPlusOnes(tx, token, input))
+    return saveNameAndTopicByLink(actor, token, { named: input.named }, visit, (tx) =>
+      saveAnswersAndPlusOnes(tx, token, input),
+    )
   if (input.action === 'bring' || input.action === 'let-go') return carryOverOrDropTopic(actor, token, input, visit)
-  return withoutSession(await changeSeat(token, input))
+  return withoutSession(await applySeatActionByLink(token, input))
 }
 
 const withoutSession = (done: Result<null>): Result<RsvpActionResult> => (done.ok ? ok(noSession) : done)
 
-function changeSeat(
+function applySeatActionByLink(
   token: string,
   input: Extract<RsvpAction, { action: 'keep' | 'cancel' | 'undo' | 'answer' | 'accept' | 'party' | 'switch' }>,
 ): Promise<Result<null>> {
@@ -70,7 +72,7 @@ function changeSeat(
  * Saves the guest's name and whether it is shown, and proposes a topic if one is given. The callback `also` runs in the
  * same transaction.
  */
-async function changeRsvp(
+async function saveNameAndTopicByLink(
   actor: Actor,
   token: string,
   answers: GuestProfileInput,

@@ -16,11 +16,12 @@ export async function resendInvitationsToNewEmail(personId: string): Promise<voi
   await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return
-    for (const eventId of await listActiveRsvpEventIds(tx, personId)) await renewInvitation(tx, eventId, person)
+    for (const eventId of await listActiveRsvpEventIds(tx, personId))
+      await resendInvitationToNewEmail(tx, eventId, person)
   })
 }
 
-async function renewInvitation(tx: Tx, eventId: string, person: Person): Promise<void> {
+async function resendInvitationToNewEmail(tx: Tx, eventId: string, person: Person): Promise<void> {
   const to = person.email
   const seats = await lockSeats(tx, eventId)
   const rsvp = await findRsvp(tx, eventId, person.id)
