@@ -146,11 +146,12 @@ async function createOccurrence(
  */
 export async function createMissingEventsOfAllSeries(): Promise<void> {
   const errors: unknown[] = []
-  for (const id of await store.listSeriesIds()) await extendSeries(id).catch((error: unknown) => errors.push(error))
+  for (const id of await store.listSeriesIds())
+    await lockAndCreateMissingEvents(id).catch((error: unknown) => errors.push(error))
   if (errors.length > 0) throw errors[0]
 }
 
-async function extendSeries(id: string): Promise<void> {
+async function lockAndCreateMissingEvents(id: string): Promise<void> {
   await transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (locked) await createMissingSeriesEvents(tx, locked.series, locked.now)

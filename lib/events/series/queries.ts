@@ -74,7 +74,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
           invitesAt: unannounced.get(event.id) ?? null,
         },
   }))
-  const dates = [...withEvent, ...skippedDays(series, now)]
+  const dates = [...withEvent, ...upcomingSkippedDatesOf(series, now)]
   return ok({
     ...series,
     hasRsvps: await store.hasRsvps(db(), id),
@@ -82,7 +82,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
   })
 }
 
-function skippedDays({ skipped, startTime, timeZone }: Series, now: Date): SeriesDate[] {
+function upcomingSkippedDatesOf({ skipped, startTime, timeZone }: Series, now: Date): SeriesDate[] {
   return skipped.flatMap((date) => {
     const startsAt = localTimeToInstant({ date, time: startTime, timeZone })
     return startsAt === 'gap' || date < dayOf(now, timeZone)

@@ -18,7 +18,7 @@ const mondayOf = (day: string) => addDays(day, -((new Date(day).getUTCDay() + 6)
 const isMonthly = ({ repeat }: Pattern) => repeat !== 'weekly' && repeat !== 'two-weekly'
 
 /** The date on which a pattern falls in the week or month that contains `day`. */
-function patternDay(pattern: Pattern, day: string): string {
+function patternDateInWeekOrMonth(pattern: Pattern, day: string): string {
   const inWeekOf = (other: string) => addDays(mondayOf(other), weekdays.indexOf(pattern.weekday))
   if (!isMonthly(pattern)) return inWeekOf(day)
   const month = day.slice(0, 7)
@@ -31,15 +31,18 @@ function patternDay(pattern: Pattern, day: string): string {
 /** The date of a series in the week or month that contains `day`; null if it has none there. */
 export function seriesDateInWeekOrMonth({ rule, firstDate }: Schedule, day: string): string | null {
   const pattern = patternOf(rule)
-  const found = patternDay(pattern, day)
+  const found = patternDateInWeekOrMonth(pattern, day)
   const isOff = pattern.repeat === 'two-weekly' && (Date.parse(found) - Date.parse(firstDate)) % (14 * dayMs) !== 0
   return isOff || found < firstDate || found > (pattern.until ?? found) ? null : found
 }
 
-function firstDayFrom(pattern: Pattern, from: string): string {
-  const found = patternDay(pattern, from)
+function firstPatternDateOnOrAfter(pattern: Pattern, from: string): string {
+  const found = patternDateInWeekOrMonth(pattern, from)
   if (found >= from) return found
-  return patternDay(pattern, isMonthly(pattern) ? addDays(`${from.slice(0, 7)}-01`, 31) : addDays(from, 7))
+  return patternDateInWeekOrMonth(
+    pattern,
+    isMonthly(pattern) ? addDays(`${from.slice(0, 7)}-01`, 31) : addDays(from, 7),
+  )
 }
 
 /**
@@ -53,16 +56,21 @@ export function scheduleOf(
 ): Schedule & { fromDate: string } {
   const was = saved && patternOf(saved.rule)
   if (!saved || !was || isMonthly(was) !== isMonthly(pattern))
-    return { rule: recurrenceRuleOf(pattern), firstDate: firstDayFrom(pattern, from), fromDate: from }
+    return { rule: recurrenceRuleOf(pattern), firstDate: firstPatternDateOnOrAfter(pattern, from), fromDate: from }
   // An unchanged `from` can equal either saved date, since the API returns `firstDate` as `from`. Series from earlier
   // releases have no `fromDate`.
   const keepsStart =
     saved.fromDate === null
-      ? firstDayFrom(was, from) === saved.firstDate
+      ? firstPatternDateOnOrAfter(was, from) === saved.firstDate
       : [saved.fromDate, saved.firstDate].includes(from)
-  const firstDate = keepsStart ? patternDay(pattern, saved.firstDate) : firstDayFrom(pattern, from)
+  const firstDate = keepsStart
+    ? patternDateInWeekOrMonth(pattern, saved.firstDate)
+    : firstPatternDateOnOrAfter(pattern, from)
   const { until } = pattern
-  const last = until && until === was.until && seriesDateInWeekOrMonth(saved, until) ? patternDay(pattern, until) : null
+  const last =
+    until && until === was.until && seriesDateInWeekOrMonth(saved, until)
+      ? patternDateInWeekOrMonth(pattern, until)
+      : null
   return {
     rule: recurrenceRuleOf({ ...pattern, until: until && last && last > until ? last : until }),
     firstDate,

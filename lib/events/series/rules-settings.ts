@@ -27,7 +27,7 @@ export const ownSettingNames = Object.keys(settings) as OwnSetting[]
 type Field = keyof SeriesFields | 'date'
 
 /** The columns that make up a setting, and change together. Empty for the cover, which lib/events/pictures saves. */
-function fieldsOf(name: OwnSetting): Field[] {
+function columnsOfSetting(name: OwnSetting): Field[] {
   if (name === 'time') return ['startTime', 'endTime', 'timeZone']
   if (name === 'onlineSeats') return ['separateSeats', 'onlineSeats']
   return name === 'cover' ? [] : [name]
@@ -63,7 +63,8 @@ type Values = Readonly<Partial<Record<Field, unknown>>>
 /** The settings that an edit changes. Those that don't apply to the new mode are ignored. */
 export function findChangedSettings(before: Values, after: Values): OwnSetting[] {
   return ownSettingNames.filter(
-    (name) => settingAppliesToMode(name, after.mode) && fieldsOf(name).some((field) => before[field] !== after[field]),
+    (name) =>
+      settingAppliesToMode(name, after.mode) && columnsOfSetting(name).some((field) => before[field] !== after[field]),
   )
 }
 
@@ -90,7 +91,7 @@ export function applySeriesSettings(
     const followed = ownSettingNames.filter((name) => !own.has(name) && settingAppliesToMode(name, series.mode))
     return {
       ...saved,
-      ...Object.fromEntries(followed.flatMap((name) => fieldsOf(name).map((field) => [field, values[field]]))),
+      ...Object.fromEntries(followed.flatMap((name) => columnsOfSetting(name).map((field) => [field, values[field]]))),
     }
   }
   // The series' date and time apply only if the date fits its rule and the new start is in the future.
