@@ -29,15 +29,15 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield { path: 'rsvps.csv', content: streamBatches(store.listRsvps(tx), rsvpsCsv) }
   for await (const batch of listEvents(tx, 'drafts', attendanceCount))
     yield* batch.map((event) =>
-      draftFile(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')),
+      exportFileOfDraft(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')),
     )
   for await (const batch of listPages(tx, 'drafts'))
-    yield* batch.map((page) => draftFile(`page-${fileNameOf(page)}`, staticLibraryPage(page)))
+    yield* batch.map((page) => exportFileOfDraft(`page-${fileNameOf(page)}`, staticLibraryPage(page)))
   // The manifest comes last, so that an incomplete export can't be imported.
   yield { path: manifestFile, content: prettyJson(manifest) }
 }
 
-function draftFile(name: string, staticPage: StaticPage): ExportFile {
+function exportFileOfDraft(name: string, staticPage: StaticPage): ExportFile {
   return { path: `drafts/${name}.md`, content: markdownOf({ ...staticPage, path: `drafts/${name}` }) }
 }
 

@@ -44,12 +44,12 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
     logo: logo && logoFileNameOf(logo.type),
     smallPrint: staticLegalPages(texts),
   }
-  const known = filesByFixedPath(library, layout)
+  const known = mapSitePathsToExportFiles(library, layout)
   const pictures = new Set<string>()
 
   async function* filesOf(written: StaticPage[]): AsyncGenerator<ExportFile> {
     const staticPages = await Array.fromAsync(written, (staticPage) => withResolvedLinks(tx, staticPage))
-    const files = await filesByLinkPath(tx, staticPages, known)
+    const files = await mapLinksToExportFiles(tx, staticPages, known)
     for (const staticPage of staticPages) {
       for (const id of pictureIdsOf(staticPage)) pictures.add(id)
       yield { path: `${staticPage.path}.html`, content: renderPageHtml(staticPage, layout, files) }
@@ -71,7 +71,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
 }
 
 /** Maps the site's fixed paths, and the ids of resources, to their exported files. */
-function filesByFixedPath(library: readonly StaticPage[], { smallPrint }: PageLayout): Map<string, string> {
+function mapSitePathsToExportFiles(library: readonly StaticPage[], { smallPrint }: PageLayout): Map<string, string> {
   const resources = library.flatMap(({ path, sections }) =>
     sections
       .flatMap((section) => ('items' in section ? section.items : []))
@@ -104,7 +104,7 @@ async function withResolvedLinks(tx: Tx, staticPage: StaticPage): Promise<Static
 const textsOf = ({ sections }: StaticPage) => sections.flatMap((section) => ('text' in section ? section.text : []))
 
 /** Maps each internal link in these pages to its exported file. Links to anything that isn't public are left out. */
-async function filesByLinkPath(
+async function mapLinksToExportFiles(
   tx: Tx,
   staticPages: readonly StaticPage[],
   known: ReadonlyMap<string, string>,

@@ -15,7 +15,7 @@ export function markdownOf(staticPage: StaticPage): string {
     `---\n${stringify({ title, ...data }, { lineWidth: 0 })}---`,
     `# ${escapeMarkdown(title)}`,
     escapeMarkdown(lead),
-    cover ? pictureLine(cover, up) : '',
+    cover ? renderPictureMarkdown(cover, up) : '',
     facts.flatMap(([name, value]) => (value ? `- **${name}:** ${escapeMarkdown(value)}` : [])).join('\n'),
     ...nonEmptySections(staticPage).flatMap((section) => [
       section.heading ? `## ${section.heading}` : '',
@@ -26,18 +26,18 @@ export function markdownOf(staticPage: StaticPage): string {
 }
 
 function sectionMarkdown(section: Section, up: string): string {
-  if ('items' in section) return section.items.map((item) => itemLine(item, up)).join('\n')
-  if ('pictures' in section) return section.pictures.map((picture) => pictureLine(picture, up)).join('\n\n')
+  if ('items' in section) return section.items.map((item) => renderListItemMarkdown(item, up)).join('\n')
+  if ('pictures' in section) return section.pictures.map((picture) => renderPictureMarkdown(picture, up)).join('\n\n')
   return withoutHiddenComments(section.text)
     .replace(/(?<=\]\(|\]: )\/pictures\/([\da-f-]{36})/g, (_, id: string) => up + picturePathOf(id))
     .trim()
 }
 
-function pictureLine({ id, alt }: Picture, up: string): string {
+function renderPictureMarkdown({ id, alt }: Picture, up: string): string {
   return pictureMarkdown({ url: up + picturePathOf(id), alt })
 }
 
-function itemLine({ title, url, path, facts, line }: Item, up: string): string {
+function renderListItemMarkdown({ title, url, path, facts, line }: Item, up: string): string {
   const target = path ? `${up}${path}.md` : url?.replace(/[()<>\\]/g, '\\$&')
   const name = target ? `[${escapeLinkText(title)}](${target})` : escapeMarkdown(title)
   return `- ${name}${facts ? ` (${escapeMarkdown(facts)})` : ''}${line ? `: ${escapeMarkdown(line)}` : ''}`

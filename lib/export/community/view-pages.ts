@@ -91,7 +91,7 @@ function paginate<Row>(
   })
 }
 
-function eventItem(event: EventItem): Item {
+function listItemOfEvent(event: EventItem): Item {
   const facts = joinWithDots(
     dayInWords(event.date),
     event.status === 'cancelled' && 'Canceled',
@@ -116,7 +116,7 @@ export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonl
     ],
     sections: [
       siteText(texts, 'about'),
-      { heading: 'Latest events', items: events.slice(0, 5).map(eventItem) },
+      { heading: 'Latest events', items: events.slice(0, 5).map(listItemOfEvent) },
       { heading: 'What we talk about', items: site.topics.map((title) => ({ title })) },
       text('format', 'How Lean Coffee works here'),
       text('problems', 'Problems worth a coffee'),
@@ -143,7 +143,7 @@ export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   return paginate('events', 'Events', events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
       heading,
-      items: ofYear.map(eventItem),
+      items: ofYear.map(listItemOfEvent),
     })),
   )
 }
@@ -201,16 +201,16 @@ export function staticLibraryPage({ title, description, author, day, tags, ...pa
   }
 }
 
-function pageItem(page: PageItem): Item {
+function listItemOfPage(page: PageItem): Item {
   const facts = joinWithDots(entryKinds[page.kind], page.author, dayInWords(page.day))
   return { title: page.title, path: pagePath(page), facts, line: page.description }
 }
 
-function resourceItem({ id, title, url, author, year, line, tags }: ResourceRow): Item {
+function listItemOfResource({ id, title, url, author, year, line, tags }: ResourceRow): Item {
   return { id, title, url, facts: joinWithDots(author, year, tags.join(', ')), line }
 }
 
-function tagItem({ name, definition, source, stage }: TagRow): Item {
+function listItemOfTag({ name, definition, source, stage }: TagRow): Item {
   return { title: name, url: source, facts: stage ? `Adoption: ${curveStages[stage].name}` : '', line: definition }
 }
 
@@ -228,11 +228,11 @@ export function staticLibraryLists(
   }
   const byKind = Map.groupBy(resources, ({ kind }) => kind)
   const categories = [
-    ...category('pages', 'Our pages', pages, pageItem),
+    ...category('pages', 'Our pages', pages, listItemOfPage),
     ...resourceKindOrder.flatMap((kind) =>
-      category(`${kind}s`, resourceKinds[kind].many, byKind.get(kind) ?? [], resourceItem),
+      category(`${kind}s`, resourceKinds[kind].many, byKind.get(kind) ?? [], listItemOfResource),
     ),
-    ...category('tags', 'Tags', tags, tagItem),
+    ...category('tags', 'Tags', tags, listItemOfTag),
   ]
   const items = categories.map(({ item }) => item)
   return [...paginate('library', 'Library', items, () => [{ items }]), ...categories.flatMap(({ sheets }) => sheets)]
