@@ -26,7 +26,7 @@ export async function getBoardExportFile(
 ): Promise<Result<BoardFile>> {
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
-  const meeting = await readBoardEvent(db(), boardId)
+  const meeting = await readEventOfBoard(db(), boardId)
   if (!meeting) return fail('not-found', 'no-such-board', 'We can’t find this board.')
   const { title, date, slug } = meeting
   const copy = exportedBoardOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
@@ -80,6 +80,9 @@ export async function getSubscribersCsv(actor: Actor): Promise<Result<string>> {
 }
 
 /** The event of a board; null if there is none. */
-async function readBoardEvent(tx: Tx, boardId: string): Promise<{ title: string; date: string; slug: string } | null> {
+async function readEventOfBoard(
+  tx: Tx,
+  boardId: string,
+): Promise<{ title: string; date: string; slug: string } | null> {
   return tx.event.findUnique({ where: { id: boardId }, select: { title: true, date: true, slug: true } })
 }

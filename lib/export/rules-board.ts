@@ -87,7 +87,7 @@ const columnByLineKind = {
 export function toCsv({ topics, closing }: BoardCopy): string {
   const rows = topics.map((topic) => {
     const of = Object.entries(columnByLineKind).map(([kind, column]) => {
-      const texts = topic.lines.filter((line) => line.kind === kind).map(lineText)
+      const texts = topic.lines.filter((line) => line.kind === kind).map(formatNoteWithOwnerAndDate)
       return [column, texts.join('\n')]
     })
     return {
@@ -114,7 +114,7 @@ const columns = [
 ]
 
 /** A note with its owner and due date, such as "Measure it (Ana, 2026-12-01)". */
-function lineText({ text, owner, due }: TopicCopy['lines'][number]): string {
+function formatNoteWithOwnerAndDate({ text, owner, due }: TopicCopy['lines'][number]): string {
   const who = [owner, due].filter(Boolean).join(', ')
   return who ? `${text} (${who})` : text
 }
@@ -124,7 +124,7 @@ export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): s
   const drafts: DraftTopic[] = []
   for (const topic of topics) {
     const last = drafts.at(-1)
-    if (topic.mergedInto === null) drafts.push(draftTopicOf(topic))
+    if (topic.mergedInto === null) drafts.push(toMeetingNotesTopic(topic))
     else if (last) last.merged = [...(last.merged ?? []), topic.title]
   }
   const left = phase === 'closed' ? 'Not reached' : 'Not discussed yet'
@@ -137,7 +137,7 @@ export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): s
   return body ? `${head}\n${body}` : head
 }
 
-function draftTopicOf({ title, details, votes, minutes, order, lines }: TopicCopy): DraftTopic {
+function toMeetingNotesTopic({ title, details, votes, minutes, order, lines }: TopicCopy): DraftTopic {
   return {
     title,
     questions: details ? [details] : [],
