@@ -47,7 +47,7 @@ export async function readHealthMeasurements(timeoutMs: number, now: Date): Prom
   ])
   const queue = rows?.[0]
   const [refusals, backup] = queue
-    ? await Promise.all([queue.attempted > 0 ? orNull(readMailFailureGroups()) : [], orNull(readBackupFacts())])
+    ? await Promise.all([queue.attempted > 0 ? orNull(readMailFailureGroups()) : [], orNull(readBackupStatus())])
     : [null, null]
   const facts: HealthFacts = {
     now,
@@ -88,14 +88,14 @@ export type BackupStatus = { daily: boolean; madeAt: Date | null }
 
 /** The status of backups, for the privacy page and the settings. */
 export async function getBackupStatus(actor: Actor, now = new Date()): Promise<BackupStatus> {
-  const backup = await readBackupFacts()
+  const backup = await readBackupStatus()
   return {
     daily: env().backups === 'daily' && hasWorkingDailyBackups({ backup, now, uptime: process.uptime() }),
     madeAt: isOrganizer(actor) ? backup.madeAt : null,
   }
 }
 
-async function readBackupFacts(): Promise<BackupFacts> {
+async function readBackupStatus(): Promise<BackupFacts> {
   const { madeAt = null, byWorker = false, error = null } = (await readBackupState()) ?? {}
   return { madeAt, byWorker, error, onVolume: env().data?.lasts ?? false }
 }

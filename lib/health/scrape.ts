@@ -17,13 +17,13 @@ export function hasMetricsToken(header: string | null): boolean {
 export async function renderMetrics(): Promise<{ text: string; contentType: string }> {
   const all = meters()
   // Measure the pools first, so that the queries below are not counted.
-  measurePools(all)
+  updateDatabasePoolMetrics(all)
   all.streams.set(countOpenStreams())
-  await measureSite(all)
+  await updateHealthJobAndMailMetrics(all)
   return { text: await all.registry.metrics(), contentType: all.registry.contentType }
 }
 
-function measurePools({ pool: connections, poolWaiting }: Meters): void {
+function updateDatabasePoolMetrics({ pool: connections, poolWaiting }: Meters): void {
   for (const [pool, { totalCount, idleCount, waitingCount }] of connectionPoolsByName()) {
     connections.set({ pool, state: 'busy' }, totalCount - idleCount)
     connections.set({ pool, state: 'idle' }, idleCount)
@@ -35,7 +35,7 @@ function measurePools({ pool: connections, poolWaiting }: Meters): void {
  * Sets the health, job and email metrics from the database, because the worker may be another process. Omits job and
  * email counts while the database is down.
  */
-async function measureSite(all: Meters): Promise<void> {
+async function updateHealthJobAndMailMetrics(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all
   const health = await runHealthChecks()
   const { queue } = health
