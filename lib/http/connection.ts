@@ -20,7 +20,7 @@ export function streamConnectionOf(response: ServerResponse): StreamConnection {
   return {
     isOpen: () => response.headersSent && response.socket !== null,
     write: (bytes) => {
-      if (response.socket?.writable) response.socket.write(response.chunkedEncoding ? chunkOf(bytes) : bytes)
+      if (response.socket?.writable) response.socket.write(response.chunkedEncoding ? encodeHttpChunk(bytes) : bytes)
     },
     backlog: () => response.writableLength,
     destroy: () => response.destroy(),
@@ -31,7 +31,7 @@ const chunks = new WeakMap<Uint8Array, Uint8Array>()
 const lineEnd = Buffer.from('\r\n')
 
 /** One chunk of an HTTP/1.1 body (RFC 9112, section 7.1). Cached, since many readers get the same bytes. */
-function chunkOf(bytes: Uint8Array): Uint8Array {
+function encodeHttpChunk(bytes: Uint8Array): Uint8Array {
   const known = chunks.get(bytes)
   if (known) return known
   const chunk = Buffer.concat([Buffer.from(bytes.byteLength.toString(16)), lineEnd, bytes, lineEnd])

@@ -81,12 +81,12 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
  * Counts a request against its IP address's limit. Each limit hashes the address differently, so that an anonymous
  * report cannot be matched to a person who joined a board.
  */
-function consumeByAddress(limit: Limit, address: string): Promise<Result<null>> {
+function consumeRateLimitByIp(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
   return consumeRateLimit(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
 }
 
-function consumeById(limit: Limit, id: string): Promise<Result<null>> {
+function consumeRateLimitById(limit: Limit, id: string): Promise<Result<null>> {
   return consumeRateLimit(
     limit,
     counterKeyOf(`limited ${limit}`, id),
@@ -96,12 +96,12 @@ function consumeById(limit: Limit, id: string): Promise<Result<null>> {
 
 /** Limits forms that send email, per client address. */
 export function limitEmailRequests(address: string): Promise<Result<null>> {
-  return consumeByAddress('mail', address)
+  return consumeRateLimitByIp('mail', address)
 }
 
 /** Limits joining boards, per client address. */
 export function limitBoardJoins(address: string): Promise<Result<null>> {
-  return consumeByAddress('join', address)
+  return consumeRateLimitByIp('join', address)
 }
 
 /**
@@ -137,47 +137,47 @@ export async function countWrongJoinCode(boardId: string, address: string): Prom
 
 /** Limits reports under the code of conduct, per client address. */
 export function limitConductReports(address: string): Promise<Result<null>> {
-  return consumeByAddress('report', address)
+  return consumeRateLimitByIp('report', address)
 }
 
 /** Limits requests to a sign-in provider, per client address. */
 export function limitProviderSignIns(address: string): Promise<Result<null>> {
-  return consumeByAddress('provider', address)
+  return consumeRateLimitByIp('provider', address)
 }
 
 /** Limits stored drafts of refused forms, per client address. */
 export function limitFormDrafts(address: string): Promise<Result<null>> {
-  return consumeByAddress('draft', address)
+  return consumeRateLimitByIp('draft', address)
 }
 
 /** Limits server actions, per person. */
 export function limitServerActions(personId: string): Promise<Result<null>> {
-  return consumeById('act', personId)
+  return consumeRateLimitById('act', personId)
 }
 
 /** Limits API requests, per access token. */
 export function limitApiRequestsPerToken(tokenId: string): Promise<Result<null>> {
-  return consumeById('token', tokenId)
+  return consumeRateLimitById('token', tokenId)
 }
 
 /** Limits file uploads, per person. */
 export function limitUploads(personId: string): Promise<Result<null>> {
-  return consumeById('upload', personId)
+  return consumeRateLimitById('upload', personId)
 }
 
 /** Limits exports of a person's own data, which are expensive to build. */
 export function limitDataExports(personId: string): Promise<Result<null>> {
-  return consumeById('copy', personId)
+  return consumeRateLimitById('copy', personId)
 }
 
 /** Limits how many pages of other sites we fetch, per person. */
 export function limitExternalFetches(personId: string): Promise<Result<null>> {
-  return consumeById('fetch', personId)
+  return consumeRateLimitById('fetch', personId)
 }
 
 /** Rate-limits the actions taken through the emailed link of one RSVP. */
 export function limitRsvpLinkActions(rsvpId: string): Promise<Result<null>> {
-  return consumeById('link', rsvpId)
+  return consumeRateLimitById('link', rsvpId)
 }
 
 /** Closes the rate limiters' connections. */
