@@ -61,7 +61,7 @@ export async function readDraft(
   if (typeof id !== 'string' || !isId(id) || !browser) return null
   const where = { id, browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
   const row = await db().formDraft.findFirst({ where })
-  return row ? { values: row.values as Draft['values'], failure: failureOf(row.failure) } : null
+  return row ? { values: row.values as Draft['values'], failure: parseStoredFailure(row.failure) } : null
 }
 
 /**
@@ -72,7 +72,7 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
   if (typeof id !== 'string' || !isId(id)) return null
   const row = await db().formDraft.findFirst({ where: { id, form, expiresAt: { gt: new Date() } } })
   if (!row) return null
-  const { cookieless, ...failure } = failureOf(row.failure) as Failure & { cookieless?: true }
+  const { cookieless, ...failure } = parseStoredFailure(row.failure) as Failure & { cookieless?: true }
   return cookieless ? { values: row.values as Draft['values'], failure } : null
 }
 
@@ -80,6 +80,6 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
  * Parses a draft's stored failure. It is stored as a string, because jsonb loses the order of the fields. Older rows
  * hold an object.
  */
-function failureOf(stored: unknown): Failure {
+function parseStoredFailure(stored: unknown): Failure {
   return (typeof stored === 'string' ? JSON.parse(stored) : stored) as Failure
 }

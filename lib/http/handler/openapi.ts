@@ -22,7 +22,7 @@ const problemSchema = {
   additionalProperties: false,
 }
 
-function schemaOf(schema: z.ZodType, io: 'input' | 'output'): Json {
+function toJsonSchema(schema: z.ZodType, io: 'input' | 'output'): Json {
   const { $schema: _dialect, ...json } = z.toJSONSchema(schema, { io, unrepresentable: 'any' })
   return json
 }
@@ -66,7 +66,7 @@ function responsesOf(operation: Operation): Json {
   const responses: Record<string, { description: string; headers?: Json; content?: Json }> = {}
   for (const [status, answer] of Object.entries(operation.answers)) {
     const content = Object.entries(mediaTypesOf(answer)).map(([type, of]) => {
-      return [type, { schema: of === 'text' ? { type: 'string' } : schemaOf(of, 'output') }] as const
+      return [type, { schema: of === 'text' ? { type: 'string' } : toJsonSchema(of, 'output') }] as const
     })
     responses[status] = { description: 'Done.', content: Object.fromEntries(content) }
   }
@@ -91,7 +91,7 @@ function responsesOf(operation: Operation): Json {
 }
 
 function parametersOf(schema: z.ZodType, place: 'path' | 'query'): Json[] {
-  const { properties = {}, required = [] } = schemaOf(schema, 'input') as {
+  const { properties = {}, required = [] } = toJsonSchema(schema, 'input') as {
     properties?: Record<string, Json>
     required?: string[]
   }
@@ -105,8 +105,8 @@ function parametersOf(schema: z.ZodType, place: 'path' | 'query'): Json[] {
   }))
 }
 
-function bodyOf({ body, form, examples = [] }: Operation & { body: z.ZodType }): Json {
-  const schema = schemaOf(body, 'input')
+function openApiRequestBodyOf({ body, form, examples = [] }: Operation & { body: z.ZodType }): Json {
+  const schema = toJsonSchema(body, 'input')
   const named = Object.fromEntries(examples.map((value, at) => [`example${at + 1}`, { value }]))
   return {
     required: true,
@@ -124,7 +124,7 @@ function openApiOperationOf(operationId: string, one: Operation): Json {
     tags: [one.tag],
     summary: one.summary,
     parameters: [...(params ? parametersOf(params, 'path') : []), ...(query ? parametersOf(query, 'query') : [])],
-    ...(body && { requestBody: bodyOf({ ...one, body }) }),
+    ...(body && { requestBody: openApiRequestBodyOf({ ...one, body }) }),
     ...(one.byToken && { security: [{}, { accessToken: [] }] }),
     responses: responsesOf(one),
   }
