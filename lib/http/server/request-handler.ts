@@ -48,7 +48,7 @@ export function makeRequestHandler(
     if (isStopping()) response.setHeader('Connection', 'close')
     const internalAddress = internalClientAddress(request)
     const verdict = internalAddress === null ? checkRequest(request, url, site) : ({ go: true } as const)
-    if (!('go' in verdict)) return sendVerdictResponse(request, response, verdict)
+    if (!('go' in verdict)) return sendRefusalOrRedirect(request, response, verdict)
     if (request.method === 'OPTIONS') {
       response.writeHead(204, { allow: 'GET, HEAD, POST, OPTIONS' }).end()
       return
@@ -114,7 +114,7 @@ function normalizeHeaders(request: IncomingMessage, site: RequestCheckSettings, 
   markInternal(request, address)
 }
 
-function sendVerdictResponse(
+function sendRefusalOrRedirect(
   request: IncomingMessage,
   response: ServerResponse,
   verdict: Exclude<Verdict, { go: true }>,

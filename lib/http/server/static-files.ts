@@ -53,7 +53,7 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
     if (!url.startsWith('/_next/static/')) return false
     const [, path = ''] = staticPathPattern.exec(decodeURIComponent(url)) ?? []
     const file = extname(path) === '' ? undefined : (cache.get(path) ?? loadIntoCache(path))
-    if (file) answer(request, response, await file)
+    if (file) sendStaticFile(request, response, await file)
     else
       response
         .writeHead(404, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' })
@@ -72,7 +72,7 @@ async function loadStaticFile(file: string): Promise<StaticFile> {
 /** All files share one ETag, because the content at a URL never changes. */
 const etag = 'W/"1"'
 
-function answer({ method, headers }: IncomingMessage, response: ServerResponse, file: StaticFile): void {
+function sendStaticFile({ method, headers }: IncomingMessage, response: ServerResponse, file: StaticFile): void {
   response.setHeader('Cache-Control', 'public, max-age=31536000, immutable')
   response.setHeader('ETag', etag)
   if (file.gzipped) response.setHeader('Vary', 'Accept-Encoding')
