@@ -56,7 +56,7 @@ export async function extractCallDetails(
     const reported = new Set<string>()
     for (const item of own) {
       await yieldIfBusy()
-      const remark = extractCallFromItem(item, setting)
+      const remark = extractVideoCallFromItem(item, setting)
       // All dates of a recurring event come from one line of the file, so report each warning once.
       if (!remark || reported.has(`${item.line} ${remark.message}`)) continue
       reported.add(`${item.line} ${remark.message}`)
@@ -66,9 +66,9 @@ export async function extractCallDetails(
   }
 }
 
-function extractCallFromItem(item: Item, setting: CallContext): Remark | null {
+function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | null {
   const search = new CallExtractor({ secrets: setting.secrets, hasCall: false })
-  if (item.kind === 'event' || item.kind === 'series') return moveCallToGuestFields(item, search, setting)
+  if (item.kind === 'event' || item.kind === 'series') return moveVideoCallToGuestFields(item, search, setting)
   if (
     item.kind === 'resource' &&
     item.url &&
@@ -77,18 +77,23 @@ function extractCallFromItem(item: Item, setting: CallContext): Remark | null {
     item.status ??= 'suggested'
     return { message: 'This may be the link to a call, so it goes to Suggestions.' }
   }
-  const changes = fieldsWithoutCall(item, search)
+  const changes = fieldsWithoutVideoCall(item, search)
   const [first] = search.findings
   if (!first) return null
   if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
     item.status = 'draft'
-    return { message: `It becomes a draft, since this may be the way into a call: ${quoteFindings(search.findings)}` }
+    return {
+      message: `It becomes a draft, since this may be the way into a call: ${quoteFoundCallDetails(search.findings)}`,
+    }
   }
   Object.assign(item, changes)
-  return { message: `We left out what looks like the way into a call: ${quoteFindings(search.findings)}` }
+  return { message: `We left out what looks like the way into a call: ${quoteFoundCallDetails(search.findings)}` }
 }
 
-function fieldsWithoutCall(item: Exclude<Item, PlannedEvent | PlannedSeries>, search: CallExtractor): Partial<Item> {
+function fieldsWithoutVideoCall(
+  item: Exclude<Item, PlannedEvent | PlannedSeries>,
+  search: CallExtractor,
+): Partial<Item> {
   const title = () => search.line(item.title) || 'Call'
   switch (item.kind) {
     case 'text':
@@ -110,7 +115,7 @@ function fieldsWithoutCall(item: Exclude<Item, PlannedEvent | PlannedSeries>, se
   }
 }
 
-function moveCallToGuestFields(
+function moveVideoCallToGuestFields(
   item: PlannedEvent | PlannedSeries,
   search: CallExtractor,
   { secrets, now, mode }: CallContext,
@@ -151,19 +156,19 @@ function moveCallToGuestFields(
   if (all.some(indicatesCall) || eventModeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
   // Drop the passcode: an event without a call has no field that only its guests can see.
-  else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFindings(findings)}` }
+  else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFoundCallDetails(findings)}` }
   item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
     .filter((text) => text && text !== joinUrl)
     .join('\n')
   const unsure = all.filter(({ isSure }) => !isSure)
   const message =
     unsure.length > 0
-      ? `This may be the way into a call, so only guests see it: ${quoteFindings(unsure)}`
+      ? `This may be the way into a call, so only guests see it: ${quoteFoundCallDetails(unsure)}`
       : 'Only guests see the link and the passcode of its call.'
   return { message, code: 'guests-only' }
 }
 
-function quoteFindings(findings: readonly CallFinding[]): string {
+function quoteFoundCallDetails(findings: readonly CallFinding[]): string {
   const texts = [...new Set(findings.map(({ text }) => text))]
   const shown = texts.slice(0, 3).map((text) => `“${text.slice(0, 200).toWellFormed()}”`)
   return shown.join(', ') + (texts.length > 3 ? `, and ${texts.length - 3} more.` : '')

@@ -61,7 +61,7 @@ type Line = { at: number; start: string; sentences: Sentence[]; row: number; isC
 
 /** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */
 export function removeCallDetails(markdown: string, clues: CallClues): { rest: string; findings: CallFinding[] } {
-  const lines = linesOf(markdown)
+  const lines = parseLinesAndSentences(markdown)
   const sentences = lines.flatMap((line) => line.sentences)
   const known = { ...clues }
   const [rows, codeRows] = [new Set<number>(), new Set<number>()]
@@ -99,7 +99,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
     if (isLabel && next?.finding && isBelow && !sentence.line.start.includes('#'))
       sentence.finding ??= { text, isSure: next.finding.isSure }
   }
-  return { rest: textWithoutFindings(lines), findings: sentences.flatMap(({ finding }) => finding ?? []) }
+  return { rest: textWithoutCallDetails(lines), findings: sentences.flatMap(({ finding }) => finding ?? []) }
 }
 
 /** Whether a finding shows that there is a call. A password alone doesn't: it may be for the Wi-Fi. */
@@ -169,7 +169,7 @@ function findPasscode(
     : undefined
 }
 
-function linesOf(markdown: string): Line[] {
+function parseLinesAndSentences(markdown: string): Line[] {
   let [row, isCode, isTop] = [0, false, true]
   return markdown.split('\n').map((whole, at) => {
     const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
@@ -212,7 +212,7 @@ function toPlainText(markdown: string): string {
     .trim()
 }
 
-function textWithoutFindings(lines: readonly Line[]): string {
+function textWithoutCallDetails(lines: readonly Line[]): string {
   const kept: string[] = []
   for (const [at, { start, sentences }] of lines.entries()) {
     const open = sentences.filter(({ finding }) => !finding)
