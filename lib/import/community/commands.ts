@@ -34,7 +34,7 @@ export async function importCommunity(
   onProgress: OnProgress,
 ): Promise<Result<{ verdicts: ExportPlan['verdicts']; problems: Problem[] }>> {
   if (!dryRun) await store.lockPeopleAgainstDeletion(tx, [...emailsIn(whole.lists)])
-  const retired = await findRetiredEmails(tx, whole.lists)
+  const retired = await findDeletedOrChangedEmails(tx, whole.lists)
   const community = { ...whole, lists: withoutPeople(whole.lists, retired) }
   const problems = peopleWarningsOf(community.lists, retired.size, file)
   const known = await findExistingKeys(tx, community)
@@ -55,7 +55,7 @@ export async function importCommunity(
  * The export's email addresses whose owners deleted their account or changed address on this site. Ignores a deletion
  * or change that the export also records, since that person signed up again afterwards.
  */
-async function findRetiredEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
+async function findDeletedOrChangedEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
   const retired = await findDeletedOrChangedAddresses(tx, [...emailsIn(lists)])
   return new Set(retired.filter(({ hash, retiredAt }) => retiredAt > (before.get(hash) ?? 0)).map(({ email }) => email))
