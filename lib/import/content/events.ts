@@ -67,7 +67,7 @@ export async function matchEventsWithSite(
       const asked = waiting.get(same.id)
       const advice = asked ? ` To email them to the ${asked} who asked, save them in Organize.` : ''
       verdict.note = `Its notes go to “${same.title}”${item.status === 'draft' ? ', as a draft' : ''}.${advice}`
-      const rest = stripAllButNotes(item)
+      const rest = stripEventDetailsExceptNotes(item)
       const message = `“${same.title}” gets only the notes, so we left out ${rest}.`
       if (rest) problems.push({ file: item.file, line: item.line, message })
     } else Object.assign(verdict, { outcome: 'known', note: `“${same.title}” is on this day.` })
@@ -107,7 +107,7 @@ async function markConfidentialNotes(
 }
 
 /** Removes an event's description, links and call details. Returns a phrase that names what was removed, or ''. */
-function stripAllButNotes(event: PlannedEvent): string {
+function stripEventDetailsExceptNotes(event: PlannedEvent): string {
   const { summary, links, joinUrl, joinDetails = '' } = event
   Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
   const lines = [...links.map(({ url }) => url), joinUrl, ...joinDetails.split('\n')].filter(Boolean)

@@ -58,7 +58,7 @@ export async function readContent(
     pictures: new Map(),
     privateFiles: new Map(),
   }
-  const { texts, orders, zones } = await loadTexts(source, content)
+  const { texts, orders, zones } = await decodeTextFiles(source, content)
   // Ambiguous dates and times use the date order or time zone of the other files, if those all agree.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyValueOf(orders) ?? null)
   const zone = options.timeZone ?? onlyValueOf(zones)
@@ -112,7 +112,7 @@ export async function readContent(
 const onlyValueOf = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][0] : undefined)
 
 /** Decodes the readable files and reports the others. Also collects the date orders and time zones that they use. */
-async function loadTexts(source: Source, { problems, pictures }: Content) {
+async function decodeTextFiles(source: Source, { problems, pictures }: Content) {
   const wanted = source.files.filter(({ path: file, size }) => {
     const message = source.name === null ? null : skipReasonOf(file, size, source)
     if (message) problems.push({ file, line: null, message })
