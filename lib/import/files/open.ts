@@ -10,7 +10,7 @@ import { openZip } from './zip.ts'
 const isArchive = (name: string, start: Buffer) =>
   !/\.xlsx$/i.test(name) && /^504b0(?:304|506)/.test(start.toString('hex', 0, 4))
 
-function singleFileSource(path: string, size: number, read: () => Promise<Buffer>): Result<Source> {
+function openSingleFile(path: string, size: number, read: () => Promise<Buffer>): Result<Source> {
   if (size > maxBytes) return fail('too-large', 'list-too-large', tooManyBytes)
   return ok({ name: null, files: [{ path, size, read }], vaults: [], problems: [] })
 }
@@ -19,7 +19,7 @@ function singleFileSource(path: string, size: number, read: () => Promise<Buffer
 export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>> {
   return catchUnreadable(async () => {
     const archive = isArchive(name, bytes) && (await openZip(name, bytes))
-    return archive ? ok(archive) : singleFileSource(name, bytes.length, async () => bytes)
+    return archive ? ok(archive) : openSingleFile(name, bytes.length, async () => bytes)
   })
 }
 
@@ -37,7 +37,7 @@ export function openPath(path: string): Promise<Result<Source>> {
     if (archive) return ok(archive)
     // Cache the bytes, since a pipe can be read only once.
     let bytes: Promise<Buffer> | undefined
-    return singleFileSource(name, stats.size, () => (bytes ??= readFile(path).catch(throwUnreadable(name))))
+    return openSingleFile(name, stats.size, () => (bytes ??= readFile(path).catch(throwUnreadable(name))))
   })
 }
 
