@@ -35,15 +35,15 @@ const formats: readonly Format[] = [
     start: /^(?:<\?xml[^>]*>\s*)?(?:<!--[^>]*>\s*)?<opml/i,
     read: async (text, reading) => ({ items: await readOpml(text, reading) }),
   },
-  { extensions: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readJson },
+  { extensions: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readTrelloOrLinkJson },
   { start: bookmarksStart, read: async (text, reading) => ({ items: await readBookmarks(text, reading) }) },
   {
     extensions: /\.[ct]sv$/i,
     read: async (text, reading, chosen) => ({ items: await readLinkTable(text, reading, chosen === 'links') }),
   },
-  { extensions: htmlFile, start: htmlStart, read: readText },
-  { extensions: textFile, read: readText },
-  { extensions: extensionlessTextFile, read: readText },
+  { extensions: htmlFile, start: htmlStart, read: readMarkdownWithinSizeLimit },
+  { extensions: textFile, read: readMarkdownWithinSizeLimit },
+  { extensions: extensionlessTextFile, read: readMarkdownWithinSizeLimit },
 ]
 
 /** Whether a file's extension is that of a format we can read. */
@@ -60,7 +60,7 @@ export function formatOf(path: string, text: string): Format | undefined {
   )
 }
 
-async function readJson(text: string, reading: ReaderContext): Promise<ReadResult> {
+async function readTrelloOrLinkJson(text: string, reading: ReaderContext): Promise<ReadResult> {
   let json: unknown
   try {
     json = JSON.parse(text)
@@ -83,7 +83,11 @@ function lineOfError(text: string, message: string): number | null {
   return message.includes('end of JSON') ? lineAt(text.length) : null
 }
 
-async function readText(text: string, reading: ReaderContext, chosen?: TextKind): Promise<ReadResult> {
+async function readMarkdownWithinSizeLimit(
+  text: string,
+  reading: ReaderContext,
+  chosen?: TextKind,
+): Promise<ReadResult> {
   const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
   if (text.length <= most) return readMarkdown(text, reading, chosen)
   reading.warn(null, `This text is over ${megabytes(most)}. Split it, and import each part.`)

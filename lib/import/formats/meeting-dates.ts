@@ -86,7 +86,7 @@ function firstLineWithDate(
 }
 
 /** Finds a meeting's month in a title or file name. Ignores a month that is only the subject: "Plans for June 2024". */
-function monthOfName(name: string, year?: number): FoundDate | null {
+function findMonthInTitle(name: string, year?: number): FoundDate | null {
   const month = findMonth(name, year)
   const before = month ? name.slice(0, name.indexOf(month.text)) : ''
   return /(?:^\P{L}*|[(:,|–—] ?| - )$/u.test(before) || meetingWords.test(before) ? month : null
@@ -113,7 +113,7 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
     firstLineWithDate([facts.date, ...titles], (text) => (year ? findDateWithoutYear(text, year) : null)) ??
     firstLineWithDate([facts.created], findDate) ??
     firstLineWithDate([...labeled, facts.date], findMonth) ??
-    ofPath(names.map((name) => monthOfName(name, year)).findLast(Boolean)) ??
+    ofPath(names.map((name) => findMonthInTitle(name, year)).findLast(Boolean)) ??
     firstLineWithDate(titles, (text) => (meetingWords.test(text) ? findMonth(text) : null))
   )
 }
@@ -151,7 +151,8 @@ function dateOfSection({ title, line, blocks }: Section, above: DateContext): Da
     firstLineWithDate([heading, date], (text) => findDayInContext(text, above))
   const month = day
     ? null
-    : (firstLineWithDate([heading], (text) => monthOfName(text, above.year)) ?? firstLineWithDate([date], findMonth))
+    : (firstLineWithDate([heading], (text) => findMonthInTitle(text, above.year)) ??
+      firstLineWithDate([date], findMonth))
   return day ?? (month && !listsDates() ? month : null)
 }
 
