@@ -55,7 +55,7 @@ export async function parseDocument(
     ? withoutTemplateTags(written, 1, reading)
     : extractLinkDefinitions(toStandardMarkdown(written, reading), urls)
   const blocks = isHtml ? parseHtmlPage(body, reading) : []
-  const isNeeded = createFullParseTest(partOf)
+  const isNeeded = makeNeedsFullParsePredicate(partOf)
   for (const piece of isHtml ? [] : splitIntoChunks(body)) {
     await yieldIfBusy()
     const isWhole = isNeeded(piece)
@@ -121,7 +121,7 @@ function parseHtmlPage(html: string, reading: ReaderContext): RootContent[] {
  * Returns a test for whether the next chunk of a file must be parsed in full. A text far over the length limit is
  * refused anyway, so after that only its links matter, until a heading or date starts another text.
  */
-function createFullParseTest(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
+function makeNeedsFullParsePredicate(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
   let [length, inList] = [0, false]
   return ({ text }) => {
     const wasInList = inList

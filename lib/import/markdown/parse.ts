@@ -35,7 +35,7 @@ function fallBackToCodeBlock(piece: TextChunk, { warn }: Context): RootContent[]
 }
 
 /** Shifts the nodes' line numbers to those of the file. A node without a position gets that of the previous node. */
-function withFileLines(blocks: RootContent[], first: number): RootContent[] {
+function withFileLineNumbers(blocks: RootContent[], first: number): RootContent[] {
   let before = { line: first, column: 1 }
   for (const node of blocks.flatMap(nodesIn)) {
     const { start, end } = node.position ?? {}
@@ -48,7 +48,7 @@ function withFileLines(blocks: RootContent[], first: number): RootContent[] {
 /** Parses HTML into Markdown blocks. */
 export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
   const blocks = blocksOfHtml(piece.text)
-  return blocks ? withFileLines(blocks, piece.line).flatMap(cleanUpNode) : fallBackToCodeBlock(piece, context)
+  return blocks ? withFileLineNumbers(blocks, piece.line).flatMap(cleanUpNode) : fallBackToCodeBlock(piece, context)
 }
 
 /** Parses Markdown into blocks that have no HTML and no references. */
@@ -64,14 +64,14 @@ export function parseMarkdown(piece: TextChunk, context: Context): RootContent[]
   // An unclosed code or HTML block at the end swallows the dummy link definitions, so remove them from it.
   const last = blocks.at(-1)
   if (last && 'value' in last && placeholders.length > 0) last.value = last.value.replace(placeholders.join(''), '')
-  blocks = resolveBlocks(withFileLines(blocks, line), text, context)
+  blocks = resolveHtmlAndRefsInBlocks(withFileLineNumbers(blocks, line), text, context)
   return blocks.flatMap(cleanUpNode)
 }
 
 const startOf = (node: RootContent) => node.position?.start.offset ?? 0
 const sourceOf = (node: RootContent, text: string) => text.slice(startOf(node), node.position?.end.offset)
 
-function resolveBlocks(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+function resolveHtmlAndRefsInBlocks(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
   const joined: RootContent[] = []
   for (const node of nodes) {
     const last = joined.at(-1)
@@ -99,8 +99,8 @@ function resolveBlocks(nodes: readonly RootContent[], text: string, context: Con
       if (number >= 0) node.data = { number }
     }
     if (!('children' in node)) return [node]
-    if (!hasInlineChildren(node)) return [withChildren(node, resolveBlocks(node.children, text, context))]
-    const words = resolveInlineNodes(node.children, text, context)
+    if (!hasInlineChildren(node)) return [withChildren(node, resolveHtmlAndRefsInBlocks(node.children, text, context))]
+    const words = resolveInlineHtmlAndRefs(node.children, text, context)
     if (node.type !== 'paragraph') return [withChildren(node, flattenToInline(words))]
     // Inline HTML can produce lists and other blocks, so split the paragraph around them.
     const blocks: RootContent[] = []
@@ -124,7 +124,7 @@ function parseHtmlBlock({ text, line }: TextChunk, context: Context): RootConten
   if (!leadingTagOf(text))
     return depth < 2
       ? parseMarkdown({ text: `\\${text.trimStart()}`, line }, inner)
-      : withFileLines([{ type: 'paragraph', children: [textNode(text)] }], line)
+      : withFileLineNumbers([{ type: 'paragraph', children: [textNode(text)] }], line)
   // Parse the text after opening tags such as `<aside>` as Markdown, which Notion and many authors write there.
   const tags = depth < 2 ? wrapperTags.exec(text)?.[0] : undefined
   if (!tags) return parseHtml({ text, line }, context)
@@ -132,13 +132,13 @@ function parseHtmlBlock({ text, line }: TextChunk, context: Context): RootConten
   return [...parseHtml({ text: tags, line }, context), ...parseMarkdown(rest, inner)]
 }
 
-function resolveInlineNodes(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
+function resolveInlineHtmlAndRefs(nodes: readonly RootContent[], text: string, context: Context): RootContent[] {
   const words = nodes.flatMap((node, at): RootContent[] => {
     if (node.type === 'linkReference' || node.type === 'imageReference') {
       const [url, { position }] = [context.urls.get(normalizeLinkLabel(node.identifier)), node]
       if (url === undefined) return [textNode(sourceOf(node, text))]
       if (node.type === 'imageReference') return [{ type: 'image', url, alt: node.alt, position }]
-      return resolveInlineNodes(
+      return resolveInlineHtmlAndRefs(
         [withChildren<Link>({ type: 'link', url, position, children: [] }, node.children)],
         text,
         context,
@@ -150,7 +150,9 @@ function resolveInlineNodes(nodes: readonly RootContent[], text: string, context
     if (node.type === 'link' && node.url.endsWith(textOf(node)) && /^[hw]/i.test(sourceOf(node, text)))
       return [repairBareUrl(node, nodes[at + 1])]
     return [
-      'children' in node ? withChildren(node, flattenToInline(resolveInlineNodes(node.children, text, context))) : node,
+      'children' in node
+        ? withChildren(node, flattenToInline(resolveInlineHtmlAndRefs(node.children, text, context)))
+        : node,
     ]
   })
   return mergeTextNodes(convertInlineHtml(words))
@@ -187,12 +189,12 @@ function cleanUpNode(node: RootContent): RootContent[] {
     return isKept || (children.length > 0 && !isEmpty) ? [withChildren(node, children)] : []
   }
   // Emphasis and links can't begin or end with a space or line break, so move those outside.
-  const [before, after] = [takeEdgeWhitespace(children, false), takeEdgeWhitespace(children, true)]
+  const [before, after] = [extractEdgeWhitespace(children, false), extractEdgeWhitespace(children, true)]
   const kept = isKept || children.length > 0 ? [withChildren(node, children)] : []
   return isBlock(node) ? kept : [...before, ...kept, ...after]
 }
 
-function takeEdgeWhitespace(nodes: RootContent[], atEnd: boolean): RootContent[] {
+function extractEdgeWhitespace(nodes: RootContent[], atEnd: boolean): RootContent[] {
   const taken: RootContent[] = []
   for (let edge = nodes.at(atEnd ? -1 : 0); edge; edge = nodes.at(atEnd ? -1 : 0)) {
     if (edge.type !== 'break' && (edge.type !== 'text' || edge.value.trim())) {
