@@ -21,7 +21,7 @@ export async function importPeople(
   const { eventId = null, consent, dryRun } = options
   const emails = listed.filter(isNew).map(({ email }) => email)
   if (!dryRun) await store.lockPeople(tx, emails)
-  const destination = await destinationOf(tx, options)
+  const destination = await resolveImportTarget(tx, options)
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
   const skipReasons = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
@@ -43,7 +43,7 @@ export async function importPeople(
 /** Where the people are imported to. `free` is the number of seats left, if they become guests of an upcoming event. */
 type Destination = { target: ImportTarget; mode: string | null; free?: number }
 
-async function destinationOf(tx: Tx, options: ImportOptions): Promise<Result<Destination>> {
+async function resolveImportTarget(tx: Tx, options: ImportOptions): Promise<Result<Destination>> {
   if (!options.eventId) return ok({ target: 'subscribers', mode: null })
   const seats = await (options.dryRun ? readSeats : lockSeats)(tx, options.eventId)
   if (!seats) return noSuchEvent()

@@ -67,43 +67,43 @@ export function yesOrNoIn(cell: string): boolean | undefined {
 }
 
 /** Builds a test for the words in a space-separated list. `*` is a wildcard. */
-function wordMatcher(list: string): (word: string) => boolean {
+function makeWildcardWordMatcher(list: string): (word: string) => boolean {
   const pattern = new RegExp(`^(?:${list.trim().replace(/\s+/g, '|').replaceAll('*', '.*')})$`)
   return (word) => pattern.test(word)
 }
 
-const isStatusWord = wordMatcher('*status statut estado stato etat state')
-const isNegation = wordMatcher('no not non dont never kein* nicht pas sans nao geen niet')
-const isMailWord = wordMatcher('email* mail* contact')
+const isStatusWord = makeWildcardWordMatcher('*status statut estado stato etat state')
+const isNegation = makeWildcardWordMatcher('no not non dont never kein* nicht pas sans nao geen niet')
+const isMailWord = makeWildcardWordMatcher('email* mail* contact')
 const isFillerWord =
-  wordMatcher(`a all am an are at be by can date datum de did do e el em fecha for from has i is le like may me on our
+  makeWildcardWordMatcher(`a all am an are at be by can date datum de did do e el em fecha for from has i is le like may me on our
   receive the this time timestamp to us utc want was we will would you your event attendee guest member order ticket`)
-const isMarketingWord = wordMatcher('newsletter* marketing updates')
+const isMarketingWord = makeWildcardWordMatcher('newsletter* marketing updates')
 const isSignUpWord =
-  wordMatcher(`subscribe subscribed subscription optin consent* accepts active enabled confirm confirmed verified approv*
+  makeWildcardWordMatcher(`subscribe subscribed subscription optin consent* accepts active enabled confirm confirmed verified approv*
   rsvp attend attending attendance coming going registered registration abonniert abonne angemeldet einwilligung teilnahme
   zusage inscrit suscrito inscrito iscritto`)
 const isUnsubscribeWord =
-  wordMatcher(`unsub* optout disabled bounce* blocked blocklist* blacklist* banned suppress* complain* spam clean
+  makeWildcardWordMatcher(`unsub* optout disabled bounce* blocked blocklist* blacklist* banned suppress* complain* spam clean
   cleaned abgemeldet abmeld* abbestell* desabonn* desinscri* baja disiscri* descadastr* afgemeld uitgeschreven`)
 const isCancelWord =
-  wordMatcher(`cancel* refund* delet* remov* withdr* declin* inactive archived ended abgesagt absage storn* erstatt*
+  makeWildcardWordMatcher(`cancel* refund* delet* remov* withdr* declin* inactive archived ended abgesagt absage storn* erstatt*
   annul* rembours* reembols* rimbors* geannuleerd`)
-const isWaitlistWord = wordMatcher('waitlist* warteliste')
-const isConsentWord = wordMatcher('subscri* confirm* agree* permission gdpr dsgvo rgpd')
-const isIdentifierWord = wordMatcher('id uuid ip url link token number no nr')
-const isOpenQuestion = wordMatcher(
+const isWaitlistWord = makeWildcardWordMatcher('waitlist* warteliste')
+const isConsentWord = makeWildcardWordMatcher('subscri* confirm* agree* permission gdpr dsgvo rgpd')
+const isIdentifierWord = makeWildcardWordMatcher('id uuid ip url link token number no nr')
+const isOpenQuestion = makeWildcardWordMatcher(
   'what whats which how where who why anything welche* wie woher woruber quel* cual como',
 )
 /** Matches header words such as "diet" or "shirt". A yes or no in such a column never means an opt-out. */
-const isPersonalDetailWord = wordMatcher(
+const isPersonalDetailWord = makeWildcardWordMatcher(
   'firsttime checkin vegetari* vegan diet* allerg* shirt photo* wheelchair speaker volunteer*',
 )
 const isPlaceWord =
-  wordMatcher(`city town country region province zip postal postcode address location shipping billing home work stadt ort
+  makeWildcardWordMatcher(`city town country region province zip postal postcode address location shipping billing home work stadt ort
   land plz ville pays ciudad pais cidade citta stad woonplaats`)
 const isProfileFieldWord =
-  wordMatcher(`*name first company organi* employer school job title role position team department industry phone mobile
+  makeWildcardWordMatcher(`*name first company organi* employer school job title role position team department industry phone mobile
   gender pronouns age birth* language locale timezone cc ticket* ordertype price tier* plan paid amount currency fees coupon discount
   quantity guests brings joins host source through imported referr* utm tags labels note notes comment* topic* answers question*
   feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
@@ -134,7 +134,7 @@ export type ColumnRules = {
   isStatus?: boolean
 }
 
-function wordsOf(header: string): string[] {
+function splitHeaderIntoWords(header: string): string[] {
   return header
     .slice(0, 300)
     .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')
@@ -147,13 +147,13 @@ function wordsOf(header: string): string[] {
     .filter(Boolean)
 }
 
-const isOptOutWord = wordMatcher(
+const isOptOutWord = makeWildcardWordMatcher(
   'unsub* optout canceled cancelled refunded removed withdrawn bounced abgemeldet storniert desabonn*',
 )
 
 /** Finds words in a remark or tag that may mean an opt-out, as in "asked to be removed". Undefined if it has none. */
 export function findOptOutWords(cell: string, forGuests: boolean): string | undefined {
-  const all = wordsOf(cell)
+  const all = splitHeaderIntoWords(cell)
   const isRefused = (word: string) => isMailWord(word) || (!forGuests && isMarketingWord(word))
   const at = all.findIndex((word, at) => isRefused(word) && isNegation(all[at - 1] ?? ''))
   return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
@@ -164,7 +164,7 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
  * known.
  */
 export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
-  const all = wordsOf(header)
+  const all = splitHeaderIntoWords(header)
   const namesCode = isIdentifierWord(all.at(-1) ?? '') && all.at(-2) !== 'yes'
   if (namesCode || misleadingHeaders.includes(all.join(''))) return { asks: 'never' }
   const core = all.filter((word) => ![isFillerWord, isMailWord, isStatusWord, isNegation].some((test) => test(word)))
