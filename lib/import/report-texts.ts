@@ -14,7 +14,7 @@ const excerptLength = 600
 export function createPreviewTextLister(): (item: Item) => ReportText[] {
   let left = maxCharacters
   return (item) =>
-    textsOf(item).flatMap(([label, written, kind = 'text']) => {
+    labeledTextsOfItem(item).flatMap(([label, written, kind = 'text']) => {
       if (!written) return []
       const markdown = written.replace(
         picturePlaceholder,
@@ -32,7 +32,7 @@ const asLines = (lines: readonly (string | undefined)[]) =>
 const asLinks = (links: readonly { label: string; url: string | null }[]) =>
   asLines(links.map(({ label, url }) => (url && url !== label ? `${label}: ${url}` : label)))
 
-function textsOf(item: Item): [label: string, markdown: string | undefined, kind?: ReportText['kind']][] {
+function labeledTextsOfItem(item: Item): [label: string, markdown: string | undefined, kind?: ReportText['kind']][] {
   switch (item.kind) {
     case 'text': {
       const { field, text } = item

@@ -84,12 +84,12 @@ function reportItemOf(
   textsOf: ReturnType<typeof createPreviewTextLister>,
 ): ReportItem {
   const { key, kind, title, file, line } = item
-  const detail = 'detail' in item ? item.detail : detailsOf(item).filter(Boolean).join(' · ')
+  const detail = 'detail' in item ? item.detail : previewDetailsOfItem(item).filter(Boolean).join(' · ')
   const texts = outcome === 'new' && !('detail' in item) && { texts: textsOf(item) }
   return { key, kind, title: title.slice(0, 200), detail: detail.slice(0, 300), file, line, outcome, note, ...texts }
 }
 
-function detailsOf(item: Item): (string | false | undefined)[] {
+function previewDetailsOfItem(item: Item): (string | false | undefined)[] {
   switch (item.kind) {
     case 'text':
       return [item.text.slice(0, 80).replace(/\s+/g, ' ') + (item.text.length > 80 ? '…' : '')]

@@ -2,7 +2,7 @@ const sentenceEnd = /[.!?]["”’»)]?(?= \P{Ll}|$)|[。！？]/gu
 const abbreviation = /(?:^|[\s(])(?:\p{L}\.\p{L}|\p{Lu}|Dr|Mrs?|Ms|Prof|St|No|vs|cf|approx|bzw|ca)\.$/u
 
 /** Whether each bracket and quotation mark in a text is closed. */
-function hasBalancedMarks(text: string): boolean {
+function hasBalancedBracketsAndQuotes(text: string): boolean {
   const count = (marks: RegExp) => text.match(marks)?.length ?? 0
   return count(/\(/g) <= count(/\)/g) && count(/["“”„]/g) % 2 === 0
 }
@@ -18,6 +18,8 @@ export function leadingSentences(text: string, most = 300): string {
   if (/^\p{Ll}+(?:\s|$)/u.test(words)) return ''
   const starts = words.matchAll(sentenceEnd).map((end) => words.slice(0, end.index + end[0].length))
   return (
-    [...starts].findLast((start) => start.length <= most && !abbreviation.test(start) && hasBalancedMarks(start)) ?? ''
+    [...starts].findLast(
+      (start) => start.length <= most && !abbreviation.test(start) && hasBalancedBracketsAndQuotes(start),
+    ) ?? ''
   )
 }
