@@ -9,8 +9,8 @@ import { findBouncedMailId, listFailuresSinceLastDelivery, markBounced, suppress
 /** Records when the mail provider last posted to the inbound hook, which Organize shows. */
 export async function recordInboundWebhookCall(tx: Tx, posted: InboundPost): Promise<void> {
   const now = await readDatabaseTime(tx)
-  if (posted.kind === 'refused') await saveInboundHook(tx, { refusedAt: now, refusal: posted.refusal })
-  else await saveInboundHook(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
+  if (posted.kind === 'refused') await saveInboundWebhookStatus(tx, { refusedAt: now, refusal: posted.refusal })
+  else await saveInboundWebhookStatus(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
 }
 
 /**
@@ -32,13 +32,13 @@ export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolea
 
 /** Whether calendar replies reach the site. Setting the secret isn't enough: at least one email must have come in. */
 export async function receivesCalendarReplies(tx: Tx): Promise<boolean> {
-  return env().mailInboundSecret !== null && Boolean((await findInboundHook(tx))?.emailAt)
+  return env().mailInboundSecret !== null && Boolean((await readInboundWebhookStatus(tx))?.emailAt)
 }
 
 /** What the inbound hook last received. Null unless the actor is an organizer. */
 export async function getInboundStatus(actor: Actor): Promise<InboundStatus | null> {
   if (!isOrganizer(actor)) return null
-  const { emailAt = null, reportAt = null, refusedAt, refusal } = (await findInboundHook(db())) ?? {}
+  const { emailAt = null, reportAt = null, refusedAt, refusal } = (await readInboundWebhookStatus(db())) ?? {}
   const status = { on: env().mailInboundSecret !== null, emailAt, reportAt }
   if (!refusedAt || !refusal) return { ...status, refused: null }
   const latest = [emailAt, reportAt].every((at) => !at || at <= refusedAt)
@@ -46,11 +46,11 @@ export async function getInboundStatus(actor: Actor): Promise<InboundStatus | nu
 }
 
 /** What the inbound hook last received; null if nothing yet. */
-async function findInboundHook(tx: Tx): Promise<InboundHook | null> {
+async function readInboundWebhookStatus(tx: Tx): Promise<InboundHook | null> {
   return tx.inboundHook.findUnique({ where: { id: 1 } })
 }
 
 /** Records what the inbound hook has just received. */
-async function saveInboundHook(tx: Tx, data: Partial<Omit<InboundHook, 'id'>>): Promise<void> {
+async function saveInboundWebhookStatus(tx: Tx, data: Partial<Omit<InboundHook, 'id'>>): Promise<void> {
   await tx.inboundHook.upsert({ where: { id: 1 }, create: { id: 1, ...data }, update: data })
 }

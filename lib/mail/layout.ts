@@ -95,7 +95,7 @@ const cardWidth = 510
  * A row with the uncropped cover, short enough to keep the button on a phone’s first screen. A narrow cover is centered
  * on gray.
  */
-function coverRow({ url, alt, width, height }: PictureView): string {
+function renderCoverImageRow({ url, alt, width, height }: PictureView): string {
   const shown = Math.ceil(Math.min(cardWidth, width, (288 * width) / height))
   const fills = shown === cardWidth
   const image = `<img src="${escapeHtml(url)}" width="${shown}" alt="${escapeHtml(alt)}" style="display:block;max-width:100%;height:auto;border:0;border-radius:${fills ? '13px 13px 0 0' : '8px'}">`
@@ -114,7 +114,7 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
   })
   const words = fullWidthTable(textRowHtml(title, 'color:#151c2c', heading) + lines.join(''))
   const beside = fullWidthTable(`<tr>${tile ? dateTile(tile, shades) : ''}<td valign="top">${words}</td></tr>`)
-  const rows = `${cover ? coverRow(cover) : ''}<tr><td style="padding:16px">${beside}</td></tr>`
+  const rows = `${cover ? renderCoverImageRow(cover) : ''}<tr><td style="padding:16px">${beside}</td></tr>`
   return boxHtml('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
 }
 

@@ -50,7 +50,7 @@ const limits = {
 }
 
 /** Whether a text starts with the header of an email. */
-function isEmail(text: string): boolean {
+function isRawEmailMessage(text: string): boolean {
   const [header = ''] = text.slice(0, limits.maxHeadersSize).split(/\n\r?\n/, 1)
   return /^(?:from|received|return-path|content-type):/im.test(header)
 }
@@ -96,14 +96,14 @@ const report = (bounces: BouncedMail[]): InboundPost => ({ kind: 'report', bounc
  * wrong: curl labels a raw message as a form, and Amazon SNS labels JSON as text.
  */
 export async function parseInboundWebhookBody(body: string, contentType: string): Promise<InboundPost> {
-  if (/^\s*[[{]/.test(body)) return fromJson(parseJson(body))
-  if (!/^multipart\/form-data/i.test(contentType) && isEmail(body)) return fromRaw(body)
+  if (/^\s*[[{]/.test(body)) return parseMailProviderJson(parseJson(body))
+  if (!/^multipart\/form-data/i.test(contentType) && isRawEmailMessage(body)) return parseRawInboundEmail(body)
   const form = await new Response(body, { headers: { 'content-type': contentType } }).formData().catch(() => null)
-  return form ? fromForm(form) : unreadable
+  return form ? parseMailProviderForm(form) : unreadable
 }
 
-async function fromRaw(raw: string, detached: readonly Part[] = []): Promise<InboundPost> {
-  return isEmail(raw) ? { kind: 'email', ...(await readEmail(raw, detached)) } : unreadable
+async function parseRawInboundEmail(raw: string, detached: readonly Part[] = []): Promise<InboundPost> {
+  return isRawEmailMessage(raw) ? { kind: 'email', ...(await readEmail(raw, detached)) } : unreadable
 }
 
 const headerPairs = z.array(z.tuple([z.string(), z.unknown()])).catch([])
@@ -114,18 +114,18 @@ const headerOf = (pairs: z.infer<typeof headerPairs>) =>
  * Reads a form from Mailgun or SendGrid. It has either the raw message in a field, or the headers in a field and the
  * parts as files.
  */
-async function fromForm(form: FormData): Promise<InboundPost> {
+async function parseMailProviderForm(form: FormData): Promise<InboundPost> {
   const field = (name: string) => new Blob([form.get(name) ?? '']).text()
   const raw = (await field('body-mime')) || (await field('email'))
-  if (raw) return fromRaw(raw)
+  if (raw) return parseRawInboundEmail(raw)
   const header = (await field('headers')) || headerOf(headerPairs.parse(parseJson(await field('message-headers'))))
   const files = [...form.values()].filter((value) => typeof value !== 'string').slice(0, 20)
   const parts = await Promise.all(files.map(async (file) => ({ type: file.type, text: await file.text() })))
   const calendar = await field('body-calendar')
-  return fromRaw(header, calendar ? [{ type: 'text/calendar', text: calendar }, ...parts] : parts)
+  return parseRawInboundEmail(header, calendar ? [{ type: 'text/calendar', text: calendar }, ...parts] : parts)
 }
 
-async function fromJson(json: unknown): Promise<InboundPost> {
+async function parseMailProviderJson(json: unknown): Promise<InboundPost> {
   for (const read of [fromPostmark, postmarkReport, mailgunReport, sendGridReport, fromSns, fromSes, fromResend]) {
     const posted = await read(json)
     if (posted) return posted
@@ -134,7 +134,7 @@ async function fromJson(json: unknown): Promise<InboundPost> {
 }
 
 /** Makes a parser for one provider's JSON. The parser returns null if the JSON doesn't match `shape`. */
-function reader<T>(shape: z.ZodType<T>, read: (json: T) => InboundPost | Promise<InboundPost>) {
+function makeProviderJsonParser<T>(shape: z.ZodType<T>, read: (json: T) => InboundPost | Promise<InboundPost>) {
   return async (json: unknown): Promise<InboundPost | null> => {
     const parsed = shape.safeParse(json)
     return parsed.success ? read(parsed.data) : null
@@ -147,7 +147,7 @@ const text = z.string().catch('')
 /** Extracts our email ids from Message-IDs, which providers write with or without angle brackets and domain. */
 const idsIn = (...messageIds: string[]) => bouncedMailIds(messageIds.map((id) => `<${id}@provider>`).join(''))
 
-const fromPostmark = reader(
+const fromPostmark = makeProviderJsonParser(
   z.union([
     z.object({ RawEmail: z.string().min(1) }),
     z.object({
@@ -157,13 +157,13 @@ const fromPostmark = reader(
     }),
   ]),
   (email) => {
-    if ('RawEmail' in email) return fromRaw(email.RawEmail)
+    if ('RawEmail' in email) return parseRawInboundEmail(email.RawEmail)
     const header = headerOf(email.Headers.map(({ Name, Value }) => [Name, Value]))
     const parts = email.Attachments.map(({ ContentType, Content }) => ({
       type: ContentType,
       text: fromBase64(Content),
     }))
-    return fromRaw(`From: ${email.From}\n${header}`, parts)
+    return parseRawInboundEmail(`From: ${email.From}\n${header}`, parts)
   },
 )
 
@@ -177,7 +177,7 @@ const harmlessBounceTypes = [
   'Unsubscribe',
 ]
 
-const postmarkReport = reader(
+const postmarkReport = makeProviderJsonParser(
   z.object({
     RecordType: z.string(),
     Type: text,
@@ -191,7 +191,7 @@ const postmarkReport = reader(
   },
 )
 
-const mailgunReport = reader(
+const mailgunReport = makeProviderJsonParser(
   z.object({
     'event-data': z.object({
       severity: text,
@@ -206,7 +206,7 @@ const mailgunReport = reader(
   },
 )
 
-const sendGridReport = reader(
+const sendGridReport = makeProviderJsonParser(
   z.array(z.object({ event: z.string(), status: text, reason: text, 'smtp-id': text })).min(1),
   (events) => {
     const failed = events.filter(({ event }) => event === 'bounce' || event === 'dropped')
@@ -214,7 +214,7 @@ const sendGridReport = reader(
   },
 )
 
-const fromSes = reader(
+const fromSes = makeProviderJsonParser(
   z.object({
     notificationType: z.string(),
     content: text,
@@ -227,11 +227,11 @@ const fromSes = reader(
     const failed = bounce?.bouncedRecipients.filter(({ status, diagnosticCode }) => status || diagnosticCode) ?? []
     if (notificationType !== 'Received')
       return report(failed.map(({ status, diagnosticCode }) => ({ status, reason: diagnosticCode, ids })))
-    return content ? fromRaw(isEmail(content) ? content : fromBase64(content)) : incomplete
+    return content ? parseRawInboundEmail(isRawEmailMessage(content) ? content : fromBase64(content)) : incomplete
   },
 )
 
-const fromSns = reader(
+const fromSns = makeProviderJsonParser(
   z.object({ Type: z.string(), Message: z.string(), SubscribeURL: text }),
   async ({ Type, Message, SubscribeURL }): Promise<InboundPost> =>
     Type === 'SubscriptionConfirmation'
@@ -240,7 +240,7 @@ const fromSns = reader(
 )
 
 /** Resend's webhook doesn't include the message, which is only available through its API. */
-const fromResend = reader(z.object({ type: z.literal('email.received') }), () => incomplete)
+const fromResend = makeProviderJsonParser(z.object({ type: z.literal('email.received') }), () => incomplete)
 
 function parseJson(json: string): unknown {
   try {
