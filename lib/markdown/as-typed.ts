@@ -18,25 +18,25 @@ const keyOf = (node: Md.Node & Md.Association) => `${node.type.startsWith('footn
 
 /** Rewrites a syntax tree in place wherever Markdown would drop or change what the author typed. */
 export function preserveTypedText(tree: Md.Root, markdown: string, kind: TextKind): void {
-  rewrite(tree, { markdown, kind, definitions: usedDefinitions(tree, kind), inLink: false })
+  rewriteChildrenAsTyped(tree, { markdown, kind, definitions: usedDefinitions(tree, kind), inLink: false })
 }
 
-function rewrite(node: Md.RootContent | Md.Root, outer: Context): void {
+function rewriteChildrenAsTyped(node: Md.RootContent | Md.Root, outer: Context): void {
   if (!('children' in node)) return
   const context = node.type === 'link' ? { ...outer, inLink: true } : outer
   const parent: Md.Parent = node
-  parent.children = parent.children.flatMap((child) => replacementOf(child, context))
+  parent.children = parent.children.flatMap((child) => rewriteNodeAsTyped(child, context))
   if (context.kind === 'text') parent.children = parent.children.flatMap(withLineBreaks)
-  for (const child of parent.children) rewrite(child, context)
+  for (const child of parent.children) rewriteChildrenAsTyped(child, context)
 }
 
-function replacementOf(node: Md.RootContent, context: Context): Md.RootContent | Md.RootContent[] {
+function rewriteNodeAsTyped(node: Md.RootContent, context: Context): Md.RootContent | Md.RootContent[] {
   switch (node.type) {
     case 'link':
     case 'image':
     case 'linkReference':
     case 'imageReference':
-      return asLink(node, context)
+      return toLinkOrLiteralText(node, context)
     case 'definition':
     case 'footnoteDefinition':
       // An unused definition, such as "[Ana]: agreed", is shown as text. Markdown would drop it.
@@ -48,9 +48,9 @@ function replacementOf(node: Md.RootContent, context: Context): Md.RootContent |
     case 'strong':
       return keepStarOperators(node, context)
     case 'list':
-      return node.ordered ? withTypedNumbers(node, context) : node
+      return node.ordered ? withOriginalListNumbers(node, context) : node
     case 'listItem':
-      return withTaskBox(node)
+      return withCheckboxCharacter(node)
     case 'table': {
       for (const row of node.children.slice(1)) row.children = joinSplitWikiLinks(row.children)
       // Widen the table to its longest row, or cells beyond the header's width would be dropped.
@@ -114,7 +114,7 @@ function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition>
  * Turns external pictures into links, because pages load nothing from other sites. Link syntax without a valid URL,
  * such as `handlers[i](event)`, stays text.
  */
-function asLink(node: Link, context: Context): Md.RootContent[] {
+function toLinkOrLiteralText(node: Link, context: Context): Md.RootContent[] {
   const target = 'url' in node ? node : context.definitions.get(keyOf(node))
   if (!target || !('url' in target)) return [text(sourceOf(node, context))]
   const url = linkTargetToUrl(target.url, context.kind === 'article')
@@ -134,11 +134,11 @@ function keepStarOperators(node: Md.Emphasis | Md.Strong, context: Context): Md.
   const around = context.markdown.substring(startOf(node) - 1, startOf(node) + 3)
   const [operator, pattern] = node.type === 'strong' ? ['**', /^[a-z\d]\*\*\d/i] : ['*', /^[a-z\d]\*[a-z\d]/i]
   if (!pattern.test(around)) return [node]
-  return [text(operator), ...node.children.flatMap((child) => replacementOf(child, context)), text(operator)]
+  return [text(operator), ...node.children.flatMap((child) => rewriteNodeAsTyped(child, context)), text(operator)]
 }
 
 /** Keeps the typed number of each list item, unless all are 1, which is Markdown's idiom for automatic numbering. */
-function withTypedNumbers(list: Md.List, context: Context): Md.List {
+function withOriginalListNumbers(list: Md.List, context: Context): Md.List {
   const numbers = list.children.map((item) => Number.parseInt(sourceOf(item, context), 10))
   if (numbers.every((number) => number === 1)) return list
   const children = list.children.map((item, at) =>
@@ -150,7 +150,7 @@ function withTypedNumbers(list: Md.List, context: Context): Md.List {
 }
 
 /** Shows a task's checkbox as a character (☐ or ☑), because emails and excerpts can't show an input. */
-function withTaskBox(item: Md.ListItem): Md.ListItem {
+function withCheckboxCharacter(item: Md.ListItem): Md.ListItem {
   if (typeof item.checked !== 'boolean') return item
   item.children.find((child) => child.type === 'paragraph')?.children.unshift(text(item.checked ? '☑ ' : '☐ '))
   return { ...item, checked: null, data: { hProperties: { ...item.data?.hProperties, className: ['task-list-item'] } } }

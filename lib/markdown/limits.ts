@@ -32,22 +32,26 @@ export function isTooSlowToParse(markdown: string): boolean {
     countOf(markdown, /\n/g) > maxLines ||
     /([*_~`])\1{200}/.test(markdown) ||
     hasLongPunctuationRun(markdown) ||
-    underlineSteps(markdown) > maxSteps ||
-    masked.split(blockBoundary).reduce((sum, text) => sum + blockSteps(text), 0) > maxSteps ||
+    estimateSetextHeadingCost(markdown) > maxSteps ||
+    masked.split(blockBoundary).reduce((sum, text) => sum + estimateBlockParseCost(text), 0) > maxSteps ||
     bracketDepth(masked) > maxDepth ||
     hasTooMuchNesting(markdown)
   )
 }
 
-function blockSteps(block: string): number {
-  return countOf(block, searchStart) * countOf(block, punctuation) + urlSteps(block) + lazyContinuationSteps(block)
+function estimateBlockParseCost(block: string): number {
+  return (
+    countOf(block, searchStart) * countOf(block, punctuation) +
+    estimateUrlParseCost(block) +
+    estimateLazyContinuationCost(block)
+  )
 }
 
 /**
  * Estimates the parser's steps for URLs. After an unclosed bracket, each word that could begin with "http" or "www"
  * starts a slow search back to that bracket.
  */
-function urlSteps(block: string): number {
+function estimateUrlParseCost(block: string): number {
   if (!/\[(?![^[\]`<]{0,200}\])/.test(block)) return 0
   const words = countOf(block, /(?<![a-z])[hw]/gi)
   return 3 * words * (words + countOf(block, punctuation))
@@ -57,7 +61,7 @@ function urlSteps(block: string): number {
  * Estimates the parser's steps for lazy continuation lines. Each line that continues a quotation, list item or footnote
  * can start a search through the lines before it.
  */
-function lazyContinuationSteps(block: string): number {
+function estimateLazyContinuationCost(block: string): number {
   if (!/^(?:[ \t>]|\[\^|(?:[*+-]|\d{1,9}[.)])[ \t])/m.test(block)) return 0
   return countOf(block, /\n/g) ** 2
 }
@@ -72,7 +76,7 @@ function hasLongPunctuationRun(markdown: string): boolean {
  * Estimates the parser's steps for underlined (setext) headings, each of which copies all earlier text in its block.
  * Horizontal rules of dashes count too, because they may be underlines.
  */
-function underlineSteps(markdown: string): number {
+function estimateSetextHeadingCost(markdown: string): number {
   return countOf(markdown, /^[ \t>]*(?:=+|-+)[ \t]*$/gm) * countOf(markdown, punctuation)
 }
 

@@ -6,12 +6,12 @@ const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|va
 
 /** Converts sanitized Markdown to plain text, for emails and sites without Markdown. A link's URL follows its text. */
 export function toPlainText(tree: Root, siteUrl: string): string {
-  return blocksOf(tree.children, siteUrl).join('\n\n')
+  return blocksToPlainText(tree.children, siteUrl).join('\n\n')
 }
 
 /** The beginning of a text as plain text. Keeps line breaks and list markers, and drops the URLs of links. */
 export function plainTextExcerpt(tree: Root, length: number): string {
-  const lines = blocksOf(tree.children.flatMap(withoutLinks), '').join('\n')
+  const lines = blocksToPlainText(tree.children.flatMap(withoutLinks), '').join('\n')
   return cutAtWord(lines.replace(/\n+/g, '\n').replace(/^( *)- /gm, '$1•\u00a0'), length)
 }
 
@@ -21,7 +21,7 @@ function withoutLinks(node: RootContent): ElementContent[] {
   return node.tagName === 'a' || node.tagName === 'img' ? children : [{ ...node, children }]
 }
 
-function blocksOf(nodes: readonly (RootContent | ElementContent)[], siteUrl: string): string[] {
+function blocksToPlainText(nodes: readonly (RootContent | ElementContent)[], siteUrl: string): string[] {
   const blocks: string[] = []
   let line = ''
   const end = () => {
@@ -31,9 +31,9 @@ function blocksOf(nodes: readonly (RootContent | ElementContent)[], siteUrl: str
   for (const node of nodes) {
     if (node.type === 'element' && !inline.test(node.tagName)) {
       end()
-      const block = blockOf(node, siteUrl)
+      const block = blockToPlainText(node, siteUrl)
       if (block) blocks.push(block)
-    } else line += inlineText(node, siteUrl)
+    } else line += inlineToPlainText(node, siteUrl)
   }
   end()
   return blocks
@@ -41,37 +41,37 @@ function blocksOf(nodes: readonly (RootContent | ElementContent)[], siteUrl: str
 
 const elementsIn = ({ children }: Element) => children.filter((node) => node.type === 'element')
 
-function blockOf(node: Element, siteUrl: string): string {
+function blockToPlainText(node: Element, siteUrl: string): string {
   const { tagName, children } = node
-  if (tagName === 'ul' || tagName === 'ol') return listOf(node, siteUrl)
+  if (tagName === 'ul' || tagName === 'ol') return listToPlainText(node, siteUrl)
   if (tagName === 'hr') return '---'
   if (tagName === 'pre') return textOf(node).trimEnd()
   if (tagName === 'tr')
     return elementsIn(node)
-      .map((cell) => inlineText(cell, siteUrl).trim())
+      .map((cell) => inlineToPlainText(cell, siteUrl).trim())
       .join(' | ')
       .trim()
-  const text = blocksOf(children, siteUrl).join(/^t(?:able|head|body)$/.test(tagName) ? '\n' : '\n\n')
+  const text = blocksToPlainText(children, siteUrl).join(/^t(?:able|head|body)$/.test(tagName) ? '\n' : '\n\n')
   return tagName === 'blockquote' ? text.replace(/^/gm, '> ') : text
 }
 
-function listOf(list: Element, siteUrl: string): string {
+function listToPlainText(list: Element, siteUrl: string): string {
   let number = Number(list.properties.start ?? 1) - 1
   const items = elementsIn(list).map((item) => {
     number = Number(item.properties.value ?? number + 1)
     const marker = list.tagName === 'ol' ? `${number}. ` : '- '
-    const text = blocksOf(item.children, siteUrl).join('\n')
+    const text = blocksToPlainText(item.children, siteUrl).join('\n')
     return marker + text.replaceAll('\n', `\n${' '.repeat(marker.length)}`)
   })
   return items.join('\n')
 }
 
-function inlineText(node: RootContent | ElementContent, siteUrl: string): string {
+function inlineToPlainText(node: RootContent | ElementContent, siteUrl: string): string {
   if (node.type === 'text') return node.value.replace(/\s+/g, ' ')
   if (node.type !== 'element' || 'dataFootnoteBackref' in node.properties) return ''
   if (node.tagName === 'br') return '\n'
   if (node.tagName === 'img') return `${node.properties.alt} (${absoluteUrl(node.properties.src, siteUrl)})`
-  const text = node.children.map((child) => inlineText(child, siteUrl)).join('')
+  const text = node.children.map((child) => inlineToPlainText(child, siteUrl)).join('')
   // Mark strikethrough and superscript, or deleted text would look valid and a footnote number would join its word.
   if (node.tagName === 'del') return `~~${text}~~`
   if (node.tagName === 'sup') return `[${text}]`

@@ -77,7 +77,7 @@ export function renderWithProcessor(
   // Check again, because `preserveTypedText` has widened tables and replaced references with their URLs.
   if (hasTooManyNodes(source)) return tooNestedFailure()
   const tree = processor.runSync(source)
-  return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: dropPositions(tree) })
+  return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: dropSourcePositions(tree) })
 }
 
 const tooNestedFailure = () =>
@@ -88,7 +88,7 @@ const tooNestedFailure = () =>
   )
 
 /** Removes source positions, which pages do not need and which triple the size. */
-function dropPositions(tree: Root): Root {
+function dropSourcePositions(tree: Root): Root {
   return JSON.parse(JSON.stringify(tree, (key, value) => (key === 'position' ? undefined : value))) as Root
 }
 

@@ -14,10 +14,10 @@ export function linkify({ strict }: { strict: boolean }): (tree: Root) => void {
     for (let node = waiting.pop(); node; node = waiting.pop()) {
       const children: RootContent[] = []
       for (const child of node.children) {
-        if (child.type === 'text') children.push(...splitAtLinks(child.value, { strict }).map(nodeOf))
+        if (child.type === 'text') children.push(...splitAtLinks(child.value, { strict }).map(segmentToHastNode))
         else children.push(child)
         if (child.type !== 'element') continue
-        if (child.tagName === 'a') dropTracking(child)
+        if (child.tagName === 'a') removeLinkTrackingParams(child)
         else if (!/^(?:code|pre)$/.test(child.tagName)) waiting.push(child)
       }
       node.children = children as ElementContent[]
@@ -25,14 +25,14 @@ export function linkify({ strict }: { strict: boolean }): (tree: Root) => void {
   }
 }
 
-function nodeOf({ text, href, name, heading }: TextSegment): ElementContent {
+function segmentToHastNode({ text, href, name, heading }: TextSegment): ElementContent {
   const words = { type: 'text', value: text } as const
   if (href === undefined) return words
   const properties = { href, ...(name !== undefined && { dataWiki: name }), ...(heading && { dataHeading: heading }) }
   return { type: 'element', tagName: 'a', properties, children: [words] }
 }
 
-function dropTracking({ properties, children: [words] }: Element): void {
+function removeLinkTrackingParams({ properties, children: [words] }: Element): void {
   const { href } = properties
   if (typeof href !== 'string' || withoutTrackingParameters(href) === href) return
   properties.href = withoutTrackingParameters(href)
