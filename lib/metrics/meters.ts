@@ -3,7 +3,7 @@ import type { Result } from '#lib/result'
 
 // Every metric label has a small, fixed set of values. No value comes from a client, so none is personal data.
 
-function makeMeters() {
+function createPrometheusMetrics() {
   const registry = new Registry()
   const registers = [registry]
   const gauge = <Label extends string>(name: string, help: string, labelNames: Label[] = []) =>
@@ -42,14 +42,14 @@ function makeMeters() {
 }
 
 /** The metrics of this process, with the registry that prints them. */
-export type Meters = ReturnType<typeof makeMeters>
+export type Meters = ReturnType<typeof createPrometheusMetrics>
 
 // On globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumMeters?: Meters }
 
 /** The metrics of this process. */
 export function meters(): Meters {
-  shared.__quorumMeters ??= makeMeters()
+  shared.__quorumMeters ??= createPrometheusMetrics()
   return shared.__quorumMeters
 }
 
