@@ -12,7 +12,7 @@ export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // The board may have been reopened since this job was scheduled.
   if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThankYouEmails(db(), eventId, event.overAt)
-  while ((await enqueueThanksBatch(eventId)) === mailBatchSize);
+  while ((await enqueueThankYouEmailBatch(eventId)) === mailBatchSize);
   await sendRequestedNotes(eventId)
 }
 
@@ -29,7 +29,7 @@ export async function sendQueuedThankYouEmailsNow(eventId: string): Promise<void
   if (queued.length > 0) await scheduleThankYouEmails(db(), eventId, new Date())
 }
 
-function enqueueThanksBatch(eventId: string): Promise<number> {
+function enqueueThankYouEmailBatch(eventId: string): Promise<number> {
   return transaction(async (tx) => {
     const guests = await markNextGuestsThanked(tx, eventId, mailBatchSize)
     const mails = guests.map(({ rsvpId, email: to }) => ({ kind: 'event-thanks' as const, to, payload: { rsvpId } }))

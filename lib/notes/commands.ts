@@ -38,7 +38,8 @@ export async function draftNotesFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
     if (!board || meeting?.notes?.status !== 'draft' || meeting.notes.fromBoard) return
-    if (missingBoardItems(meeting.notes.markdown, board).length > 0) await emailEditors(tx, meeting, board, true)
+    if (missingBoardItems(meeting.notes.markdown, board).length > 0)
+      await emailNotesReviewRequest(tx, meeting, board, true)
   })
 }
 
@@ -70,12 +71,13 @@ async function refreshDraftAndNotify(tx: Tx, boardId: string): Promise<DraftRefr
   const refreshed = await regenerateDraft(tx, boardId, false)
   const { meeting, board, written } = refreshed
   // Only the first draft sends an email. Later drafts replace it silently.
-  if (meeting && board && written === 'first' && board.topics.length > 0) await emailEditors(tx, meeting, board, false)
+  if (meeting && board && written === 'first' && board.topics.length > 0)
+    await emailNotesReviewRequest(tx, meeting, board, false)
   return refreshed
 }
 
 /** Emails organizers and the event’s moderators and note-takers that there are notes to review. */
-async function emailEditors(
+async function emailNotesReviewRequest(
   tx: Tx,
   { event }: store.EventWithNotes,
   { closedAt }: store.ClosedBoard,
@@ -179,17 +181,17 @@ export async function startNotes(actor: Actor, eventId: string): Promise<Result<
 
 /** Saves notes. Fails if someone has saved a newer revision. Only organizers can change published notes. */
 export async function saveNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return writeNotes(actor, eventId, input, 'save')
+  return saveNotesAndSetStatus(actor, eventId, input, 'save')
 }
 
 /** Saves notes only if they are a draft, so that nothing becomes public. */
 export async function saveNotesDraft(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return writeNotes(actor, eventId, input, 'draft')
+  return saveNotesAndSetStatus(actor, eventId, input, 'draft')
 }
 
 /** Saves and publishes notes. The date of the first publication is kept. */
 export async function publishNotes(actor: Actor, eventId: string, input: NotesInput): Promise<Result<null>> {
-  return writeNotes(actor, eventId, input, 'publish')
+  return saveNotesAndSetStatus(actor, eventId, input, 'publish')
 }
 
 /**
@@ -197,7 +199,7 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
  * unpublishing works even when the form’s text can't be saved.
  */
 export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
-  if (input) return writeNotes(actor, eventId, input, 'unpublish')
+  if (input) return saveNotesAndSetStatus(actor, eventId, input, 'unpublish')
   return transaction(async (tx) => {
     const meeting = await loadNotesForEditor(tx, actor, eventId)
     if (!meeting.ok) return meeting
@@ -211,7 +213,7 @@ export async function unpublishNotes(actor: Actor, eventId: string, input: Notes
 
 const statusAfter = { draft: null, save: null, publish: 'published', unpublish: 'draft' } as const
 
-async function writeNotes(
+async function saveNotesAndSetStatus(
   actor: Actor,
   eventId: string,
   input: NotesInput,
@@ -232,14 +234,14 @@ async function writeNotes(
       return notes.fromBoard
         ? editConflict('changed the board', 'The draft has changed with it. Check the text, then save again.')
         : editConflict('saved these notes')
-    const text = render(input.markdown)
+    const text = renderNotesMarkdown(input.markdown)
     if (!text.ok) return text
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
       return invalidText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
     const willBePublic = (status ?? notes.status) === 'published'
     const publishCheck = willBePublic ? checkMayPublishNotes(text.value.markdown) : ok(null)
     if (!publishCheck.ok) return invalidText(publishCheck.failure.code, publishCheck.failure.message)
-    const extras = await extrasOf(tx, input)
+    const extras = await resolvePhotosLinksAttendance(tx, input)
     if (!extras.ok) return extras
     const now = await readDatabaseTime(tx)
     const change = {
@@ -304,7 +306,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
 }
 
 /** The photos, links and attendance in the input, with each photo's size. Fails if a photo no longer exists. */
-async function extrasOf(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
+async function resolvePhotosLinksAttendance(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
   const { recordingUrl, slidesUrl, came } = input
   const extras = {
     ...(recordingUrl !== undefined && { recordingUrl }),
@@ -337,7 +339,7 @@ function publishedAt(before: { publishedAt: Date | null }, status: NotesStatus, 
   return status === 'published' ? (before.publishedAt ?? now) : null
 }
 
-function render(markdown: string): Result<Rendered> {
+function renderNotesMarkdown(markdown: string): Result<Rendered> {
   const text = renderMarkdown(markdown)
   return text.ok ? text : invalidText(text.failure.code, text.failure.message)
 }

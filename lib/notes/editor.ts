@@ -130,7 +130,7 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
 }
 
 /** Builds the filters that remove withdrawn board lines. Texts without a board get filters that change nothing. */
-async function readWithdrawnLineFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
+async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
@@ -148,7 +148,7 @@ export async function getTextHistory(actor: Actor, ref: TextRef): Promise<TextHi
   const unsaved = await readLatestAutosave(db(), owner, editorId)
   const typed = unsaved && {
     ...unsaved,
-    markdown: (await readWithdrawnLineFilters(text.value)).fromTyped(unsaved.markdown),
+    markdown: (await readWithdrawnBoardTextFilters(text.value)).fromTyped(unsaved.markdown),
   }
   const resumed = typed?.markdown === saved ? null : typed
   const versions = (await listVersions(db(), owner, editorId)).filter(({ id }) => id !== resumed?.id)
@@ -166,7 +166,7 @@ export async function getTextVersion(
   const { owner, editorId } = text.value
   const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
   if (!found) return fail('not-found', 'no-such-version', 'We no longer have that version.')
-  return ok({ ...found, markdown: (await readWithdrawnLineFilters(text.value)).fromVersion(found.markdown) })
+  return ok({ ...found, markdown: (await readWithdrawnBoardTextFilters(text.value)).fromVersion(found.markdown) })
 }
 
 /**
@@ -185,7 +185,7 @@ export async function mergeTypedWithSavedText(
   if (!text.ok) return text
   const { owner, saved } = text.value
   const base = owner && (await readTextAtRevision(db(), owner, typed.revision))
-  const { fromTyped, fromVersion } = await readWithdrawnLineFilters(text.value)
+  const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
   const mine = fromTyped(typed.markdown)
   if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
   // A draft is empty while its board is reopened. Merging that would delete the editor's text.

@@ -34,7 +34,7 @@ export async function requestNotesByEmail(
     const event = (await readEventWithNotes(tx, { slug }))?.event
     if (!event || event.status === 'draft') return noSuchEvent()
     if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event is canceled.')
-    const requestId = await createRequest(tx, { eventId: event.id, email, subscribe })
+    const requestId = await createNotesRequest(tx, { eventId: event.id, email, subscribe })
     await enqueueMail(tx, { kind: 'notes-request', to: email, payload: { requestId }, limit: 'request' })
     return ok(null)
   })
@@ -49,7 +49,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
     const { id, eventId, email, subscribe, createdAt: askedAt } = request
     if ((await lockExistingPerson(tx, email))?.removedAt) return personBlockedError()
     // Subscribe only on the first confirmation, so that reopening an old link does not undo an unsubscribe.
-    if (!(await confirmRequest(tx, id, now))) return ok(null)
+    if (!(await markNotesRequestConfirmed(tx, id, now))) return ok(null)
     if (subscribe) await subscribeConfirmedEmail(tx, { email, source: 'event', askedAt })
     // Send the notes now if they are already published.
     await enqueueJob(tx, 'send-requested-notes', { eventId })
@@ -60,7 +60,7 @@ export async function confirmNotesRequest(token: string): Promise<Result<null>> 
 /** Emails published notes once to everyone who requested them. Idempotent, even with two workers. */
 export async function sendRequestedNotes(eventId: string): Promise<void> {
   await transaction(async (tx) => {
-    const due = await claimDueRequests(tx, eventId)
+    const due = await markDueNotesRequestsSent(tx, eventId)
     const mails = due.map(({ requestId, email: to }) => ({ kind: 'notes-sent' as const, to, payload: { requestId } }))
     await enqueueMails(tx, mails, { bulk: true })
   })
@@ -69,7 +69,7 @@ export async function sendRequestedNotes(eventId: string): Promise<void> {
 /** The request behind a confirmation link. Null if the link no longer works, or its event was canceled or unpublished. */
 async function findNotesRequestByToken(tx: Tx, text: string, now: Date): Promise<FoundRequest | null> {
   const token = readToken(text)
-  const request = token && (await findRequest(tx, token.id))
+  const request = token && (await findNotesRequest(tx, token.id))
   if (request?.event.status !== 'published') return null
   return token && checkToken(token, notesRequestScope(request), now) === 'good' ? request : null
 }
@@ -112,7 +112,7 @@ export async function getNextEventSlugAndTime(
 /** The emails to someone who asks for an event's notes: the link to confirm, then the notes. */
 export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {
   'notes-request': async ({ requestId }) => {
-    const request = await findRequest(db(), requestId)
+    const request = await findNotesRequest(db(), requestId)
     if (request?.event.status !== 'published') return null
     const site = await getSite(visitor)
     const title = isolateBidi(request.event.title)
@@ -130,12 +130,12 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     )
   },
   'notes-sent': async ({ requestId }) => {
-    const request = await findRequest(db(), requestId)
+    const request = await findNotesRequest(db(), requestId)
     if (!request) return null
     const { event } = request
     const notes = (await readEventWithNotes(db(), { id: event.id }))?.notes
     if (notes?.status !== 'published' || event.status !== 'published') {
-      await markRequestsUnsent(db(), request)
+      await markNotesRequestsUnsent(db(), request)
       return null
     }
     const site = await getSite(visitor)
@@ -149,7 +149,10 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
 }
 
 /** Creates an unconfirmed request and returns its id. */
-async function createRequest(tx: Tx, request: Pick<NotesRequest, 'eventId' | 'email' | 'subscribe'>): Promise<string> {
+async function createNotesRequest(
+  tx: Tx,
+  request: Pick<NotesRequest, 'eventId' | 'email' | 'subscribe'>,
+): Promise<string> {
   const id = newId()
   await tx.notesRequest.create({ data: { id, ...request } })
   return id
@@ -159,12 +162,12 @@ async function createRequest(tx: Tx, request: Pick<NotesRequest, 'eventId' | 'em
 type FoundRequest = NotesRequest & { event: Event }
 
 /** A request for notes, with its event. Null if it was deleted. */
-async function findRequest(tx: Tx, id: string): Promise<FoundRequest | null> {
+async function findNotesRequest(tx: Tx, id: string): Promise<FoundRequest | null> {
   return tx.notesRequest.findUnique({ where: { id }, include: { event: true } })
 }
 
 /** Confirms a request. False if it was confirmed before, or has been deleted. */
-async function confirmRequest(tx: Tx, id: string, now: Date): Promise<boolean> {
+async function markNotesRequestConfirmed(tx: Tx, id: string, now: Date): Promise<boolean> {
   const { count } = await tx.notesRequest.updateMany({ where: { id, confirmedAt: null }, data: { confirmedAt: now } })
   return count > 0
 }
@@ -173,7 +176,7 @@ async function confirmRequest(tx: Tx, id: string, now: Date): Promise<boolean> {
  * Marks the confirmed requests for published notes as sent, and returns one per email address to send to. Each address
  * gets the notes once, so this skips guests who got the thank-you email and requests that were already served.
  */
-async function claimDueRequests(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
+async function markDueNotesRequestsSent(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`
     WITH due AS (
       UPDATE "NotesRequest" q SET "sentAt" = clock_timestamp()
@@ -191,7 +194,10 @@ async function claimDueRequests(tx: Tx, eventId: string): Promise<{ requestId: s
 }
 
 /** Marks requests as unsent again, because the notes were unpublished. They are sent at the next publication. */
-async function markRequestsUnsent(tx: Tx, { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>): Promise<void> {
+async function markNotesRequestsUnsent(
+  tx: Tx,
+  { eventId, email }: Pick<NotesRequest, 'eventId' | 'email'>,
+): Promise<void> {
   await tx.notesRequest.updateMany({ where: { eventId, email }, data: { sentAt: null } })
 }
 

@@ -11,12 +11,12 @@ type Action = { text: string; done: boolean; at: number; box: number | null }
 /** Matches a heading whose list items are action items. Such a heading is not a topic. */
 export const actionsHeading = /^(?:actions?|action items?|to[- ]?dos?|next steps?):?$/i
 
-function wordsOf(node: Nodes): string {
+function rawTextOfNode(node: Nodes): string {
   if ('value' in node) return node.value
-  return 'children' in node ? node.children.map(wordsOf).join('') : ' '
+  return 'children' in node ? node.children.map(rawTextOfNode).join('') : ' '
 }
 
-const plainTextOf = (node: Nodes) => wordsOf(node).replace(/\s+/g, ' ').trim()
+const plainTextOf = (node: Nodes) => rawTextOfNode(node).replace(/\s+/g, ' ').trim()
 
 /** The action items in Markdown: list items with a checkbox, and all items under a heading such as "Actions". */
 export function findActionItems(markdown: string): Action[] {
@@ -24,7 +24,7 @@ export function findActionItems(markdown: string): Action[] {
   const visit = (node: Nodes, listed: boolean) => {
     if (node.type !== 'list') return
     for (const item of node.children) {
-      if (listed || typeof item.checked === 'boolean') found.push(...actionOf(item, markdown))
+      if (listed || typeof item.checked === 'boolean') found.push(...parseActionItem(item, markdown))
       for (const child of item.children) visit(child, false)
     }
   }
@@ -36,7 +36,7 @@ export function findActionItems(markdown: string): Action[] {
   return found
 }
 
-function actionOf(item: ListItem, markdown: string): Action[] {
+function parseActionItem(item: ListItem, markdown: string): Action[] {
   const [first] = item.children
   const text = first?.type === 'paragraph' ? plainTextOf(first) : ''
   const [start, at] = [item.position?.start.offset, first?.position?.start.offset]

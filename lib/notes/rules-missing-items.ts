@@ -92,7 +92,7 @@ const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
   sectionsIn(lines).find((one) => one.title === normalizeForMatching(title))
 
 /** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
-function notReachedIndexOf(lines: readonly string[], { title }: DraftTopic): number {
+function findInNotReachedList(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = findTopLevelSection(lines, notReachedHeading) ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
   const isItem = (line: string) =>
@@ -100,16 +100,16 @@ function notReachedIndexOf(lines: readonly string[], { title }: DraftTopic): num
   return lines.findIndex((line, at) => at > from && at < to && isItem(line))
 }
 
-function withTopic(lines: string[], topic: DraftTopic): string[] {
-  if (sectionOf(lines, topic) || notReachedIndexOf(lines, topic) >= 0) return lines
+function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
+  if (sectionOf(lines, topic) || findInNotReachedList(lines, topic) >= 0) return lines
   const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
     return insertBlock(lines, (findTopLevelSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
   return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)
 }
 
-function withLine(lines: string[], topic: DraftTopic, line: DraftLine): string[] {
-  const [own, item] = [sectionOf(lines, topic), notReachedIndexOf(lines, topic)]
+function withBoardLineUnderTopic(lines: string[], topic: DraftTopic, line: DraftLine): string[] {
+  const [own, item] = [sectionOf(lines, topic), findInNotReachedList(lines, topic)]
   if (!own) {
     const end = lines.findIndex((text, at) => at > item && !text.startsWith('  '))
     return insertBlock(lines, item < 0 || end < 0 ? lines.length : end, lineMarkdown(line, item < 0 ? '' : '  '))
@@ -137,8 +137,8 @@ function withTakeaway(lines: string[], line: DraftLine): string[] {
 export function withMissingItems(markdown: string, items: readonly MissingItem[]): string {
   let lines = markdown.trim() === '' ? [] : markdown.split('\n')
   for (const { topic, line } of items) {
-    if (topic) lines = withTopic(lines, topic)
-    if (line) lines = topic ? withLine(lines, topic, line) : withTakeaway(lines, line)
+    if (topic) lines = withMissingTopic(lines, topic)
+    if (line) lines = topic ? withBoardLineUnderTopic(lines, topic, line) : withTakeaway(lines, line)
   }
   return lines.join('\n')
 }

@@ -47,7 +47,7 @@ export const lineGroups = [
 
 const truncationNotice = '*There was more than fits here. The rest is on the board.*'
 
-function timeSpent(ms: number): string {
+function formatTimeSpent(ms: number): string {
   const minutes = Math.round(ms / 60_000)
   return minutes < 1 ? 'less than a minute' : formatCount(minutes, 'minute')
 }
@@ -113,14 +113,14 @@ function withAutolinks(asText: (text: string) => string): Escaper {
 const toListItems = (lines: readonly DraftLine[], escapeText: Escaper, indent = '') =>
   lines.map(
     (line) =>
-      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${lineText(line, escapeText)}${ownerAndDueSuffix(line, escapeText)}`,
+      `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${boardLineToMarkdown(line, escapeText)}${ownerAndDueSuffix(line, escapeText)}`,
   )
 
 /** Formats one board item (such as a note or an action) as a Markdown list item of the draft notes. */
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
   toListItems([line], withAutolinks(escapeMarkdown), indent).join('')
 
-function lineText({ kind, text }: DraftLine, escapeText: Escaper): string {
+function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): string {
   return escapeText.links && kind === 'link' && isWebUrl(text) ? minimalAutolink(text) : escapeText(text)
 }
 
@@ -149,7 +149,7 @@ function discussedTopicBlocks(topic: DraftTopic, escapeText: Escaper): string[] 
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
   const blocks = [
     `## ${escapeText(topic.title)}`,
-    `*${[...votesOf(topic), timeSpent(topic.spentMs), ...(topic.table ? [`table ${topic.table}`] : [])].join(', ')}*`,
+    `*${[...votesOf(topic), formatTimeSpent(topic.spentMs), ...(topic.table ? [`table ${topic.table}`] : [])].join(', ')}*`,
     mergedTopicsLine(topic, escapeText),
     ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText)),
     toListItems(of('note'), escapeText).join('\n'),

@@ -148,7 +148,7 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
     const isBlank = topic.lines.length === 0 && topic.discussedOrder === null
     return isBlank && (row.dropped || (row.takenBack && !topic.merged)) ? [] : [topic]
   })
-  return { topics, closing: await readClosingRound(tx, boardId), closedAt: board.closedAt }
+  return { topics, closing: await readClosingTakeaways(tx, boardId), closedAt: board.closedAt }
 }
 
 /** The names of participants by id, as their board shows them. */
@@ -176,7 +176,7 @@ function toDraftTopic(row: DraftRow, merged: readonly DraftRow[], names: Readonl
 }
 
 /** The takeaways of a board's closing round, oldest first, without hidden ones. */
-async function readClosingRound(tx: Tx, boardId: string): Promise<string[]> {
+async function readClosingTakeaways(tx: Tx, boardId: string): Promise<string[]> {
   const where = { boardId, topicId: null, hidden: false, removed: false }
   return (await tx.line.findMany({ where, select: { text: true }, orderBy: { position: 'asc' } })).map(
     ({ text }) => text,

@@ -14,17 +14,18 @@ import { siteTextKind } from '#lib/site/view'
  */
 export async function rerenderAllStoredMarkdown(): Promise<void> {
   for (const table of textTables)
-    for (const key of await listTextKeys(table)) await transaction((tx) => renderAgain(tx, table, key))
+    for (const key of await listRowKeysWithMarkdown(table))
+      await transaction((tx) => rerenderStoredText(tx, table, key))
 }
 
-async function renderAgain(tx: Tx, of: TextTable, key: string): Promise<void> {
+async function rerenderStoredText(tx: Tx, of: TextTable, key: string): Promise<void> {
   const stored = await lockText(tx, of, key)
   if (!stored) return
   const markdown = withoutHiddenComments(stored)
   const kind = of.table === 'SiteText' ? siteTextKind(key) : 'text'
   const text = of.table === 'Entry' ? renderArticle(markdown) : renderMarkdown(markdown, kind)
   const { tree } = text.ok ? text.value : stored
-  if (!isDeepStrictEqual(tree, stored.tree)) await saveTree(tx, of, key, tree)
+  if (!isDeepStrictEqual(tree, stored.tree)) await saveRenderedTree(tx, of, key, tree)
   if (of.table === 'Notes') await syncNotesTopics(tx, key, { tree })
 }
 
@@ -48,7 +49,7 @@ const quoted = (name: string) => Prisma.raw(`"${name}"`)
  * The keys of the rows that have a text. Notes are sorted by date, so that a link to a topic binds to its earliest
  * discussion.
  */
-async function listTextKeys({ table, key, markdown }: TextTable): Promise<string[]> {
+async function listRowKeysWithMarkdown({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''
     ${table === 'Notes' ? Prisma.sql`ORDER BY notes_day("eventId")` : Prisma.empty}`
@@ -64,7 +65,7 @@ async function lockText(tx: Tx, of: TextTable, key: string): Promise<StoredText 
 }
 
 /** Replaces a text's tree without changing its revision, so that open forms can still be saved. */
-async function saveTree(tx: Tx, of: TextTable, key: string, tree: Root): Promise<void> {
+async function saveRenderedTree(tx: Tx, of: TextTable, key: string, tree: Root): Promise<void> {
   await tx.$executeRaw`
     UPDATE ${quoted(of.table)} SET ${quoted(of.tree)} = ${JSON.stringify(tree)}::jsonb WHERE ${quoted(of.key)} = ${key}`
 }
