@@ -27,7 +27,9 @@ export async function getTopic(
   if (!row) return null
   const { subject: _subject, firstBlock: _first, blocks: _blocks, ...topic } = row
   const [tree, library, earlier, later, backlinks, covers] = await Promise.all([
-    resolveLinks(actor, topicText(await blocksOf(row), topic.event.slug), { source: `notes:${topic.event.id}` }),
+    resolveLinks(actor, topicText(await loadRenderedTopicBlocks(row), topic.event.slug), {
+      source: `notes:${topic.event.id}`,
+    }),
     getLibraryItemsLinkedByTopic(actor, topic.id),
     store.listSameSubjectDiscussions(db(), row, 'earlier', discussionsShown),
     store.listSameSubjectDiscussions(db(), row, 'later', discussionsShown),
@@ -39,7 +41,7 @@ export async function getTopic(
 }
 
 /** A topic's blocks of the rendered notes. Loads the whole notes only to resolve links to headings, which are rare. */
-async function blocksOf({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
+async function loadRenderedTopicBlocks({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
   if (!blocks.flatMap(linksIn).some(isFragmentLink)) return blocks
   const [tree, headings] = await Promise.all([store.readNotesTree(db(), event.id), store.listHeadings(db(), event.id)])
   return withHeadingLinks(withHeadingAnchors(tree, headings, null)).children.slice(

@@ -27,7 +27,7 @@ const isTopicHeading = ({ title }: Heading) =>
   title !== '' && title !== notReachedHeading && !structuralHeading.test(title) && !actionsHeading.test(title)
 
 /** Whether a heading is a parent of the topics: "Topics" or the like, or a single `# Title` at the start. */
-function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {
+function isParentHeadingOfTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {
   const next = all[at + 1]
   if (!next || next.level <= heading.level || !isTopicHeading(next)) return false
   const isTitle = at === 0 && heading.level === 1 && all.every(({ level }, other) => other === 0 || level > 1)
@@ -38,7 +38,7 @@ function isAboveTopics(heading: Heading, at: number, all: readonly Heading[]): b
 export function topicSectionsOf(tree: Root): Section[] {
   const all = headingsOf(tree)
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
-  const below = all.filter((heading, at) => !isAboveTopics(heading, at, all))
+  const below = all.filter((heading, at) => !isParentHeadingOfTopics(heading, at, all))
   // Find the topics' heading level. "## Topics", "### Raft", "## Actions" gives level 3. "## Actions", "### Ana" gives
   // no topics.
   const headings = below.length < all.length ? below.filter(isTopicHeading) : below

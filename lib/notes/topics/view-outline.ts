@@ -47,7 +47,7 @@ export function notesOutlineOf(tree: Root, known: LibraryItemsByHref): Outline {
     const leads = (part: NotesPart) => part.kind === 'takeaways' && part.isTitled
     lead.push(...parts.filter(leads).flatMap(({ blocks }) => blocks))
     const rest = parts.filter((part) => !leads(part))
-    if (rest.length > 0) chapters.push({ topic: null, parts: toShownParts(rest, known) })
+    if (rest.length > 0) chapters.push({ topic: null, parts: prepareTopicPartsForDisplay(rest, known) })
   }
   let from = 0
   for (const { title, firstBlock, lastBlock } of topicSectionsOf(tree)) {
@@ -88,7 +88,10 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
   return {
     votes: line?.[1] ? Number(line[1].replaceAll(',', '')) : null,
     facts: line?.[0].replaceAll(', ', ' · ') ?? '',
-    parts: toShownParts(question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts, known),
+    parts: prepareTopicPartsForDisplay(
+      question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts,
+      known,
+    ),
   }
 }
 
@@ -100,7 +103,7 @@ const isPlain = (node: ElementContent): boolean =>
  * Prepares a topic's parts for display. A link to a library item on its own line is replaced by a listing of that item.
  * A link inside a sentence stays, and its item is listed at the end.
  */
-function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
+function prepareTopicPartsForDisplay(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()
   const addEntry = (entry: LinkedLibraryItem) => {
@@ -114,9 +117,9 @@ function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): S
       all.push({ ...part, blocks: part.blocks.map(part.kind === 'unreached' ? withStyledVotes : withStyledCheckboxes) })
       continue
     }
-    const blocks = part.blocks.map((block, at) => withLeadIn(block, part.blocks[at + 1]))
+    const blocks = part.blocks.map((block, at) => withParagraphAsListLabel(block, part.blocks[at + 1]))
     for (const [entry, run] of blocks.flatMap((block) =>
-      groupLinesBy(block, (line) => libraryItemOfLine(line, known)),
+      groupLinesBy(block, (line) => findLoneLinkedLibraryItem(line, known)),
     )) {
       const last = all.at(-1)
       if (entry) addEntry(entry)
@@ -133,7 +136,7 @@ function toShownParts(parts: readonly NotesPart[], known: LibraryItemsByHref): S
 }
 
 /** Styles a short paragraph above a list as its label, because notes without headings use such lines as headings. */
-function withLeadIn(block: Element, next: Element | undefined): Element {
+function withParagraphAsListLabel(block: Element, next: Element | undefined): Element {
   const leadsIn = block.tagName === 'p' && isList(next) && /^.{0,59}[^.!]$/.test(blockTextOf(block))
   return leadsIn ? { ...block, properties: { className: ['notes-lead-in'] } } : block
 }
@@ -141,10 +144,10 @@ function withLeadIn(block: Element, next: Element | undefined): Element {
 const contentOf = ({ children }: Element) => children.filter((node) => isElement(node) || textOf(node).trim() !== '')
 
 /** The linked library item, if the line is only a link to one, optionally followed by a dash or colon and a remark. */
-function libraryItemOfLine(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | undefined {
+function findLoneLinkedLibraryItem(line: Element, known: LibraryItemsByHref): LinkedLibraryItem | undefined {
   const [link, ...rest] = contentOf(line)
   if (!link || !isElement(link)) return undefined
-  if (link.tagName === 'p') return rest.length === 0 ? libraryItemOfLine(link, known) : undefined
+  if (link.tagName === 'p') return rest.length === 0 ? findLoneLinkedLibraryItem(link, known) : undefined
   const href = String(link.properties.href)
   const [item, remark] = [known.get(href), rest.map(textOf).join('').trimEnd()]
   if (!item || ![...link.children, ...rest].every(isPlain) || !/^$|^(?::| [-–—]) /.test(remark)) return undefined

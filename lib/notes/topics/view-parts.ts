@@ -49,7 +49,7 @@ export function groupBlocksByLabel(nodes: readonly RootContent[]): NotesPart[] {
       end = endOfPart(blocks, at)
       parts.push({ kind, blocks: blocks.slice(at, end), isTitled: true })
     } else
-      for (const [marked, run] of groupLinesBy(block, kindOfLine)) {
+      for (const [marked, run] of groupLinesBy(block, partKindOfLinePrefix)) {
         const [kind, last] = [marked ?? 'text', parts.at(-1)]
         if (last?.kind === kind && !last.isTitled) last.blocks.push(run)
         else parts.push({ kind, blocks: [run] })
@@ -77,7 +77,7 @@ function endOfPart(blocks: readonly Element[], at: number): number {
 
 const label = /^([\w -]{4,20}):\s+/
 
-function kindOfLine(line: Element): NotesPart['kind'] | undefined {
+function partKindOfLinePrefix(line: Element): NotesPart['kind'] | undefined {
   const words = blockTextOf(line)
   return /^[☐☑] /.test(words) ? 'actions' : partKindOfLabel(label.exec(words)?.[1] ?? '')
 }
