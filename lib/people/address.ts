@@ -35,7 +35,7 @@ export async function requestAddressChange(actor: Actor, input: { email: string 
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
     const now = await readDatabaseTime(tx)
-    await endAddressChanges(tx, person.id, now)
+    await endOpenEmailChanges(tx, person.id, now)
     const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
     const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: input.email, expiresAt }
@@ -52,7 +52,7 @@ export async function cancelAddressChange(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     await lockPerson(tx, actor.id)
-    await endAddressChanges(tx, actor.id, await readDatabaseTime(tx))
+    await endOpenEmailChanges(tx, actor.id, await readDatabaseTime(tx))
     return ok(null)
   })
 }
@@ -78,7 +78,7 @@ export async function confirmOrRefuseEmailChange(act: {
   token: string
   action: 'confirm' | 'refuse'
 }): Promise<Result<null>> {
-  const work = (tx: Tx) => confirmOrRefuse(tx, act)
+  const work = (tx: Tx) => applyEmailChangeAnswer(tx, act)
   try {
     return await transaction(work)
   } catch (error) {
@@ -88,7 +88,7 @@ export async function confirmOrRefuseEmailChange(act: {
   }
 }
 
-async function confirmOrRefuse(
+async function applyEmailChangeAnswer(
   tx: Tx,
   { token, action }: { token: string; action: 'confirm' | 'refuse' },
 ): Promise<Result<null>> {
@@ -101,17 +101,17 @@ async function confirmOrRefuse(
   if (!isEmailChangePending(change, now) || person.removedAt || person.email !== change.oldEmail)
     return emailChangeEndedError()
   if (action === 'refuse') {
-    await endAddressChanges(tx, person.id, now)
+    await endOpenEmailChanges(tx, person.id, now)
     return ok(null)
   }
   if (await isEmailTaken(tx, change.newEmail)) {
     // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
     if (link.side === 'new' || change.newConfirmedAt) return emailTakenError()
   }
-  const agreed = await recordConfirmation(tx, change.id, link.side, now)
+  const agreed = await markEmailChangeSideConfirmed(tx, change.id, link.side, now)
   if (!isConfirmedByBothAddresses(agreed)) return ok(null)
   await replaceEmailAddress(tx, agreed)
-  await endAddressChanges(tx, person.id, now)
+  await endOpenEmailChanges(tx, person.id, now)
   await deleteOtherSessions(tx, person.id, agreed.sessionId)
   await enqueueJob(tx, 'renew-invitations', { personId: person.id })
   await notify(tx, 'quorum_person', person.id)
@@ -130,7 +130,7 @@ async function createAddressChange(
 }
 
 /** Ends a person's open email changes and returns their number. */
-async function endAddressChanges(tx: Tx, personId: string, now: Date): Promise<number> {
+async function endOpenEmailChanges(tx: Tx, personId: string, now: Date): Promise<number> {
   const ended = await tx.addressChange.updateMany({ where: { personId, endedAt: null }, data: { endedAt: now } })
   return ended.count
 }
@@ -141,7 +141,7 @@ export async function findAddressChange(tx: Tx, id: string): Promise<AddressChan
 }
 
 /** Records the confirmation of one of the two email addresses. */
-async function recordConfirmation(tx: Tx, id: string, side: AddressSide, now: Date): Promise<AddressChange> {
+async function markEmailChangeSideConfirmed(tx: Tx, id: string, side: AddressSide, now: Date): Promise<AddressChange> {
   const data = side === 'old' ? { oldConfirmedAt: now } : { newConfirmedAt: now }
   return tx.addressChange.update({ where: { id }, data })
 }
@@ -187,11 +187,11 @@ async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void>
   })
   await tx.report.updateMany({ where: { contact: oldEmail }, data: { contact: newEmail } })
   await moveSubscription(tx, change)
-  await moveInvitations(tx, change)
+  await moveModeratorInvitations(tx, change)
 }
 
 /** Moves moderator invitations to the new email address. If an event invited both addresses, one invitation remains. */
-async function moveInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): Promise<void> {
+async function moveModeratorInvitations(tx: Tx, { oldEmail, newEmail }: AddressChange): Promise<void> {
   await tx.$executeRaw`
     UPDATE "ModeratorInvitation" i SET "email" = ${newEmail} WHERE i."email" = ${oldEmail} AND NOT EXISTS
       (SELECT 1 FROM "ModeratorInvitation" o WHERE o."eventId" = i."eventId" AND o."email" = ${newEmail})`

@@ -15,17 +15,17 @@ export async function resetCalendarUrl(actor: Actor): Promise<Result<null>> {
 
 /** The token in the secret URL of the actor's personal calendar feed. Null for visitors. */
 export async function getCalendarToken(actor: Actor): Promise<string | null> {
-  const generation = actor.kind === 'member' ? await readCalendarGeneration(db(), actor.id) : null
+  const generation = actor.kind === 'member' ? await readCalendarUrlResetCount(db(), actor.id) : null
   if (actor.kind !== 'member' || generation === null) return null
-  return makeToken(actor.id, calendarExpiry, calendarScope(actor.id, generation))
+  return makeToken(actor.id, calendarExpiry, calendarTokenScope(actor.id, generation))
 }
 
 /** The id of the person whose calendar feed has this token. Null if the token is invalid or revoked. */
 export async function findCalendarOwner(tx: Tx, text: string): Promise<string | null> {
   const token = readToken(text)
-  const generation = token && (await readCalendarGeneration(tx, token.id))
+  const generation = token && (await readCalendarUrlResetCount(tx, token.id))
   if (!token || generation === null) return null
-  return checkToken(token, calendarScope(token.id, generation), new Date()) === 'good' ? token.id : null
+  return checkToken(token, calendarTokenScope(token.id, generation), new Date()) === 'good' ? token.id : null
 }
 
 /**
@@ -34,12 +34,12 @@ export async function findCalendarOwner(tx: Tx, text: string): Promise<string | 
 const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
 /** The scope of the token in a personal calendar URL. */
-function calendarScope(personId: string, generation: number): TokenScope {
+function calendarTokenScope(personId: string, generation: number): TokenScope {
   return { purpose: 'calendar', subject: personId, generation }
 }
 
 /** How many times a person has replaced their calendar URL. Null if they don't exist or are blocked. */
-async function readCalendarGeneration(tx: Tx, personId: string): Promise<number | null> {
+async function readCalendarUrlResetCount(tx: Tx, personId: string): Promise<number | null> {
   const where = { id: personId, removedAt: null }
   return (await tx.person.findFirst({ where, select: { calendarGeneration: true } }))?.calendarGeneration ?? null
 }

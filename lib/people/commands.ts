@@ -77,7 +77,7 @@ export async function setRole(
     if (!person || person.removedAt) return noSuchPerson()
     const verdict = checkRoleChange(organizers, change)
     if (!verdict.ok) return verdict
-    await giveRole(tx, actor, person, change.role)
+    await applyRoleChange(tx, actor, person, change.role)
     return ok(null)
   })
 }
@@ -99,12 +99,12 @@ export async function addOrganizer(
       if (!name) return refuse('name', 'We don’t know their name yet. Enter it.')
       await store.savePerson(tx, person.id, { name })
     }
-    await giveRole(tx, actor, person, 'organizer')
+    await applyRoleChange(tx, actor, person, 'organizer')
     return ok(null)
   })
 }
 
-async function giveRole(tx: Tx, actor: Member, person: Person, role: Person['role']): Promise<void> {
+async function applyRoleChange(tx: Tx, actor: Member, person: Person, role: Person['role']): Promise<void> {
   if (person.role === role) return
   await store.setPersonRole(tx, person.id, role)
   if (person.id !== actor.id) await enqueueMail(tx, { kind: 'role-changed', to: person.email, payload: { role } })
@@ -159,7 +159,7 @@ export async function signInByCode(
     const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.recordWrongCode(tx, request.id)
-      return wrongCode(signInTries - request.tries - 1)
+      return wrongSignInCodeError(signInTries - request.tries - 1)
     }
     return finishSignIn(tx, request, attempt.name, userAgent, now)
   })
@@ -212,7 +212,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
   })
 }
 
-function wrongCode(left: number): ReturnType<typeof fail> {
+function wrongSignInCodeError(left: number): ReturnType<typeof fail> {
   if (left <= 0) return signInRequestEndedError()
   const message = `That’s not the right code. ${formatCount(left, 'try', 'tries')} left.`
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })

@@ -32,7 +32,7 @@ const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
   removed: Prisma.sql`p."removedAt" IS NOT NULL`,
 }
 
-async function count(condition: Prisma.Sql): Promise<number> {
+async function countPeopleWhere(condition: Prisma.Sql): Promise<number> {
   const [row] = await db().$queryRaw<
     { count: number }[]
   >`SELECT count(*)::int AS count FROM ${allPeopleSql} WHERE ${condition}`
@@ -46,17 +46,17 @@ async function count(condition: Prisma.Sql): Promise<number> {
 export async function searchPeople({ search, show, page: wanted }: PeopleQuery): Promise<PeoplePage> {
   const named = Prisma.sql`${filterConditions[show]} AND ${personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
   const [exact, everybody, organizers, subscribers, removed] = await Promise.all([
-    count(named),
-    count(filterConditions.everybody),
-    count(filterConditions.organizers),
-    count(filterConditions.subscribers),
-    count(filterConditions.removed),
+    countPeopleWhere(named),
+    countPeopleWhere(filterConditions.everybody),
+    countPeopleWhere(filterConditions.organizers),
+    countPeopleWhere(filterConditions.subscribers),
+    countPeopleWhere(filterConditions.removed),
   ])
   const isSimilar = search !== '' && exact === 0
   const condition = isSimilar
     ? Prisma.sql`${filterConditions[show]} AND ${hasSimilarNameSql(Prisma.sql`p`, search)}`
     : named
-  const found = isSimilar ? await count(condition) : exact
+  const found = isSimilar ? await countPeopleWhere(condition) : exact
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const page = Math.min(wanted, pages)
   const people = await db().$queryRaw<ListedPerson[]>`
