@@ -43,14 +43,14 @@ export async function answerOffer(
     const verdict = checkMaySendOfferEmail(await store.listOfferEmailTexts(tx, offer), { text, seen })
     if (!verdict.ok) return verdict
     if (verdict.value === 'again') return ok(null)
-    await emailOffer(tx, offer, text, by.id)
+    await emailOfferAuthor(tx, offer, text, by.id)
     await recordAuditEntry(tx, actor, { act: 'offer-answered', subject: 'offer', subjectId: id })
     return ok(null)
   })
 }
 
 /** Saves and enqueues an email to the person who made an offer. Moves a `new` offer to `talking`. */
-async function emailOffer(tx: Tx, offer: Offer, text: string, by: string): Promise<void> {
+async function emailOfferAuthor(tx: Tx, offer: Offer, text: string, by: string): Promise<void> {
   const now = await readDatabaseTime(tx)
   const offerId = offer.id
   if (offer.answer === null) {
@@ -131,8 +131,8 @@ export async function emailTalkMatchToBothSides(
       topicOf(explain),
       Boolean((await readSite(tx))?.contactEmail),
     )
-    await emailOffer(tx, learn, texts.learn, actor.id)
-    await emailOffer(tx, explain, texts.explain, actor.id)
+    await emailOfferAuthor(tx, learn, texts.learn, actor.id)
+    await emailOfferAuthor(tx, explain, texts.explain, actor.id)
     await recordAuditEntry(tx, actor, { act: 'offer-matched', subject: 'offer', subjectId: learnId })
     return ok(null)
   })

@@ -12,7 +12,7 @@ import * as store from './store.ts'
 import type { OfferKind } from './view-forms.ts'
 
 /** The filled-in fields of the form, without name and email address. */
-function answersOf(input: OfferInput): Record<string, string> {
+function offerFormAnswersOf(input: OfferInput): Record<string, string> {
   const { kind: _kind, name: _name, email: _email, ...answers } = input
   const filled = Object.entries(answers).filter((pair): pair is [string, string | true] => Boolean(pair[1]))
   return Object.fromEntries(filled.map(([name, value]) => [name, value === true ? 'yes' : value]))
@@ -24,7 +24,7 @@ function answersOf(input: OfferInput): Record<string, string> {
  */
 export async function submitOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input
-  const offer = { kind, name, email, answers: answersOf(input) }
+  const offer = { kind, name, email, answers: offerFormAnswersOf(input) }
   const own = actor.kind === 'member' && actor.email === email ? actor : null
   return transaction(async (tx) => {
     if (!own) {

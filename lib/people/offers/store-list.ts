@@ -14,7 +14,7 @@ type Row = Omit<ListedOffer, 'state'> & StoredState
 
 /** A page of confirmed offers, newest first. A page number beyond the end returns the last page. */
 export async function listOffers({ state, page: wanted, ...filter }: OfferListOptions): Promise<OfferPage> {
-  const where = Prisma.sql`"confirmedAt" IS NOT NULL AND ${kindCondition(filter)}`
+  const where = Prisma.sql`"confirmedAt" IS NOT NULL AND ${offerKindFilterSql(filter)}`
   const rows = await db().$queryRaw<(StoredState & { count: number })[]>`
     SELECT "state"::text AS "state", "planned", "declined", count(*)::int AS "count" FROM "Offer"
      WHERE ${where} GROUP BY 1, 2, 3`
@@ -34,15 +34,15 @@ export async function listOffers({ state, page: wanted, ...filter }: OfferListOp
   return { offers, page, pages, counts, unconfirmed }
 }
 
-function kindCondition({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma.Sql {
+function offerKindFilterSql({ kind = 'all', ...space }: Partial<OfferFilter>): Prisma.Sql {
   if (kind === 'all') return Prisma.sql`true`
-  if (kind === 'host') return Prisma.sql`"kind" = 'host' AND ${roomCondition(space)}`
+  if (kind === 'host') return Prisma.sql`"kind" = 'host' AND ${offeredRoomFilterSql(space)}`
   if (kind === 'volunteer') return Prisma.sql`"kind" = 'volunteer'`
   return Prisma.sql`"kind" = 'speaker' AND ${isTalkRequestSql} = ${kind === 'learn'}`
 }
 
 /** The SQL condition for offered rooms that match the filters. A missing capacity or date counts as a match. */
-function roomCondition({ people = null, month = null, stepFree = false }: Partial<OfferFilter>): Prisma.Sql {
+function offeredRoomFilterSql({ people = null, month = null, stepFree = false }: Partial<OfferFilter>): Prisma.Sql {
   const holds = Prisma.sql`CASE WHEN "answers" ->> 'capacity' ~ '^[0-9]{1,6}$' THEN ("answers" ->> 'capacity')::int END`
   return Prisma.join(
     [

@@ -40,7 +40,7 @@ const talksCtes = (offerId: string | null) => Prisma.sql`
   )`
 
 /** Pairs of words in request and offer titles that differ only by a typo, in both directions. */
-async function readTypos(offerId: string | null): Promise<{ typo: string; word: string }[]> {
+async function readTalkTitleTypoPairs(offerId: string | null): Promise<{ typo: string; word: string }[]> {
   const rows = await db().$queryRaw<{ word: string; learns: boolean }[]>`
     WITH ${talksCtes(offerId)} SELECT DISTINCT "word", "learns" FROM "asked"`
   const of = (side: boolean) => rows.flatMap((row) => (row.learns === side ? row.word : []))
@@ -58,7 +58,7 @@ async function readTypos(offerId: string | null): Promise<{ typo: string; word: 
 export async function listTalkMatches(options: { offerId: string | null; limit: number }): Promise<TalkMatch[]> {
   const { offerId, limit } = options
   const isWanted = offerId ? Prisma.sql`${offerId}::uuid IN (l."id", e."id")` : Prisma.sql`m."createdAt" IS NULL`
-  const typos = await readTypos(offerId)
+  const typos = await readTalkTitleTypoPairs(offerId)
   const rows = await db().$queryRaw<Row[]>`
     WITH ${talksCtes(offerId)}, "talk" AS MATERIALIZED (
       SELECT *, search_words("topic", 'A') || search_words("about", 'C') AS "words" FROM "recent"
