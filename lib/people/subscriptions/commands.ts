@@ -67,14 +67,14 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
  * The id in an unsubscribe token, or null if the token is invalid. It identifies a subscription, which may have been
  * deleted, or a past guest, who gets emails without a subscription.
  */
-function subscriptionIdOf(text: string): string | null {
+function idFromUnsubscribeToken(text: string): string | null {
   const token = readToken(text)
   return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null
 }
 
 /** Ends a subscription by its unsubscribe token. Idempotent, and succeeds even if the subscription was deleted. */
 export async function unsubscribe(text: string): Promise<Result<null>> {
-  const id = subscriptionIdOf(text)
+  const id = idFromUnsubscribeToken(text)
   if (id === null) return badSubscriptionLink()
   return transaction(async (tx) => {
     const now = await readDatabaseTime(tx)
@@ -85,7 +85,7 @@ export async function unsubscribe(text: string): Promise<Result<null>> {
 }
 
 async function undoUnsubscribe(text: string): Promise<Result<null>> {
-  const id = subscriptionIdOf(text)
+  const id = idFromUnsubscribeToken(text)
   if (id === null) return badSubscriptionLink()
   return transaction(async (tx) => {
     const subscription = await store.lockSubscription(tx, id)

@@ -162,7 +162,7 @@ const filterConditions: Record<SubscriberFilter, Prisma.Sql> = {
   ended: Prisma.sql`"endedAt" IS NOT NULL`,
 }
 
-async function count(where: Prisma.Sql): Promise<number> {
+async function countSubscribersWhere(where: Prisma.Sql): Promise<number> {
   const [row] = await db().$queryRaw<
     { count: number }[]
   >`SELECT count(*)::int AS count FROM ${subscribers} WHERE ${where}`
@@ -179,9 +179,9 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
     ? Prisma.sql`${filterConditions[show]} AND ("email" ILIKE ${like} OR "name" ILIKE ${like})`
     : filterConditions[show]
   const [found, subscribed, ended, unconfirmed] = await Promise.all([
-    count(where),
-    count(filterConditions.subscribed),
-    count(filterConditions.ended),
+    countSubscribersWhere(where),
+    countSubscribersWhere(filterConditions.subscribed),
+    countSubscribersWhere(filterConditions.ended),
     countUnconfirmed(),
   ])
   const pages = Math.max(1, Math.ceil(found / pageSize))
