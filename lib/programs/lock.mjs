@@ -14,7 +14,7 @@ const STALE_MS = 15_000
 export async function withInstallLock(file, work) {
   let waiting = false
   while (!tryLock(file)) {
-    if (!waiting && isHeldByOthers(file)) {
+    if (!waiting && isLockedByOtherCommand(file)) {
       printProgress('waiting for another command to finish installing')
       waiting = true
     }
@@ -36,7 +36,7 @@ export async function withInstallLock(file, work) {
  * Whether another command holds the lock. This process and its parent, the bootstrap, count as the same command.
  * @type {(file: string) => boolean}
  */
-function isHeldByOthers(file) {
+function isLockedByOtherCommand(file) {
   try {
     return !['', String(process.pid), process.env.QUORUM_KEEPER].includes(readFileSync(file, 'utf8'))
   } catch {
