@@ -43,7 +43,7 @@ export async function createEntry(
   intent: EntryIntent,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const text = render(input.markdown, intent)
+  const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
     const id = newId()
@@ -67,7 +67,7 @@ export async function upsertEntry(tx: Tx, entry: EntryToStore): Promise<{ slug: 
   const before = await store.readEntry(tx, { id })
   if (!before) return { slug: await insertEntry(tx, entry, null) }
   const status = publishedAt ? 'published' : 'draft'
-  const slug = await reviseEntry(
+  const slug = await updateLibraryPageWithHistory(
     tx,
     before,
     { content: text, status, ...(publishedAt && { publishedAt }), now: await readDatabaseTime(tx) },
@@ -94,7 +94,7 @@ async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null)
  * Updates a library page and stores the old and new text as versions. Returns its slug, or null if its revision has
  * changed since `before`.
  */
-async function reviseEntry(
+async function updateLibraryPageWithHistory(
   tx: Tx,
   before: EntryForEditor & { updatedAt: Date },
   change: store.EntryChange,
@@ -140,7 +140,7 @@ export async function saveEntry(
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(which.id)) return noSuchEntry()
   if (!input) return unpublishEntry(actor, which.id)
-  const text = render(input.markdown, intent)
+  const text = renderLibraryPageMarkdown(input.markdown, intent)
   if (!text.ok) return text
   return transaction(async (tx) => {
     const entry = await store.readEntry(tx, { id: which.id })
@@ -158,7 +158,7 @@ export async function saveEntry(
       ...(status && { status }),
       ...(isFirst && { publishedAt: now }),
     }
-    const slug = await reviseEntry(tx, entry, change, authorOf(actor))
+    const slug = await updateLibraryPageWithHistory(tx, entry, change, authorOf(actor))
     if (slug === null) return editConflict('saved this page')
     await recordAuditEntry(tx, actor, { act: auditActionByIntent[intent], subject: 'library', subjectId: which.id })
     return ok({ slug })
@@ -182,7 +182,7 @@ const toEntryText = ({ author, markdown: _markdown, ...rest }: EntryInput, text:
   text,
 })
 
-function render(markdown: string, intent: EntryIntent): Result<Rendered> {
+function renderLibraryPageMarkdown(markdown: string, intent: EntryIntent): Result<Rendered> {
   const text = renderArticle(markdown)
   if (!text.ok) return invalidText(text.failure.code, text.failure.message)
   return intent === 'publish' && isEmpty(text.value) ? emptyEntryError() : text

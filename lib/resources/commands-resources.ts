@@ -87,7 +87,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
     if (from.id === into.id) return fail('conflict', 'same-resource', 'Choose another resource to merge this into.')
     await mergeMentions(tx, from.id, into.id)
     await store.removeResource(tx, from.id)
-    await store.updateResource(tx, into.id, into.revision, mergedFields(from, into))
+    await store.updateResource(tx, into.id, into.revision, mergeResourceFields(from, into))
     await recordAuditEntry(tx, actor, { act: 'resource-merged', subject: 'library', subjectId: into.id })
     return ok(null)
   })
@@ -126,7 +126,7 @@ function unionIgnoringCase(own: readonly string[], more: readonly string[], most
 /**
  * The fields of a merged resource: the values of `into`, with gaps filled by `from`, and the tags and names of both.
  */
-function mergedFields(from: SavedResource, into: SavedResource): ResourceFields {
+function mergeResourceFields(from: SavedResource, into: SavedResource): ResourceFields {
   const names = unionIgnoringCase([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
   return {
     title: into.title,

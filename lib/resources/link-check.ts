@@ -27,7 +27,7 @@ const enqueueCheck = (tx: Tx, runAt?: Date) =>
 export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
-    await resetChecks(tx)
+    await markAllLinksUnchecked(tx)
     await enqueueCheck(tx)
     await recordAuditEntry(tx, actor, { act: 'link-check-started', subject: 'library' })
     return ok(null)
@@ -38,17 +38,18 @@ export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
 export async function stopLinkCheck(actor: Actor): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
-    if (await dropUnchecked(tx)) await recordAuditEntry(tx, actor, { act: 'link-check-stopped', subject: 'library' })
+    if (await cancelPendingLinkChecks(tx))
+      await recordAuditEntry(tx, actor, { act: 'link-check-stopped', subject: 'library' })
     return ok(null)
   })
 }
 
 /** The job `check-links`: checks a few URLs, then enqueues itself for the rest. Idempotent. */
 export async function checkLinks(reach?: Partial<FetchLimits>): Promise<void> {
-  const unchecked = await listUnchecked(db(), batchSize)
+  const unchecked = await listUncheckedLinks(db(), batchSize)
   const again = unchecked[0]?.again
   await Promise.all(unchecked.filter((link) => link.again === again).map((link) => checkLink(link, reach)))
-  const [next] = await listUnchecked(db(), 1)
+  const [next] = await listUncheckedLinks(db(), 1)
   if (next) await enqueueCheck(db(), next.again && !again ? new Date(Date.now() + retrySettings.pauseMs) : undefined)
 }
 
@@ -59,7 +60,7 @@ async function checkLink(link: UncheckedLink, reach?: Partial<FetchLimits>): Pro
     (error: { code?: unknown }) => classifyLinkProblem(String(error.code)),
   )
   const final = link.again || problem === null || problem === 'gone' || problem === 'private'
-  await saveCheck(db(), link, { problem, final })
+  await saveLinkCheckResult(db(), link, { problem, final })
 }
 
 const perPage = 50
@@ -67,14 +68,14 @@ const perPage = 50
 /** One page of the results of the latest check for dead links. Only for organizers. */
 export async function getDeadLinkReport(actor: Actor, requestedPage = 1): Promise<Result<LinkReport>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const counts = await countChecks(db())
+  const counts = await countLinkCheckResults(db())
   const pages = Math.max(1, Math.ceil((counts.dead + counts.unknown) / perPage))
   const page = Math.min(requestedPage, pages)
   return ok({ ...counts, page, pages, links: await listDeadLinks(db(), (page - 1) * perPage, perPage) })
 }
 
 /** Marks the URLs of all resources as not checked. */
-async function resetChecks(tx: Tx): Promise<void> {
+async function markAllLinksUnchecked(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "LinkCheck" ("resourceId", "url")
     SELECT "id", "url" FROM "Resource" WHERE "url" IS NOT NULL ORDER BY "id" FOR KEY SHARE
@@ -82,7 +83,7 @@ async function resetChecks(tx: Tx): Promise<void> {
 }
 
 /** Drops the URLs that are not checked yet. Returns false if there are none. */
-async function dropUnchecked(tx: Tx): Promise<boolean> {
+async function cancelPendingLinkChecks(tx: Tx): Promise<boolean> {
   return (await tx.linkCheck.deleteMany({ where: { checkedAt: null } })).count > 0
 }
 
@@ -90,7 +91,7 @@ async function dropUnchecked(tx: Tx): Promise<boolean> {
 type UncheckedLink = { resourceId: string; url: string; again: boolean }
 
 /** The next URLs to check, retries last. They are sorted by random ids, which spreads out the requests to one site. */
-async function listUnchecked(tx: Tx, limit: number): Promise<UncheckedLink[]> {
+async function listUncheckedLinks(tx: Tx, limit: number): Promise<UncheckedLink[]> {
   return tx.$queryRaw<UncheckedLink[]>`
     SELECT "resourceId", "url", "problem" IS NOT NULL AS "again" FROM "LinkCheck" WHERE "checkedAt" IS NULL
     ORDER BY "again", "resourceId" LIMIT ${limit}`
@@ -99,7 +100,7 @@ async function listUnchecked(tx: Tx, limit: number): Promise<UncheckedLink[]> {
 /**
  * Saves the result for a URL, unless the check was stopped. A result that isn't `final` leaves the URL to be retried.
  */
-async function saveCheck(
+async function saveLinkCheckResult(
   tx: Tx,
   { resourceId, url }: UncheckedLink,
   { problem, final }: { problem: LinkProblem | null; final: boolean },
@@ -112,7 +113,7 @@ async function saveCheck(
 type Counts = Pick<LinkReport, 'total' | 'checked' | 'dead' | 'unknown' | 'lastAt'>
 
 /** The progress and totals of the link check. A URL that was edited since its check doesn't count as dead. */
-async function countChecks(tx: Tx): Promise<Counts> {
+async function countLinkCheckResults(tx: Tx): Promise<Counts> {
   const [counts] = await tx.$queryRaw<[Counts]>`
     SELECT count(*)::int AS "total", count(c."checkedAt")::int AS "checked", max(c."checkedAt") AS "lastAt",
            count(c."checkedAt") FILTER (WHERE c."url" = r."url" AND c."problem" = ANY(${deadProblems}::text[]))::int AS "dead",

@@ -5,7 +5,7 @@ import { isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
 /** Resources and published library pages whose title is similar to these words. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
-  return findInLibrary(db(), words, limit)
+  return findLibraryItemsBySimilarTitle(db(), words, limit)
 }
 
 /** A search result. `entry` is the slug if it is a library page; `url` is the URL of a resource, if it has one. */
@@ -14,7 +14,7 @@ export type LibraryHit = { title: string; entry: string | null; url: string | nu
 const title = Prisma.raw('title')
 
 /** Resources and published library pages with a similar title, the most similar first. */
-async function findInLibrary(tx: Tx, words: string, limit: number): Promise<LibraryHit[]> {
+async function findLibraryItemsBySimilarTitle(tx: Tx, words: string, limit: number): Promise<LibraryHit[]> {
   return tx.$queryRaw<LibraryHit[]>`
     SELECT title, entry, url, kind FROM (
       SELECT title, slug AS entry, NULL AS url, kind FROM "Entry" WHERE status = 'published'

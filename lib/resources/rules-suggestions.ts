@@ -27,7 +27,7 @@ export type PageMetadata = { title: string; author: string; year: string }
 
 /** Reads title, author and year from the start of an HTML page. */
 export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageMetadata {
-  const { title, meta } = readHead(decode(bytes, contentType))
+  const { title, meta } = parseHtmlTitleAndMetaTags(decodeHtmlBytes(bytes, contentType))
   const first = (...names: string[]) => names.flatMap((name) => meta.get(name) ?? [])[0]
   // Papers have one tag per author. `article:author` is often a profile's URL, so URLs are skipped.
   const authors = ['citation_author', 'author', 'dc.creator', 'article:author']
@@ -35,14 +35,14 @@ export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageM
     .find((names) => names.length > 0)
   const date = first('citation_publication_date', 'citation_date', 'article:published_time', 'dc.date')
   return {
-    title: fitToField(first('citation_title', 'og:title', 'twitter:title') ?? title, 200),
-    author: fitToField(formatAuthors(authors ?? []), 120),
+    title: cleanAndTruncateForField(first('citation_title', 'og:title', 'twitter:title') ?? title, 200),
+    author: cleanAndTruncateForField(formatAuthors(authors ?? []), 120),
     year: /\b(?:19|20)\d\d\b/.exec(date ?? '')?.[0] ?? '',
   }
 }
 
 /** Decodes by the charset in the header, else by the one near the start of the page, else as UTF-8. */
-function decode(bytes: Uint8Array, contentType: string): string {
+function decodeHtmlBytes(bytes: Uint8Array, contentType: string): string {
   const start = new TextDecoder().decode(bytes.subarray(0, 1024))
   const [, charset = 'utf-8'] = /charset=["']?([\w-]+)/i.exec(`${contentType} ${start}`) ?? []
   try {
@@ -55,7 +55,7 @@ function decode(bytes: Uint8Array, contentType: string): string {
 /** A limit on parsed tags, because the parser's time is superlinear in open tags. A real head has far fewer. */
 const maxTags = 2_000
 
-function readHead(html: string): { title: string; meta: Map<string, string[]> } {
+function parseHtmlTitleAndMetaTags(html: string): { title: string; meta: Map<string, string[]> } {
   const meta = new Map<string, string[]>()
   let title = ''
   let isInTitle = false
@@ -86,7 +86,7 @@ function formatAuthors(authors: readonly string[]): string {
 }
 
 /** Cleans and truncates a text, so that a one-line form field of this length accepts it. */
-function fitToField(text: string, most: number): string {
+function cleanAndTruncateForField(text: string, most: number): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
   const short = line.length > most ? `${line.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…` : line
   return prose('', most, 'one').pipe(label('', most)).catch('').parse(short)

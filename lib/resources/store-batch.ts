@@ -55,7 +55,7 @@ export async function addManyResources(
 ): Promise<(ResourceRef & { added: boolean })[]> {
   await lockLibrary(tx)
   const found = await matchExistingResources(tx, items)
-  const freeSlug = await slugMaker(tx)
+  const freeSlug = await createResourceSlugAllocator(tx)
   const added = new Map<string, ResourceRef>()
   const rows: object[] = []
   const answers = items.map((item, at) => {
@@ -76,7 +76,7 @@ export async function addManyResources(
 }
 
 /** Returns a function that allocates unused resource slugs, adding a numeric suffix if the requested one is taken. */
-async function slugMaker(tx: Tx): Promise<(wanted: string) => string> {
+async function createResourceSlugAllocator(tx: Tx): Promise<(wanted: string) => string> {
   // "LibraryKey" also has the paths of merged resources, whose slugs must not be reused.
   const keys = await tx.libraryKey.findMany({
     where: { key: { startsWith: paths.resource('') } },

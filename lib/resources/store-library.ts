@@ -11,17 +11,17 @@ export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
 }
 
 /** The SQL condition for a selection. It works on both "Resource" and "Entry". */
-function selectionCondition({ tag, discussed, ids }: Selection): Prisma.Sql {
+function libraryFilterSql({ tag, discussed, ids }: Selection): Prisma.Sql {
   return Prisma.sql`true
     ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[tag_key(${tag})]` : Prisma.empty}
     ${discussed ? Prisma.sql`AND "meetingCount" > 0` : Prisma.empty}
     ${ids ? Prisma.sql`AND "id" = ANY(${ids}::uuid[])` : Prisma.empty}`
 }
 
-const resources = (which: Selection) => Prisma.sql`"Resource" WHERE ${selectionCondition(which)}
+const resources = (which: Selection) => Prisma.sql`"Resource" WHERE ${libraryFilterSql(which)}
   ${which.year ? Prisma.sql`AND "year" = ${which.year}` : Prisma.empty}`
 
-const pages = (which: Selection) => Prisma.sql`"Entry" WHERE ${selectionCondition(which)}
+const pages = (which: Selection) => Prisma.sql`"Entry" WHERE ${libraryFilterSql(which)}
   ${which.year ? Prisma.sql`AND "day" LIKE ${`${which.year}-%`}` : Prisma.empty}
   ${which.drafts ? Prisma.empty : Prisma.sql`AND "status" = 'published'`}`
 

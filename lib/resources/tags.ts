@@ -71,7 +71,7 @@ export async function getTags(
   _actor: Actor,
   requestedPage = 1,
 ): Promise<{ placed: TagItem[]; tags: TagItem[]; page: number; pages: number }> {
-  const [placed, count] = await Promise.all([listPlacedTags(db()), db().tag.count()])
+  const [placed, count] = await Promise.all([listTagsOnAdoptionCurve(db()), db().tag.count()])
   const pages = Math.max(1, Math.ceil(count / tagsPerPage))
   const page = Math.min(requestedPage, pages)
   return { placed, page, pages, tags: await listTags(db(), (page - 1) * tagsPerPage, tagsPerPage) }
@@ -104,7 +104,7 @@ async function listTags(tx: Tx, skip: number, take: number): Promise<TagItem[]> 
 }
 
 /** The tags that have a stage on the adoption curve, sorted by name. */
-async function listPlacedTags(tx: Tx): Promise<TagItem[]> {
+async function listTagsOnAdoptionCurve(tx: Tx): Promise<TagItem[]> {
   const where = { stage: { not: null } }
   return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).map(withStage)
 }
