@@ -5,7 +5,7 @@ import type { Backlink, BrokenLink } from './view.ts'
 /** The item whose backlinks are listed. */
 export type BacklinkTarget = { kind: 'resource' | 'page' | 'notes' | 'topic'; id: string }
 
-function mentionsOf({ kind, id }: BacklinkTarget): Prisma.Sql {
+function mentionsTargetSql({ kind, id }: BacklinkTarget): Prisma.Sql {
   if (kind === 'resource') return Prisma.sql`m."resourceId" = ${id}::uuid`
   if (kind === 'page') return Prisma.sql`m."entryId" = ${id}::uuid AND m."pageId" IS DISTINCT FROM ${id}::uuid`
   return Prisma.sql`m."key" = ANY (ARRAY(SELECT DISTINCT "key" FROM bound))
@@ -33,7 +33,7 @@ export async function listBacklinks(
            coalesce(p."title", t."title", e."title") AS "title", coalesce(p."slug", e."slug") AS "slug", t."slug" AS "topic",
            CASE WHEN t."id" IS NOT NULL THEN e."title" END AS "event", m."day",
            CASE WHEN m."said" IN (m."label", t."title") THEN '' ELSE m."said" END AS "said"
-      FROM (SELECT DISTINCT ON (m."day", coalesce(m."topicId", m."eventId", m."pageId")) m.* FROM "Mention" m WHERE ${mentionsOf(to)}
+      FROM (SELECT DISTINCT ON (m."day", coalesce(m."topicId", m."eventId", m."pageId")) m.* FROM "Mention" m WHERE ${mentionsTargetSql(to)}
              ORDER BY m."day" DESC, coalesce(m."topicId", m."eventId", m."pageId"), m."said" = m."label", m."position" LIMIT ${most}) m
       LEFT JOIN "Entry" p ON p."id" = m."pageId" LEFT JOIN "Event" e ON e."id" = m."eventId" LEFT JOIN "NotesTopic" t ON t."id" = m."topicId"
     UNION ALL
