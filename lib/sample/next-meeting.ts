@@ -57,14 +57,14 @@ export async function scheduleUpcomingSampleEvents(now: Date = new Date()): Prom
     if (next.board?.version) return
     const guests = await ensureSampleGuests(tx)
     const going = guestsOfMonth(guests, meetings.length)
-    await addGuests(tx, next, going)
-    for (const [at, event] of added.entries()) await addGuests(tx, event, guests.slice(at, 6 - 2 * at))
+    await addSampleRsvps(tx, next, going)
+    for (const [at, event] of added.entries()) await addSampleRsvps(tx, event, guests.slice(at, 6 - 2 * at))
     await runCommandsOnLockedBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going))
   })
 }
 
 /** Adds RSVPs for as many of these guests as there are free seats. */
-async function addGuests(tx: Tx, event: Event, guests: readonly Member[]): Promise<void> {
+async function addSampleRsvps(tx: Tx, event: Event, guests: readonly Member[]): Promise<void> {
   const { _count, _sum } = await tx.rsvp.aggregate({
     where: { eventId: event.id },
     _count: true,

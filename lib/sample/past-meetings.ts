@@ -38,7 +38,7 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
   const members: [Member, ...Member[]] = [moderator, ...others]
   const events = await seedPastEvents(
     tx,
-    dated.map((meeting, nth) => ({ ...eventOf(meeting), meeting, nth })),
+    dated.map((meeting, nth) => ({ ...sampleEventFromSeed(meeting), meeting, nth })),
   )
   await tx.rsvp.createMany({ data: events.flatMap((event) => pastRsvpsOf(event, members, guests)) })
   const noted = []
@@ -56,7 +56,7 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
       defaultDraftStyle,
       meeting.closing,
     )
-    noted.push({ ...event, notes: polishDraft(draft, nth < dated.length - eventsWithOpenAction) })
+    noted.push({ ...event, notes: simulateOrganizerNotesEdits(draft, nth < dated.length - eventsWithOpenAction) })
   }
   await seedNotes(tx, noted)
 }
@@ -72,7 +72,7 @@ function lastSecondThursday(month: number, today: string): string {
   return inYear(year) < today ? inYear(year) : inYear(year - 1)
 }
 
-function eventOf({ month, theme, about, date }: SeedMeeting & { date: string }) {
+function sampleEventFromSeed({ month, theme, about, date }: SeedMeeting & { date: string }) {
   return {
     slug: slugFrom(`sample ${theme}`, 60),
     title: theme,
@@ -129,7 +129,7 @@ function boardLinesOf({ notes, takeaway, action, links }: SeedDiscussion): { kin
 }
 
 /** Edits a draft as an organizer would: gives links titles, and ticks off the first action, or all with `allDone`. */
-function polishDraft(draft: string, allDone: boolean): string {
+function simulateOrganizerNotesEdits(draft: string, allDone: boolean): string {
   const titled = draft.replace(/<(https:[^>]+)>/g, (link, address) => {
     const title = resources.find(({ url }) => url === address)?.title
     return title ? `[${title}](${address})` : link

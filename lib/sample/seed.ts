@@ -26,10 +26,10 @@ import * as store from './store.ts'
 export async function seedSample(now: Date = new Date()): Promise<void> {
   if (env().mode === 'production') throw new Error('The sample community cannot be loaded in production.')
   // The timeout is long because loading takes about a second, but many times as long on a busy machine.
-  await transaction((tx) => loadSample(tx, now), db(), { timeout: 120_000 })
+  await transaction((tx) => insertSampleRows(tx, now), db(), { timeout: 120_000 })
 }
 
-async function loadSample(tx: Tx, now: Date): Promise<void> {
+async function insertSampleRows(tx: Tx, now: Date): Promise<void> {
   const { about, format, credits, problems, call, conduct, privacy, imprint, ...row } = sampleSite
   await createSite(tx, { ...row, stage: 'sample' })
   await createSiteTexts(tx, renderTexts({ about, format, credits, problems, call, conduct, privacy, imprint }))
