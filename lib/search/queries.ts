@@ -18,7 +18,7 @@ const searcherOf = (actor: Actor): store.Searcher => ({
 })
 const hasWords = ({ terms, phraseTerms }: Query) => terms.length + phraseTerms.length > 0
 
-async function parseSearch(text: string, now: Date): Promise<Result<Query>> {
+async function parseSearchAndResolveDates(text: string, now: Date): Promise<Result<Query>> {
   const query = parseSearchQuery(text)
   if (!query.ok || query.value.times.length === 0) return query
   const calendar = await store.readTimeZoneAndEventDateRange(db(), now)
@@ -42,7 +42,7 @@ export async function searchSite(
   now: Date = new Date(),
 ): Promise<Result<SearchAnswer>> {
   if (text.trim() === '') return ok({ results: [], similar: false, more: false })
-  const parsed = await parseSearch(text, now)
+  const parsed = await parseSearchAndResolveDates(text, now)
   if (!parsed.ok) return parsed
   const query = parsed.value
   const who = searcherOf(actor)
@@ -85,7 +85,7 @@ export async function filterListBySearch(
   kinds: readonly ItemKind[],
 ): Promise<Filter | null> {
   if (text.trim() === '') return null
-  const query = await parseSearch(text, new Date())
+  const query = await parseSearchAndResolveDates(text, new Date())
   if (!query.ok) return { ids: new Set(), similar: false, problem: query.failure.message }
   const who = searcherOf(actor)
   const indexQuery = await store.compileQuery(db(), restrictToKinds(query.value, kinds))

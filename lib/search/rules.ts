@@ -52,12 +52,12 @@ const minSameTopicSimilarity = 0.6
 
 /** Whether two titles are about the same topic, in nearly the same words. */
 export function isSameTopic(one: string, other: string): boolean {
-  const [a, b] = [trigramsOf(keyWords(one)), trigramsOf(keyWords(other))]
+  const [a, b] = [trigramsOf(significantTitleWordsOf(one)), trigramsOf(significantTitleWordsOf(other))]
   return similarityOf([...a].filter((trigram) => b.has(trigram)).length, a.size, b.size) >= minSameTopicSimilarity
 }
 
 /** The words of a title without stop words; all words if nothing else remains ("Who are we?"). */
-function keyWords(title: string): string[] {
+function significantTitleWordsOf(title: string): string[] {
   const words = wordsIn(title)
   const long = words.filter((word) => !stopWords.has(word))
   return long.length > 0 ? long : words
@@ -76,7 +76,7 @@ export function frequentTopics(discussed: readonly DiscussedTitle[], most: numbe
   const groups: Group[] = []
   const groupsByTrigram = new Map<string, number[]>()
   for (const { title, meetingId } of discussed) {
-    const trigrams = trigramsOf(keyWords(title))
+    const trigrams = trigramsOf(significantTitleWordsOf(title))
     if (trigrams.size === 0) continue
     const same = new Map<number, number>()
     for (const trigram of trigrams)

@@ -38,7 +38,12 @@ const minScoreShare = 0.5
 type CountedTerm = CompiledTerm & { count: number; isGuess: boolean }
 
 /** Counts the items that have each term as a whole word, or else as a prefix. */
-async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly CompiledTerm[]): Promise<CountedTerm[]> {
+async function countItemsPerSearchTerm(
+  tx: Tx,
+  query: Query,
+  who: Searcher,
+  terms: readonly CompiledTerm[],
+): Promise<CountedTerm[]> {
   // Ignores the query’s filters, since a word that occurs in other kinds or years is not a typo.
   const count = (term: CompiledTerm) => matchCountSql({ ...query, before: null, after: null }, who, tsqueryOfTerm(term))
   const counts = terms.map((term) => Prisma.sql`coalesce(nullif(${count(asWholeWordTerm(term))}, 0), ${count(term)})`)
@@ -47,7 +52,7 @@ async function countTerms(tx: Tx, query: Query, who: Searcher, terms: readonly C
 }
 
 /** Filters words and tokens to those that occur in the search index. */
-async function filterIndexed(tx: Tx, words: readonly string[]): Promise<string[]> {
+async function keepTokensInSearchIndex(tx: Tx, words: readonly string[]): Promise<string[]> {
   if (words.length === 0) return []
   const rows = await tx.$queryRaw<{ word: string }[]>`
     SELECT word FROM unnest(${words}::text[]) word
@@ -59,7 +64,7 @@ async function filterIndexed(tx: Tx, words: readonly string[]): Promise<string[]
 async function findTypoCorrections(tx: Tx, word: string): Promise<string[]> {
   // Words of up to three letters are not corrected, since too many others are similar to them.
   if (word.length < 4) return []
-  const near = await filterIndexed(tx, typoCandidates(word))
+  const near = await keepTokensInSearchIndex(tx, typoCandidates(word))
   if (near.length > 0) return near
   const similar = await tx.$queryRaw<{ word: string }[]>`
     SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, string_to_table("names", ' ') word
@@ -75,7 +80,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
   await forceTrigramIndex(tx)
   for (const term of unknown) {
     const words = await findTypoCorrections(tx, term.plain ?? '')
-    const marks = await filterIndexed(tx, acronymTokensOf(term))
+    const marks = await keepTokensInSearchIndex(tx, acronymTokensOf(term))
     if (words.length + marks.length > 0)
       guesses.set(term, withAcronymTokens(words.length > 0 ? withTypoCorrections(term, words) : term, marks))
   }
@@ -89,7 +94,7 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
  * A term's weight in the score. Rare words count more than common ones. Typo corrections count less, since they may be
  * wrong: someone who typed “slow” may not mean “show”.
  */
-function weightOf({ count, isGuess }: CountedTerm): number {
+function searchTermWeightOf({ count, isGuess }: CountedTerm): number {
   return isGuess ? 0.8 : 1 + 0.25 * Math.log(maxRanked / Math.max(count, 1))
 }
 
@@ -120,7 +125,7 @@ export async function findClosestMatches(
   const isAlone = all.length === 1 && !exact.phrases && !exact.marks && !query.before && !query.after
   const counted = isAlone
     ? all.map((term) => ({ ...term, count: 0, isGuess: false }))
-    : await countTerms(tx, query, who, all)
+    : await countItemsPerSearchTerm(tx, query, who, all)
   const terms = await correctTerms(tx, query, counted)
   const guesses = terms.filter(({ isGuess }) => isGuess)
   const asked = { ...exact, terms, phrases: '', stems: [...exact.stems, ...guesses.flatMap(({ spelled }) => spelled)] }
@@ -136,7 +141,7 @@ export async function findClosestMatches(
   const ranking = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],
     score: Prisma.join(
-      known.map((term) => Prisma.sql`${weightOf(term)}::real * ${termScoreSql(term)}`),
+      known.map((term) => Prisma.sql`${searchTermWeightOf(term)}::real * ${termScoreSql(term)}`),
       ' + ',
     ),
     optional: terms,
