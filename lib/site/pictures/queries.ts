@@ -43,12 +43,16 @@ export async function convertPicture<T>(
 ): Promise<Result<T>> {
   const type = checkPicture(bytes, use)
   if (!type.ok) return type
-  const mine = conversionQueue.then(() => convert(bytes, use, draw))
+  const mine = conversionQueue.then(() => decodeAndTransformPicture(bytes, use, draw))
   conversionQueue = mine.catch(() => undefined)
   return mine
 }
 
-async function convert<T>(bytes: Bytes, use: PictureUse, draw: (upload: Upload) => Promise<T>): Promise<Result<T>> {
+async function decodeAndTransformPicture<T>(
+  bytes: Bytes,
+  use: PictureUse,
+  draw: (upload: Upload) => Promise<T>,
+): Promise<Result<T>> {
   const open = await loadSharp()
   try {
     // Ignores warnings, since cameras write files that violate the standard but display well.
@@ -137,10 +141,10 @@ const copyCache = lruCache<Promise<PictureCopy>>(32)
 /** A stored picture as PNG or JPEG, on white. */
 export function convertPictureToPngOrJpeg(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
   const key = createHash('sha256').update(kind).update(bytes).digest('base64')
-  return copyCache(key, () => drawCopy(bytes, kind))
+  return copyCache(key, () => encodePictureOnWhite(bytes, kind))
 }
 
-async function drawCopy(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
+async function encodePictureOnWhite(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
   const picture = (await loadSharp())(bytes).flatten({ background: '#fff' })
   const { width, height } = await picture.metadata()
   const { data, info } = await copies[kind](picture, width / height).toBuffer({ resolveWithObject: true })
