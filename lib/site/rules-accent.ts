@@ -28,7 +28,7 @@ function mix(color: string, other: string, percent: number): string {
 }
 
 /** Mixes in as little of the other color as is needed to reach the wanted luminance. */
-function mixUntil(color: string, other: string, isEnough: (luminance: number) => boolean): string {
+function mixColorUntilLuminance(color: string, other: string, isEnough: (luminance: number) => boolean): string {
   for (let percent = 0; percent < 100; percent += 2) {
     const mixed = mix(color, other, percent)
     if (isEnough(luminance(mixed))) return mixed
@@ -45,11 +45,11 @@ export function accentShades(accent: string | null): { light: Shades; dark: Shad
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]
   const filled = { fill: color, on, hover: mix(color, away, 16) }
   // A bright accent would look muddy if darkened enough for text, so the normal text color is used instead.
-  const light = luminance(color) > 0.24 ? ink : mixUntil(color, black, (value) => value <= 0.14)
-  const dark = mixUntil(color, white, (value) => value >= 0.33)
+  const light = luminance(color) > 0.24 ? ink : mixColorUntilLuminance(color, black, (value) => value <= 0.14)
+  const dark = mixColorUntilLuminance(color, white, (value) => value >= 0.33)
   return {
-    light: { ...filled, rim: light, soft: mixUntil(color, white, (value) => value >= 0.84) },
-    dark: { ...filled, rim: dark, soft: mixUntil(dark, darkSurface, (value) => value <= 0.027) },
+    light: { ...filled, rim: light, soft: mixColorUntilLuminance(color, white, (value) => value >= 0.84) },
+    dark: { ...filled, rim: dark, soft: mixColorUntilLuminance(dark, darkSurface, (value) => value <= 0.027) },
   }
 }
 

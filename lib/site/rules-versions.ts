@@ -22,7 +22,7 @@ const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n')
 /** Replaces the lines of a text from `from` up to, but not including, `to`. */
 type Edit = { from: number; to: number; lines: string[] }
 
-function editsOf(before: string[], after: string[]): Edit[] {
+function diffLinesToEdits(before: string[], after: string[]): Edit[] {
   // Diffing takes quadratic time, so texts with more changes than this count as completely rewritten.
   const changes: ArrayChange<string>[] | undefined = diffArrays(before, after, { maxEditLength: 1_000 })
   if (!changes) return [{ from: 0, to: before.length, lines: after }]
@@ -69,7 +69,7 @@ export function mergeTexts(base: string, theirs: string, mine: string): { text: 
   const lines = linesOf(base)
   const parts: string[][] = []
   let [at, overlaps] = [0, false]
-  for (const hunk of hunksOf(editsOf(lines, linesOf(theirs)), editsOf(lines, linesOf(mine)))) {
+  for (const hunk of hunksOf(diffLinesToEdits(lines, linesOf(theirs)), diffLinesToEdits(lines, linesOf(mine)))) {
     parts.push(lines.slice(at, hunk.from))
     at = hunk.to
     if (containsLines(hunk.mine, hunk.theirs)) parts.push(hunk.mine)
@@ -103,13 +103,13 @@ const context = 2
 const block = (kind: DiffBlock['kind'], lines: string[]): DiffBlock[] =>
   lines.length > 0 ? [{ kind, pieces: [{ text: lines.join('\n'), marked: false }] }] : []
 
-function unchanged(lines: string[], lead: number, trail: number): DiffBlock[] {
+function diffBlocksOfUnchangedLines(lines: string[], lead: number, trail: number): DiffBlock[] {
   if (lines.length <= lead + trail + 1) return block('same', lines)
   const gap: DiffBlock = { kind: 'gap', pieces: [] }
   return [...block('same', lines.slice(0, lead)), gap, ...block('same', lines.slice(lines.length - trail))]
 }
 
-function changed(removed: string[], added: string[]): DiffBlock[] {
+function diffBlocksOfChangedLines(removed: string[], added: string[]): DiffBlock[] {
   const isRewrite = removed.length > 0 && added.length > 0
   const words = isRewrite && diffWordsWithSpace(removed.join('\n'), added.join('\n'), { maxEditLength: 100 })
   if (!words) return [...block('removed', removed), ...block('added', added)]
@@ -123,12 +123,12 @@ function changed(removed: string[], added: string[]): DiffBlock[] {
 /** The differences between two texts, with a few lines of context. Empty if they are the same. */
 export function compareTexts(before: string, after: string): DiffBlock[] {
   const lines = linesOf(before)
-  const edits = editsOf(lines, linesOf(after))
+  const edits = diffLinesToEdits(lines, linesOf(after))
   const last = edits.at(-1)
   if (!last) return []
   const blocks = edits.flatMap((edit, index) => [
-    ...unchanged(lines.slice(edits[index - 1]?.to ?? 0, edit.from), index > 0 ? context : 0, context),
-    ...changed(lines.slice(edit.from, edit.to), edit.lines),
+    ...diffBlocksOfUnchangedLines(lines.slice(edits[index - 1]?.to ?? 0, edit.from), index > 0 ? context : 0, context),
+    ...diffBlocksOfChangedLines(lines.slice(edit.from, edit.to), edit.lines),
   ])
-  return [...blocks, ...unchanged(lines.slice(last.to), context, 0)]
+  return [...blocks, ...diffBlocksOfUnchangedLines(lines.slice(last.to), context, 0)]
 }

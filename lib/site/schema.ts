@@ -16,7 +16,12 @@ const topicLines = prose('The topics', 6000).transform((text, context) => {
   return lines
 })
 
-function count(what: string, least: number, most: number, unset: number): z.ZodDefault<z.ZodCoercedNumber> {
+function boundedIntegerSchema(
+  what: string,
+  least: number,
+  most: number,
+  unset: number,
+): z.ZodDefault<z.ZodCoercedNumber> {
   const range = `${what} can be ${least} to ${most}.`
   return z.coerce.number(range).int(range).min(least, range).max(most, range).default(unset)
 }
@@ -53,7 +58,7 @@ export const siteSettings = z
     conduct: text('The text'),
     privacy: text('The text'),
     imprint: text('The text'),
-    votesEach: count('Votes', 1, 10, defaultBoard.votesEach),
+    votesEach: boundedIntegerSchema('Votes', 1, 10, defaultBoard.votesEach),
     votesHidden: checkbox,
     earlyVoting: checkbox,
     stacking: checkbox,
@@ -69,7 +74,7 @@ export const siteSettings = z
     extensions: extensionsText,
     romanVoteSeconds: z.preprocess(
       (value) => (value === '' ? undefined : value),
-      count('Seconds for the thumb vote', 0, 300, defaultBoard.romanVoteSeconds),
+      boundedIntegerSchema('Seconds for the thumb vote', 0, 300, defaultBoard.romanVoteSeconds),
     ),
     /** If checked, thumb votes have no time limit, whatever `romanVoteSeconds` says. */
     noThumbLimit: checkbox,

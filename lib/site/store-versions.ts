@@ -27,7 +27,7 @@ const readableBy = (owner: VersionOwner, authorId: string) => ({
   OR: [{ formId: null }, { authorId }],
 })
 
-async function deleteAllButLatest(tx: Tx, where: Prisma.TextVersionWhereInput, count: number): Promise<void> {
+async function pruneOldTextVersions(tx: Tx, where: Prisma.TextVersionWhereInput, count: number): Promise<void> {
   const older = await tx.textVersion.findMany({ where, select: { id: true }, orderBy: latestFirst, skip: count })
   if (older.length > 0) await tx.textVersion.deleteMany({ where: { id: { in: older.map(({ id }) => id) } } })
 }
@@ -74,7 +74,7 @@ export async function saveVersion(
   const latest = await readTextAtRevision(tx, owner)
   if (latest?.markdown === text.markdown && latest.fromBoard === (text.fromBoard ?? false)) return
   await createVersions(tx, [{ ...text, ...owner }], authorId)
-  await deleteAllButLatest(tx, { ...owner, formId: null }, maxVersions)
+  await pruneOldTextVersions(tx, { ...owner, formId: null }, maxVersions)
 }
 
 /** Deletes what a form has autosaved. */
@@ -101,7 +101,7 @@ export async function createAutosave(
   autosave: { authorId: string; formId: string; markdown: string; revision: number; savedAt: Date; setAside: boolean },
 ): Promise<void> {
   await tx.textVersion.createMany({ data: [{ id: newId(), ...owner, ...autosave }] })
-  await deleteAllButLatest(tx, { ...owner, authorId: autosave.authorId, formId: { not: null } }, maxAutosaves)
+  await pruneOldTextVersions(tx, { ...owner, authorId: autosave.authorId, formId: { not: null } }, maxAutosaves)
 }
 
 const itemColumns = {
@@ -109,7 +109,7 @@ const itemColumns = {
   author: { select: { name: true, nameHidden: true } },
 } as const satisfies Prisma.TextVersionSelect
 
-function toItem({
+function toVersionListItem({
   id,
   savedAt,
   formId,
@@ -122,7 +122,7 @@ function toItem({
 /** The versions that are not empty, and the reader's autosaves, latest first. */
 export async function listVersions(tx: Tx, owner: VersionOwner, readerId: string): Promise<VersionItem[]> {
   const where = { ...readableBy(owner, readerId), markdown: { not: '' } }
-  return (await tx.textVersion.findMany({ where, select: itemColumns, orderBy: latestFirst })).map(toItem)
+  return (await tx.textVersion.findMany({ where, select: itemColumns, orderBy: latestFirst })).map(toVersionListItem)
 }
 
 /** A version with its text; null if there is none for this reader. */
@@ -134,7 +134,7 @@ export async function readVersion(
 ): Promise<{ version: VersionItem; markdown: string } | null> {
   const where = { ...readableBy(owner, readerId), id }
   const row = await tx.textVersion.findFirst({ where, select: { ...itemColumns, markdown: true } })
-  return row && { version: toItem(row), markdown: row.markdown }
+  return row && { version: toVersionListItem(row), markdown: row.markdown }
 }
 
 /** A person's unsaved copy of a text: their latest autosave that is not set aside. */
