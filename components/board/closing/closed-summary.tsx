@@ -17,7 +17,7 @@ import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { EventRatingCard } from './event-rating-card.tsx'
 import { BoardOutcomeList } from './outcomes.tsx'
-import { ClosedEarlyNotice, ReopenBoardButton } from './reopen.tsx'
+import { ClosedEarlyNotice, ReopenBoardButton } from './reopen-board.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
 export function ClosedSummary({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
