@@ -10,12 +10,12 @@ import { applyPendingCommands, type ClientState, checkCommandInBrowser, tableCho
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
-import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './announcements.ts'
 import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, indexBoard } from './board-index.ts'
 import type { ConnectionState } from './connection.ts'
 import type { MissedLine } from './missed-changes.ts'
 import type { PendingCommand, Refusal } from './outbox.ts'
+import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
 /**
  * The person viewing the board. A member joins automatically on their first command or keystroke; a visitor must join

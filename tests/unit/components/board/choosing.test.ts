@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { boardChangeAnnouncement } from '#components/board/live/announcements.ts'
+import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
 import { parseTimerLength } from '#components/board/stage/phase-timer-menu.tsx'
