@@ -1,5 +1,5 @@
 import { type AlertPoint, upcomingAlerts } from '#components/board/live/alerts.ts'
-import type { BoardClock } from '#components/board/live/clock.ts'
+import type { BoardClock } from '#components/board/live/server-clock.ts'
 import type { Id, Instant } from '#lib/board/model/state'
 
 /** The topic or phase timer for which alerts are scheduled. `endsAt` is null while the timer is paused. */

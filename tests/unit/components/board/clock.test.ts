@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { clockOffsetOf, createServerClock } from '#components/board/live/clock.ts'
+import { clockOffsetOf, createServerClock } from '#components/board/live/server-clock.ts'
 
 const noon = Date.UTC(2026, 10, 12, 12)
 
