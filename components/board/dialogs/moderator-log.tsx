@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { logEntryText, undoneByText } from '#components/board/live/log-texts.ts'
+import { logEntryText, undoneByText } from '#components/board/live/moderator-log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { logEntryText } from '#components/board/live/log-texts.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from './undo-button.tsx'
 import { useSecondsUntil } from './use-countdown.ts'

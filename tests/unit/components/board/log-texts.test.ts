@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { indexBoard } from '#components/board/live/board-index.ts'
-import { hasLogTemplate, logEntryText } from '#components/board/live/log-texts.ts'
+import { hasLogTemplate, logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
