@@ -1,4 +1,4 @@
-import type { Refusal } from '#components/board/live/outbox.ts'
+import type { Refusal } from '#components/board/live/command-outbox.ts'
 import { boardCheckboxes } from '#components/site/board-checkboxes.ts'
 import type { Settings } from '#lib/board/model/state'
 import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-timeboxes'

@@ -3,7 +3,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import type { Earlier } from '#lib/board/view/carry'
 import { paths } from '#lib/paths'
-import type { Outcome, Refusal, SendResult } from './outbox.ts'
+import type { Outcome, Refusal, SendResult } from './command-outbox.ts'
 
 const requestTimeoutMs = 15_000
 

@@ -1,7 +1,7 @@
 import type { Meeting } from '#lib/board/model/state'
 import type { Me } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
-import type { Refusal } from './outbox.ts'
+import type { Refusal } from './command-outbox.ts'
 import type { BoardServer } from './server.ts'
 import type { BoardStore } from './store.ts'
 

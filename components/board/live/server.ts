@@ -3,8 +3,8 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { paths } from '#lib/paths'
 import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './api.ts'
+import type { Outcome, SendResult } from './command-outbox.ts'
 import type { EventStream } from './connection.ts'
-import type { Outcome, SendResult } from './outbox.ts'
 
 /** The backend of a live board. Implemented by the site's API, and in the browser for a practice board. */
 export type BoardServer = {

@@ -12,9 +12,9 @@ import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
 import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, indexBoard } from './board-index.ts'
+import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './connection.ts'
 import type { MissedLine } from './missed-changes.ts'
-import type { PendingCommand, Refusal } from './outbox.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { createAutoJoin } from '#components/board/live/auto-join.ts'
-import type { Outcome } from '#components/board/live/outbox.ts'
+import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, noon } from '#tests/unit/board/boards'

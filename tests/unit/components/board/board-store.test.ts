@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import type { PendingCommand } from '#components/board/live/outbox.ts'
+import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { diffViews } from '#lib/board/view/patch'

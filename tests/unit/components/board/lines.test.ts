@@ -1,7 +1,7 @@
 import { createElement, type ReactElement, type ReactNode } from 'react'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import type { Outcome } from '#components/board/live/outbox.ts'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { readActionOwnerAndDue } from '#components/board/topics/read-assignment.ts'

@@ -4,7 +4,7 @@ import {
   type OutboxOptions,
   type PendingCommand,
   type SendResult,
-} from '#components/board/live/outbox.ts'
+} from '#components/board/live/command-outbox.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 
 const vote = (id: string): BoardCommand => ({ id, type: 'vote', topicId: 'tea' })

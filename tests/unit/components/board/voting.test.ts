@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
+import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
-import type { PendingCommand } from '#components/board/live/outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { castVote, finishVotingIfNoVotesLeft, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
