@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { paperVoteCommandsFromForm } from '#components/board/live/paper-commands.ts'
+import { paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { diffPaperVotesToCommands, paperVoteCommandsFromForm } from '#components/board/live/paper-commands.ts'
+import { diffPaperVotesToCommands, paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
