@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { onGesture } from '#components/board/live/gestures.ts'
-import { keepScreenOn } from '#components/board/live/screen-on.ts'
+import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { createAlertScheduler } from './alert-scheduler.ts'
 

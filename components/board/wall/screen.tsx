@@ -3,7 +3,7 @@
 import { lazy, type ReactNode, useEffect } from 'react'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
-import { keepScreenOn } from '#components/board/live/screen-on.ts'
+import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { ScriptsNotStartedNotice } from '#components/board/parts/not-started.tsx'
 import { EventTimeStatus } from '#components/board/stage/event-time-status.tsx'
