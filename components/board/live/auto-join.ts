@@ -1,8 +1,8 @@
 import type { Meeting } from '#lib/board/model/state'
 import type { Me } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
+import type { BoardServer } from './board-backend.ts'
 import type { Refusal } from './command-outbox.ts'
-import type { BoardServer } from './server.ts'
 import type { BoardStore } from './store.ts'
 
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */

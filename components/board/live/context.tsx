@@ -10,8 +10,8 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react'
+import type { BoardServer } from './board-backend.ts'
 import { type BoardLive, createBoardLive, type InitialBoardState } from './live-board.ts'
-import type { BoardServer } from './server.ts'
 import type { BoardState } from './store.ts'
 
 const BoardContext = createContext<BoardLive | null>(null)

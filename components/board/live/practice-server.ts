@@ -10,8 +10,8 @@ import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/bo
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
+import type { BoardServer } from './board-backend.ts'
 import type { EventStream, FrameName } from './connection.ts'
-import type { BoardServer } from './server.ts'
 
 /** The range of the random delay between two actions of the simulated participants. */
 const simulationDelayMs = { fewest: 250, most: 900 }
