@@ -44,7 +44,7 @@ import type { Earlier } from '#lib/board/view/carry'
 import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { JoinForm } from './join-form.tsx'
-import { MissedChangesNotice } from './missed-notice.tsx'
+import { MissedChangesNotice } from './missed-changes-notice.tsx'
 import { PhaseAdvice } from './phase-advice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
