@@ -8,7 +8,7 @@ import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
-import { ThumbVoteBar } from './thumb-bar.tsx'
+import { ThumbVoteBar } from './thumb-vote-bar.tsx'
 
 /**
  * The viewer's main buttons during a topic: below the timer, or at the bottom of a phone's screen. The bottom row never
