@@ -22,7 +22,7 @@ import { formatCount } from '#lib/wording'
 import { DiscussionActionBar } from './action-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { SpeakingQueue } from './speaking-queue.tsx'
-import { LastThumbVoteResult, ThumbVotePanel } from './thumbs.tsx'
+import { LastThumbVoteResult, ThumbVotePanel } from './thumb-vote-panel.tsx'
 import { TopicTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
