@@ -6,7 +6,7 @@ import { phaseNames } from '#components/board/live/texts.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { useCurrentMinute } from './use-countdown.ts'
-import { type MeetingEnd, useEventEnd } from './use-finish-line.ts'
+import { type MeetingEnd, useEventEnd } from './use-event-end.ts'
 
 const showStartWithinMs = 12 * 60 * 60 * 1000
 
