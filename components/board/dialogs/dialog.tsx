@@ -169,7 +169,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
 }
 
 const useSplitForm = createLazyModuleHook(
-  () => import('#components/board/tables/split-form.tsx'),
+  () => import('#components/board/tables/split-tables-form.tsx'),
   () => true,
 )
 
