@@ -29,7 +29,7 @@ import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-c
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
-import { useReturnedVotesAnnouncement } from '#components/board/topics/merged.tsx'
+import { useReturnedVotesAnnouncement } from '#components/board/topics/merged-topics.tsx'
 import { TopicAddedToast } from '#components/board/topics/topic-added-toast.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
 import { usePrefilledProposeDialog } from '#components/board/topics/use-prefilled-propose-dialog.ts'
