@@ -11,8 +11,8 @@ import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
 import { MoveHandle } from './move-handle.tsx'
-import type { Move } from './moves.ts'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
+import type { Move } from './reorder-topics.ts'
 import { useMoveTopic } from './use-move.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [

@@ -4,7 +4,7 @@ import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'r
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { beginDrag, type Drag } from './drag.ts'
-import type { Move } from './moves.ts'
+import type { Move } from './reorder-topics.ts'
 import { useMoveTopic } from './use-move.ts'
 
 const keyMoves: Record<string, Move> = {
