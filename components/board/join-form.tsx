@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { bidiIsolate, durationText } from '#components/board/live/texts.ts'
-import { NameAndJoinCodeForm } from '#components/board/topics/newcomer-form.tsx'
+import { NameAndJoinCodeForm } from '#components/board/topics/name-and-join-code-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
