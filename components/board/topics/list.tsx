@@ -12,7 +12,7 @@ import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
-import { useMyTopicsFilter } from './own-filter.tsx'
+import { useMyTopicsFilter } from './my-topics-filter.tsx'
 import { mayVolunteerToIntroduce } from './topic-introducer.tsx'
 import { useReorderAnimation } from './use-reorder-animation.ts'
 
