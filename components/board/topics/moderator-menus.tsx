@@ -13,7 +13,7 @@ import type { LineView, TopicView } from '#lib/board/view/view'
 import { MoveHandle } from './move-handle.tsx'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import type { Move } from './reorder-topics.ts'
-import { useMoveTopic } from './use-move.ts'
+import { useMoveTopic } from './use-move-topic.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [
   { move: 'top', words: 'Move to top', name: (title) => `Move ${title} to top` },

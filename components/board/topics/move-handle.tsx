@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { beginDrag, type Drag } from './drag.ts'
 import type { Move } from './reorder-topics.ts'
-import { useMoveTopic } from './use-move.ts'
+import { useMoveTopic } from './use-move-topic.ts'
 
 const keyMoves: Record<string, Move> = {
   ArrowUp: 'up',
