@@ -11,7 +11,7 @@ import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { FrequentTopics } from './frequent-topics.tsx'
 import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
-import { useSimilarTopics } from './use-similar.ts'
+import { useSimilarTopics } from './use-similar-topics.ts'
 
 /** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */
 export function TopicForm({
