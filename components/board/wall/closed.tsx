@@ -6,8 +6,8 @@ import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-c
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
+import { AutoFitPages } from './auto-fit-pages.tsx'
 import { HowToJoin } from './join.tsx'
-import { AutoFitPages } from './pages.tsx'
 import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 
 /**

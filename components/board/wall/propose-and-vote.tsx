@@ -11,8 +11,8 @@ import { CountDots } from '#components/ui/dots.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
+import { AutoFitPages } from './auto-fit-pages.tsx'
 import { HowToJoin } from './join.tsx'
-import { AutoFitPages } from './pages.tsx'
 
 /** The wall (projector view) while people propose and vote. It shows every topic as a sticky note. */
 export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {

@@ -8,7 +8,7 @@ import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { type MeetingEnd, useEventEnd, useTopicsFittingTimeLeft } from '#components/board/stage/use-event-end.ts'
 import { CountDots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
-import { AutoFitPages } from './pages.tsx'
+import { AutoFitPages } from './auto-fit-pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
 const maxTopics = 4

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { fetchBoard } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
-import { AutoFitPages } from './pages.tsx'
+import { AutoFitPages } from './auto-fit-pages.tsx'
 
 /** How many takeaways fit between the next topics and the QR code. */
 const maxTakeaways = 2

@@ -16,7 +16,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
-import { AutoFitPages } from './pages.tsx'
+import { AutoFitPages } from './auto-fit-pages.tsx'
 
 /** The full-screen thumb vote on the projector: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
