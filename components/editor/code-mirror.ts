@@ -6,7 +6,7 @@ import { Compartment, Transaction } from '@codemirror/state'
 import { EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { LinkCompletion } from './editor-actions.tsx'
-import { highlightNames } from './name-marks.ts'
+import { highlightNames } from './highlight-names.ts'
 
 const highlighting = HighlightStyle.define([
   { tag: tags.heading, fontWeight: '700', color: 'var(--rim)' },
