@@ -1,6 +1,6 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
-import type { TextFormState } from '#components/editor/text-state.ts'
+import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { type Conflict, parseInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'

@@ -8,8 +8,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { TextHistory } from '#lib/site/rules-versions'
+import type { TextFormState } from './editor-form-state.ts'
 import { TextDiff } from './text-diff.tsx'
-import type { TextFormState } from './text-state.ts'
 import { VersionLabel } from './versions.tsx'
 
 const mergeOutcomeTexts = {

@@ -2,11 +2,11 @@
 
 import { type ReactNode, useState } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
+import { editorFormValuesOf, type TextFormAction } from '#components/editor/editor-form-state.ts'
 import { EditorNotices } from '#components/editor/editor-notices.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/save-and-publish-buttons.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
-import { editorFormValuesOf, type TextFormAction } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { TextFormAction } from '#components/editor/text-state.ts'
+import type { TextFormAction } from '#components/editor/editor-form-state.ts'
 import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { EmptyState } from '#components/ui/empty.tsx'

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { Autosave } from '#components/editor/autosave.tsx'
+import { editorFormValuesOf, type TextFormAction } from '#components/editor/editor-form-state.ts'
 import { EditorNotices } from '#components/editor/editor-notices.tsx'
 import { MarkdownEditor } from '#components/editor/markdown-editor.tsx'
 import { SaveAndPublishButtons, saveIntentOf } from '#components/editor/save-and-publish-buttons.tsx'
 import { TextPreview } from '#components/editor/text-preview.tsx'
-import { editorFormValuesOf, type TextFormAction } from '#components/editor/text-state.ts'
 import { VersionList } from '#components/editor/versions.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it, vi } from 'vitest'
-import type { TextFormAction } from '#components/editor/text-state.ts'
+import type { TextFormAction } from '#components/editor/editor-form-state.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'

@@ -10,7 +10,7 @@ import {
   valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
-import type { TextFormState } from '#components/editor/text-state.ts'
+import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
 import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'

@@ -7,7 +7,7 @@ import {
   stateAfterTextConflict,
   valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
-import type { TextFormState } from '#components/editor/text-state.ts'
+import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
 import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/library-values.ts'
 import { currentActor } from '#lib/auth/current-request'
