@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { requireMember } from '#app/guard'
-import { PersonalCalendarFeed } from '#components/events/calendar/own-calendar.tsx'
+import { PersonalCalendarFeed } from '#components/events/calendar/personal-calendar-feed.tsx'
 import { ModeratedEvents } from '#components/events/roles/moderated-events.tsx'
 import { AutoRsvpSwitches } from '#components/events/series/auto-rsvp-switches.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
