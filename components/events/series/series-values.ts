@@ -3,7 +3,7 @@ import {
   eventCopyToFormValues,
   eventFieldLabels,
   newEventFormDefaults,
-} from '#components/events/edit/event-values.ts'
+} from '#components/events/edit/event-form-values.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { dayAfter, dayOf } from '#lib/dates'
 import type { ManagedEvent } from '#lib/events/queries'

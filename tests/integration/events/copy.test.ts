@@ -1,6 +1,6 @@
 import sharp from 'sharp'
 import { expect, it } from 'vitest'
-import { eventCopyToFormValues } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues } from '#components/events/edit/event-form-values.ts'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { createEvent, publishEvent } from '#lib/events/commands'

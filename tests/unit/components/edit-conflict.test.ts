@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { stateAfterEditConflict } from '#components/events/edit/event-values.ts'
+import { stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
 import { mergeNotesEdit } from '#components/notes/notes-values.ts'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-values.ts'

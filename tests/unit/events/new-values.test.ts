@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-values.ts'
+import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/edit/event-form-values.ts'
 import type { ManagedEvent } from '#lib/events/queries'
 import type { EventView } from '#lib/events/view'
 

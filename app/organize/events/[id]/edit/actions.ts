@@ -2,7 +2,7 @@
 
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
-import { eventToFormValues, stateAfterEditConflict } from '#components/events/edit/event-values.ts'
+import { eventToFormValues, stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
