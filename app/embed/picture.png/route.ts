@@ -1,5 +1,5 @@
 import { linkPreviewResponse } from '#app/draw-preview'
-import { eventPreviewContent, sitePreviewContent } from '#components/events/event-picture.ts'
+import { eventPreviewContent, sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'

@@ -1,7 +1,7 @@
 import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { eventPreviewContent, notesPreviewContent } from '#components/events/event-picture.ts'
+import { eventPreviewContent, notesPreviewContent } from '#components/events/link-preview-content.ts'
 import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/link-preview-image.tsx'
 import { renderPreviewPng } from '#lib/images/link-preview'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { eventPreviewContent } from '#components/events/event-picture.ts'
 import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
+import { eventPreviewContent } from '#components/events/link-preview-content.ts'
 import { isFull, seatAvailabilityText, seatsLeftLabel, seatsTakenLabel } from '#lib/events/seats/view'
 
 const mine = { state: 'going' } as const

@@ -1,5 +1,5 @@
 import { isForLinkedInPost, linkPreviewResponse } from '#app/draw-preview'
-import { eventPreviewContent } from '#components/events/event-picture.ts'
+import { eventPreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { isPast } from '#lib/events/view'

@@ -1,5 +1,5 @@
 import { linkPreviewResponse } from '#app/draw-preview'
-import { notesPreviewContent } from '#components/events/event-picture.ts'
+import { notesPreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
