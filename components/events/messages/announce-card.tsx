@@ -7,7 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { subscriberCountText } from './announce-words.ts'
+import { subscriberCountText } from './announcement-texts.ts'
 
 const scope = 'invitation'
 

@@ -4,7 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
-import { subscriberCountText } from './announce-words.ts'
+import { subscriberCountText } from './announcement-texts.ts'
 
 /** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
 export function AnnouncePrompt({

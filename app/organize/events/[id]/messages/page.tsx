@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
-import { announcementStatusText, subscriberCountText } from '#components/events/messages/announce-words.ts'
+import { announcementStatusText, subscriberCountText } from '#components/events/messages/announcement-texts.ts'
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
