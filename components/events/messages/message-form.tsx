@@ -8,7 +8,7 @@ import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
-import { audienceLabels } from './message-words.ts'
+import { audienceLabels } from './message-labels.ts'
 
 const scope = 'message'
 

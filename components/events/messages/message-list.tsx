@@ -7,7 +7,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
-import { messageStateLabels } from './message-words.ts'
+import { messageStateLabels } from './message-labels.ts'
 
 /** Lists an event's messages, or those to subscribers if `eventId` is null, with a link to write a new one. */
 export function MessageList({
