@@ -9,8 +9,8 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
 import { LinkedInPost } from './linkedin-post.tsx'
+import { MessageDeliveryStatus } from './message-delivery-status.tsx'
 import { MessageForm } from './message-form.tsx'
-import { MessageDeliveryStatus } from './message-outcome.tsx'
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
 export function MessageEditor({
