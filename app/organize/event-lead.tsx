@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { AnnouncePrompt } from '#components/events/messages/announce-prompt.tsx'
-import { EventStatistics } from '#components/events/overview/event-numbers.tsx'
+import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
 import { NextStep } from '#components/events/overview/next-step.tsx'
 import { Card } from '#components/ui/card.tsx'

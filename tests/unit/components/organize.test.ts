@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { EventStatistics } from '#components/events/overview/event-numbers.tsx'
+import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
