@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { EventsWithOpenRoles } from '#components/events/roles/wanted-roles.tsx'
+import { EventsWithOpenRoles } from '#components/events/roles/events-with-open-roles.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { GetInvolvedCards } from '#components/people/offers/offer-cards.tsx'
 import { WantedTalks } from '#components/people/offers/wanted-talks.tsx'
