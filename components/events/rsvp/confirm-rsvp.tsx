@@ -7,7 +7,7 @@ import { answersToFormFields, checkRsvpAnswers } from '#lib/events/rules-questio
 import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/drafts'
-import { KnownEmailNotice, OtherEmailForm } from './known-address.tsx'
+import { KnownEmailNotice, OtherEmailForm } from './known-email-notice.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './link-fields.tsx'
 import { InPersonOrOnlineField } from './mode-choice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
