@@ -20,10 +20,10 @@ import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.t
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
 import { Deadline } from './deadline.tsx'
+import { InPersonOrOnlineSwitch } from './in-person-or-online-switch.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
-import { InPersonOrOnlineSwitch } from './seat-switch.tsx'
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { StillComingPrompt } from './still-coming.tsx'
 
