@@ -1,14 +1,14 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import type { SeriesAction } from '#components/events/series/series-form-values.ts'
+import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/series-form-values.ts'
 import {
   describeInvitationTiming,
   SeriesOptions,
   seriesOptionNames,
 } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
-import type { SeriesAction } from '#components/events/series/series-values.ts'
-import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/series-values.ts'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'

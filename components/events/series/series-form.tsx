@@ -14,9 +14,9 @@ import type { Suggestion } from '#components/ui/suggest-input.tsx'
 import { needsConfirmation } from '#lib/events/changes/view'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { type repeats, weekdayNames } from '#lib/events/series/rules'
+import type { SeriesAction } from './series-form-values.ts'
 import { describeInvitationTiming, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
-import type { SeriesAction } from './series-values.ts'
 
 /** The form for a series. The first submit previews the dates and other effects, and the second saves. */
 export function SeriesForm({

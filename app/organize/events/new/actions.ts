@@ -1,8 +1,8 @@
 'use server'
 
 import { redirect } from 'next/navigation'
-import type { SeriesState } from '#components/events/series/series-values.ts'
-import { isRepeating, repeatPatternOfForm } from '#components/events/series/series-values.ts'
+import type { SeriesState } from '#components/events/series/series-form-values.ts'
+import { isRepeating, repeatPatternOfForm } from '#components/events/series/series-form-values.ts'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { createEvent } from '#lib/events/commands'
 import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'

@@ -4,7 +4,11 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import { stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
-import { type SeriesState, seriesFieldLabels, seriesToFormValues } from '#components/events/series/series-values.ts'
+import {
+  type SeriesState,
+  seriesFieldLabels,
+  seriesToFormValues,
+} from '#components/events/series/series-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { choicesBody } from '#lib/events/changes/schema'

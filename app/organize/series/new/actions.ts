@@ -1,7 +1,7 @@
 'use server'
 
 import { redirect } from 'next/navigation'
-import type { SeriesState } from '#components/events/series/series-values.ts'
+import type { SeriesState } from '#components/events/series/series-form-values.ts'
 import { formValues } from '#components/organize/form-state.ts'
 import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'
 import { paths } from '#lib/paths'
