@@ -4,8 +4,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
 import { ConsentFields } from './consent-fields.tsx'
-import { StatusMappingFields } from './meaning-fields.tsx'
 import { ColumnMappingFields, PeopleByImportResult } from './preview.tsx'
+import { StatusMappingFields } from './status-mapping-fields.tsx'
 
 /**
  * Previews the import of a list of people. `onChange` updates options and requests a new preview; `onText` doesn't
