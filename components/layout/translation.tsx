@@ -1,7 +1,7 @@
 'use client'
 
 import { useEffect } from 'react'
-import { protectTextNodesFromTranslation } from './translated-texts.ts'
+import { protectTextNodesFromTranslation } from './protect-text-nodes.ts'
 
 /** Keeps React working while the browser translates the page. Renders nothing. */
 export function BrowserTranslationGuard(): null {
