@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { stateAfterEditConflict } from '#components/events/edit/event-form-values.ts'
-import { mergeNotesEdit } from '#components/notes/notes-values.ts'
+import { mergeNotesEdit } from '#components/notes/notes-form-values.ts'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-values.ts'
 import { mergeSettingsEdit } from '#components/site/settings-values.ts'

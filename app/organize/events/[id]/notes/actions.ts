@@ -12,7 +12,7 @@ import {
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
-import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-values.ts'
+import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
