@@ -9,7 +9,7 @@ import {
 } from '#app/organize/text-steps'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
-import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/library-values.ts'
+import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/library-form-values.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
