@@ -2,7 +2,7 @@
 
 import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
-import { mergeTagEdit, tagFormValuesOf } from '#components/resources/tag-values.ts'
+import { mergeTagEdit, tagFormValuesOf } from '#components/resources/tag-form-values.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { tagBody } from '#lib/resources/schema-tags'
