@@ -1,6 +1,6 @@
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { SetupChecklist } from '#components/sample/checklist.tsx'
+import { SetupChecklist } from '#components/sample/setup-checklist.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { getSetupChecklist } from '#lib/sample/first-steps'
