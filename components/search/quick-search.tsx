@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { isSearchShortcut } from './search-key.ts'
+import { isSearchShortcut } from './search-shortcut.ts'
 
 type Dialog = typeof import('./search-dialog.tsx')['SearchDialog']
 

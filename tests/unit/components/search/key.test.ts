@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isSearchShortcut } from '#components/search/search-key.ts'
+import { isSearchShortcut } from '#components/search/search-shortcut.ts'
 
 const none = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, repeat: false, defaultPrevented: false }
 const ctrl = { ...none, key: 'k', ctrlKey: true }
