@@ -13,7 +13,7 @@ import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentColorField } from './accent-field.tsx'
-import { BoardSettingsFields } from './board-rule-fields.tsx'
+import { BoardSettingsFields } from './board-settings-fields.tsx'
 import { hourCycleLabels, settingsCheckboxNames } from './settings-values.ts'
 
 const scope = 'site'
