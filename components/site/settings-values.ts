@@ -4,8 +4,8 @@ import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import { boardCheckboxes } from './board-checkboxes.ts'
-import { boardSettingsFormValuesOf } from './board-rule-values.ts'
 import { admissionLabels } from './board-settings-fields.tsx'
+import { boardSettingsFormValuesOf } from './board-settings-form-values.ts'
 
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
 export const settingsCheckboxNames = ['noThumbLimit', ...boardCheckboxes.map(({ name }) => name)]
