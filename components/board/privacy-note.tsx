@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
+import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 
 /** Says whether the Chatham House Rule applies, and who reads the notes. */
 export function PrivacyNote(): ReactNode {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { privacySummaryRowsOf } from '#components/site/privacy-words.ts'
+import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { LabeledDetailsList } from '#components/ui/facts.tsx'

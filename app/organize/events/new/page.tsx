@@ -6,7 +6,7 @@ import { eventCopyToFormValues, newEventFormDefaults } from '#components/events/
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { inheritedPrivacyText } from '#components/site/privacy-words.ts'
+import { inheritedPrivacyText } from '#components/site/event-privacy-text.ts'
 import { zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
