@@ -14,7 +14,7 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentColorField } from './accent-field.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
-import { hourCycleLabels, settingsCheckboxNames } from './settings-values.ts'
+import { hourCycleLabels, settingsCheckboxNames } from './settings-form-values.ts'
 
 const scope = 'site'
 

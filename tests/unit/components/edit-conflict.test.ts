@@ -3,7 +3,7 @@ import { stateAfterEditConflict } from '#components/events/edit/event-form-value
 import { mergeNotesEdit } from '#components/notes/notes-form-values.ts'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-form-values.ts'
-import { mergeSettingsEdit } from '#components/site/settings-values.ts'
+import { mergeSettingsEdit } from '#components/site/settings-form-values.ts'
 import { questionRows } from '#lib/events/form/rules'
 import { editConflict } from '#lib/result'
 

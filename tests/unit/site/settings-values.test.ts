@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mergeSettingsEdit } from '#components/site/settings-values.ts'
+import { mergeSettingsEdit } from '#components/site/settings-form-values.ts'
 
 it('lists each field that someone else changed, with its new value', () => {
   const typed = {
