@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { EmptyState } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty-state.tsx'
 import { formatCount } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
 import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { EmptyCup } from '#components/ui/empty.tsx'
+import { EmptyCup } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { Page } from './page.tsx'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Pager } from '#components/organize/pager.tsx'
-import { EmptyState } from '#components/ui/empty.tsx'
+import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
