@@ -8,7 +8,7 @@ import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-c
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { LabeledDetailsList } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'

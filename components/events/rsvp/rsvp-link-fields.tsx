@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
-import { LabeledDetailsList } from '#components/ui/facts.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
 import type { Draft } from '#lib/http/handler/drafts'

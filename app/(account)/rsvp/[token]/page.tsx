@@ -8,7 +8,7 @@ import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/g
 import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { RsvpLinkCard } from '#components/events/rsvp/rsvp-link-card.tsx'
 import { Page } from '#components/layout/page.tsx'
-import { LabeledDetailsList } from '#components/ui/facts.tsx'
+import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
