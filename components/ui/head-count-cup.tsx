@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { DotRing } from './dot-ring.tsx'
 import { maxDots } from './dots.tsx'
-import { DotRing } from './ring.tsx'
 
 /**
  * Draws a head count as a full coffee cup seen from above, with one dot per person around it. `label` is the text for

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { DotRing } from './dot-ring.tsx'
 import { maxDots } from './dots.tsx'
-import { DotRing } from './ring.tsx'
 
 /**
  * A change in the time left is animated only above this many thousandths of the total. A normal one-second tick is

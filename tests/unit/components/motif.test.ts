@@ -1,9 +1,9 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
+import { layOutDotsOnRing } from '#components/ui/dot-ring.tsx'
 import { CountDots } from '#components/ui/dots.tsx'
 import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
-import { layOutDotsOnRing } from '#components/ui/ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 
 function count(html: string, part: string): number {
