@@ -1,5 +1,5 @@
 import { readCookie, setCookie } from '#lib/http/cookies'
-import { isEqualInConstantTime, sign } from './key.ts'
+import { isEqualInConstantTime, sign } from './site-key.ts'
 
 const name = 'known'
 const yearSeconds = 365 * 86_400

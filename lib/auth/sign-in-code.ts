@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from './key.ts'
+import { isEqualInConstantTime, sign } from './site-key.ts'
 
 /** The six-digit code of a sign-in email. Derived from the request's id and the site key, so it is not stored. */
 export function signInCodeFor(requestId: string): string {

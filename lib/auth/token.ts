@@ -1,5 +1,5 @@
 import { isId } from '#lib/ids'
-import { isEqualInConstantTime, sign } from './key.ts'
+import { isEqualInConstantTime, sign } from './site-key.ts'
 
 /**
  * The purpose of an emailed link. Each token has exactly one (rule 5). An `rsvp` link manages one RSVP, and every other

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto'
-import { sign } from './key.ts'
+import { sign } from './site-key.ts'
 
 const keyOf = (webhookId: string) => sign('webhook', webhookId)
 

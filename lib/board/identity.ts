@@ -1,5 +1,5 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/key'
 import { sessionIdFromCookie } from '#lib/auth/session'
+import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
 import type { Id } from '#lib/board/model/state'
 import { readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'

@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
 import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, meters } from '#lib/metrics/meters'

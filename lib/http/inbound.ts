@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
 import { env } from '#lib/env'
 import { problemResponse } from '#lib/http/handler/problem'
 import { log } from '#lib/log'

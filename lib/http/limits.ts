@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
-import { sign } from '#lib/auth/key'
+import { sign } from '#lib/auth/site-key'
 import { newPool } from '#lib/db/connection'
 import { env } from '#lib/env'
 import { rateLimitKeyOf } from '#lib/http/server/address'

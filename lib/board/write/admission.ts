@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/key'
+import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Me, privateView } from '#lib/board/view/view'
 import { codeAlphabet } from '#lib/ids'

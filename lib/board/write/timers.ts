@@ -1,4 +1,4 @@
-import { sign } from '#lib/auth/key'
+import { sign } from '#lib/auth/site-key'
 import { hasPublicEarlyVotes } from '#lib/board/decide/hidden-votes'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'

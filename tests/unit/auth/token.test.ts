@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
-import { sign } from '#lib/auth/key'
 import { isSignInCodeFor, signInCodeFor } from '#lib/auth/sign-in-code'
+import { sign } from '#lib/auth/site-key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
 import { linkToken } from '#lib/text'
