@@ -1,5 +1,5 @@
 import { clearBoardAttendance } from '#lib/board/commands-attendance'
-import { guestTopics } from '#lib/board/commands-carry'
+import { guestTopics } from '#lib/board/commands-carry-over'
 import { buildCarryOverMailBlocks } from '#lib/board/mail'
 import { transaction } from '#lib/db/client'
 import { queueAnnouncementMails } from '#lib/events/announcements/commands'

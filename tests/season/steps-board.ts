@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { guestTopics } from '#lib/board/commands-carry'
+import { guestTopics } from '#lib/board/commands-carry-over'
 import type { BoardPage } from '#lib/board/queries'
 import { getEvent, getMyRsvpLink } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'

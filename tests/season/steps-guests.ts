@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { visitor } from '#lib/auth/actor'
-import { guestTopics } from '#lib/board/commands-carry'
+import { guestTopics } from '#lib/board/commands-carry-over'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { cancelRsvpAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { guestTopics } from '#lib/board/commands-carry'
+import { guestTopics } from '#lib/board/commands-carry-over'
 import * as link from '#lib/events/rsvp/commands-link'
 import type { RsvpAction } from '#lib/events/schema'
 

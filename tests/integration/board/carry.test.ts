@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
-import { carryOverTopicForMember } from '#lib/board/commands-carry'
+import { carryOverTopicForMember } from '#lib/board/commands-carry-over'
 import { getCarryOverTopicTitles, getEarlierTopics } from '#lib/board/queries-carry'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'

@@ -1,6 +1,6 @@
 import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { sessionCookie } from '#lib/auth/session'
-import { guestTopics } from '#lib/board/commands-carry'
+import { guestTopics } from '#lib/board/commands-carry-over'
 import { actByLink } from '#lib/events/api'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { answers } from '#lib/events/schema'
