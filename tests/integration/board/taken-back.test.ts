@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { anonymizePersonOnBoard } from '#lib/board/commands-forget'
+import { anonymizePersonOnBoard } from '#lib/board/commands-anonymize'
 import { deletedTopicTitle as title } from '#lib/board/decide/forget'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getEarlierTopics } from '#lib/board/queries-carry'
