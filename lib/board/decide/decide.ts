@@ -29,8 +29,8 @@ import { isRecordedInModeratorLog, refusalOfCommand } from '#lib/board/rules/rul
 import { checkConflictWithVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
 import { decideCarryOverTopic, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
+import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
-import { anonymizeParticipants, removeParticipant, removeTopic } from './forget.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
