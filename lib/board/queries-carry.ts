@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
+import { identifySession } from '#lib/board/live/identity-lookups'
 import { viewerAccessOf } from '#lib/board/live/reader'
-import { identifySession } from '#lib/board/live/viewers'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry'
 import { apiViewKindOf } from '#lib/board/rules/policy'

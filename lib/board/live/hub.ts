@@ -6,10 +6,10 @@ import { renamePersonOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
 import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './frames.ts'
+import { identifySession } from './identity-lookups.ts'
 import type { Reader } from './reader.ts'
 import { Room } from './room.ts'
 import { StreamLimits } from './stream-limits.ts'
-import { identifySession } from './viewers.ts'
 
 const presenceIntervalMs = 10_000
 const sessionCheckIntervalMs = 60_000

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { batchIdentityLookups } from '#lib/board/live/viewers'
+import { batchIdentityLookups } from '#lib/board/live/identity-lookups'
 import type { Id } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/read'
 
