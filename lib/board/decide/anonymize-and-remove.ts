@@ -1,6 +1,6 @@
 import type { BoardEvent } from '#lib/board/model/events'
-import { topicsMergedInto } from '#lib/board/model/order'
 import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/state'
+import { topicsMergedInto } from '#lib/board/model/topic-order'
 
 /** The placeholder title of a topic whose author deleted their texts. */
 export const deletedTopicTitle = 'Taken back by its author'

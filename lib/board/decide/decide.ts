@@ -1,14 +1,6 @@
 import { paperVotesMoved } from '#lib/board/evolve/merge'
 import { withActionUndone } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
-import {
-  countVotes,
-  hasVotesOnOpenTopics,
-  introducerOf,
-  nextPosition,
-  openTopicIdsOf,
-  topicsMergedInto,
-} from '#lib/board/model/order'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -22,6 +14,14 @@ import {
   votesAreHidden,
 } from '#lib/board/model/state'
 import { runningTopicsOf, tableFieldOf, tableNumberOf } from '#lib/board/model/tables'
+import {
+  countVotes,
+  hasVotesOnOpenTopics,
+  introducerOf,
+  nextPosition,
+  openTopicIdsOf,
+  topicsMergedInto,
+} from '#lib/board/model/topic-order'
 import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib/board/rules/carry'
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rules/policy'

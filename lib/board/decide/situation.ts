@@ -1,5 +1,4 @@
 import { undoableActionId } from '#lib/board/evolve/undo'
-import { introducerOf, topicsMergedInto } from '#lib/board/model/order'
 import {
   type Board,
   findClosingTakeaway,
@@ -12,6 +11,7 @@ import {
   votesSpent,
 } from '#lib/board/model/state'
 import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { introducerOf, topicsMergedInto } from '#lib/board/model/topic-order'
 import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
 import { isOnlyActingModerator } from '#lib/board/rules/policy'

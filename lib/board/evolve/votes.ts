@@ -1,6 +1,6 @@
 import { withEntry, withoutEntry } from '#lib/board/model/immutable-maps'
-import { openTopicIdsOf } from '#lib/board/model/order'
 import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
+import { openTopicIdsOf } from '#lib/board/model/topic-order'
 import { addVotes, withBallot } from './merge.ts'
 import { withoutSpeakerRole, withoutThumb } from './tables.ts'
 

@@ -1,5 +1,4 @@
 import { evolveWithHiddenVotes } from '#lib/board/decide/hidden-votes'
-import { openTopicIdsOf } from '#lib/board/model/order'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
@@ -12,6 +11,7 @@ import {
   votesSpent,
 } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { openTopicIdsOf } from '#lib/board/model/topic-order'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 

@@ -1,4 +1,3 @@
-import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/model/order'
 import {
   authorsAreHidden,
   type Board,
@@ -7,6 +6,7 @@ import {
   type Topic,
   votesAreHidden,
 } from '#lib/board/model/state'
+import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/model/topic-order'
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden.ts'
 import type { TopicView } from './schemas.ts'
