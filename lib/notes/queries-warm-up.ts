@@ -1,6 +1,6 @@
 import { type Actor, visitor } from '#lib/auth/actor'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
-import { getCarryOverTopicTitles } from '#lib/board/queries-carry'
+import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { CarryQuestions } from '#lib/board/queries-carry'
+import type { CarryQuestions } from '#lib/board/queries-carry-over'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 

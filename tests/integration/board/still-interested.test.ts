@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
-import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry'
+import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry-over'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import { db } from '#lib/db/client'
 import { getRsvpLinkPageData } from '#lib/events/queries'

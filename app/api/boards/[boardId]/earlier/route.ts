@@ -1,6 +1,6 @@
 import { readEarlier } from '#lib/board/api'
 import { readSessionAndGuestCookies } from '#lib/board/identity'
-import { getEarlierTopics } from '#lib/board/queries-carry'
+import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { handle } from '#lib/http/handler/handle'
 
 /** The topics left open at earlier events, limited to those that the caller may see. */
