@@ -1,7 +1,7 @@
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
-import { earlierTopicKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import { lockEarlierTopics, readTopicsToCarryOver, type TopicRef } from '#lib/board/store/carry'
 import type { Answer, Identity } from '#lib/board/store/read'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'

@@ -1,6 +1,6 @@
 import { boardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
-import type { Sources } from '#lib/board/rules/carry'
+import type { Sources } from '#lib/board/rules/carry-over'
 import { readBoard } from '#lib/board/store/read'
 import { type CommandLogEntry, createBoardIfMissing, saveBoard } from '#lib/board/store/write'
 import { CommandBatch } from '#lib/board/write/command-batch'

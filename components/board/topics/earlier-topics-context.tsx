@@ -4,7 +4,7 @@ import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, us
 import { fetchEarlierTopics } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
-import { earlierTopicKey } from '#lib/board/rules/carry'
+import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/carry'
 
 type EarlierTopicsValue = {

@@ -4,7 +4,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findClosingTakeaway, findTopic, type Id, type Instant } from '#lib/board/model/state'
 import { nextPosition } from '#lib/board/model/topic-order'
 import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
-import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
 import { ok, type Result } from '#lib/result'
 import type { SystemCommand } from './people.ts'
 

@@ -22,7 +22,7 @@ import {
   openTopicIdsOf,
   topicsMergedInto,
 } from '#lib/board/model/topic-order'
-import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib/board/rules/carry'
+import { checkCarryOver, checkUndoDuplicatesCarryOver, type Sources } from '#lib/board/rules/carry-over'
 import { boardSizeOf, checkBoardCapacity } from '#lib/board/rules/limits'
 import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rules/policy'
 import { isRecordedInModeratorLog, refusalOfCommand } from '#lib/board/rules/rules'

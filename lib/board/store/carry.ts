@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rules/carry'
+import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
 import type { TopicHistoryStep } from '#lib/board/view/carry'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'

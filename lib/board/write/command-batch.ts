@@ -13,7 +13,7 @@ import {
   type Participant,
   participantOf,
 } from '#lib/board/model/state'
-import type { Sources } from '#lib/board/rules/carry'
+import type { Sources } from '#lib/board/rules/carry-over'
 import { isPrivate, moderatesThisBoard, tookPart } from '#lib/board/rules/policy'
 import { isAllowedAnytime } from '#lib/board/rules/rules'
 import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/store/read'

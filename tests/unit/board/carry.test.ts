@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { earlierTopicKey, type Source } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Source } from '#lib/board/rules/carry-over'
 import { topicOriginOf } from '#lib/board/view/carry'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'

@@ -14,7 +14,7 @@ import type {
   TableState,
   Topic,
 } from '#lib/board/model/state'
-import { earlierTopicKey, type Sources } from '#lib/board/rules/carry'
+import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
 import { moderatesThisBoard } from '#lib/board/rules/policy'
 import { aimsOf } from '#tests/unit/board/aims'
 import { type CommandDraft, noon } from '#tests/unit/board/boards'
