@@ -1,4 +1,4 @@
-import { readTopicsToCarryOver } from '#lib/board/store/carry'
+import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
 import { db } from '#lib/db/client'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 

@@ -10,7 +10,7 @@ import {
   readTopicHistory,
   readTopicsToCarryOver,
   type TopicHistoryRow,
-} from '#lib/board/store/carry'
+} from '#lib/board/store/carry-over'
 import { readBoard } from '#lib/board/store/read'
 import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'

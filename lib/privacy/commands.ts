@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { anonymizePersonOnBoard } from '#lib/board/commands-anonymize'
-import { readTopicCopies } from '#lib/board/store/carry'
+import { readTopicCopies } from '#lib/board/store/carry-over'
 import { readBoardIdsOfPerson } from '#lib/board/store/forget'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'

@@ -1,4 +1,4 @@
-import { lockEarlierTopics, type TopicRef } from '#lib/board/store/carry'
+import { lockEarlierTopics, type TopicRef } from '#lib/board/store/carry-over'
 import { recurrenceDays } from '#lib/calendar/recurrence'
 import { dayOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'

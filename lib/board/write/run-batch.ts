@@ -1,7 +1,7 @@
 import { recordAuditEntry } from '#lib/auth/audit'
 import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id, Participant } from '#lib/board/model/state'
-import { lockEarlierTopics } from '#lib/board/store/carry'
+import { lockEarlierTopics } from '#lib/board/store/carry-over'
 import {
   type AcceptedCommand,
   type Answer,
