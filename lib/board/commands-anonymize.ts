@@ -1,5 +1,5 @@
 import type { Id } from '#lib/board/model/state'
-import { anonymizeCommandLog, readMergedGuests, unlinkAnonymousTopics } from '#lib/board/store/forget'
+import { anonymizeCommandLog, readMergedGuests, unlinkAnonymousTopics } from '#lib/board/store/anonymize'
 import { commandHashOf } from '#lib/board/write/request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
