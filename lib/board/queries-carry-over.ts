@@ -12,8 +12,8 @@ import {
   type TopicHistoryRow,
 } from '#lib/board/store/carry-over'
 import { readBoard } from '#lib/board/store/read'
-import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/carry'
 import { HIDDEN_NAME } from '#lib/board/view/hidden'
+import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/topic-origin'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'

@@ -1,7 +1,7 @@
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
-import type { Earlier } from '#lib/board/view/carry'
+import type { Earlier } from '#lib/board/view/topic-origin'
 import { paths } from '#lib/paths'
 import type { Outcome, Refusal, SendResult } from './command-outbox.ts'
 

@@ -5,7 +5,7 @@ import { fetchEarlierTopics } from '#components/board/live/api.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
-import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/carry'
+import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/topic-origin'
 
 type EarlierTopicsValue = {
   waiting: readonly EarlierTopic[]

@@ -9,7 +9,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
-import type { EarlierTopic } from '#lib/board/view/carry'
+import type { EarlierTopic } from '#lib/board/view/topic-origin'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 import { TopicHistoryText } from './origin.tsx'
 

@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
-import type { TopicHistoryStep } from '#lib/board/view/carry'
+import type { TopicHistoryStep } from '#lib/board/view/topic-origin'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { earlierTopicKey, type Source } from '#lib/board/rules/carry-over'
-import { topicOriginOf } from '#lib/board/view/carry'
+import { topicOriginOf } from '#lib/board/view/topic-origin'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'
 

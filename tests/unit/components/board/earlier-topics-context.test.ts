@@ -5,7 +5,7 @@ import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import type { Board } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
-import type { Earlier, EarlierTopic } from '#lib/board/view/carry'
+import type { Earlier, EarlierTopic } from '#lib/board/view/topic-origin'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from './drawn.ts'
 
