@@ -12,7 +12,7 @@ import {
   type TopicHistoryRow,
 } from '#lib/board/store/carry-over'
 import { readBoard } from '#lib/board/store/read'
-import { HIDDEN_NAME } from '#lib/board/view/hidden'
+import { HIDDEN_NAME } from '#lib/board/view/hidden-texts'
 import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/topic-origin'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'

@@ -1,5 +1,5 @@
 import { authorsAreHidden, closingRoundTitle, isHiddenUntilVoting } from '#lib/board/model/state'
-import { maskIfHidden } from '#lib/board/view/hidden'
+import { maskIfHidden } from '#lib/board/view/hidden-texts'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'

@@ -1,5 +1,5 @@
 import { isHiddenUntilVoting, type Stage } from '#lib/board/model/state'
-import { HIDDEN_TEXT } from '#lib/board/view/hidden'
+import { HIDDEN_TEXT } from '#lib/board/view/hidden-texts'
 import { SECRET_TEXT } from '#lib/board/view/secret-topics'
 import { fail } from '#lib/result'
 

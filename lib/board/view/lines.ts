@@ -1,6 +1,6 @@
 import { type Board, findLine, findTopic, isHiddenUntilVoting } from '#lib/board/model/state'
 import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
-import { maskIfHidden } from './hidden.ts'
+import { maskIfHidden } from './hidden-texts.ts'
 import type { LineView, TakeawayView } from './schemas.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
 

@@ -1,7 +1,7 @@
 import { type Board, type Id, isRemovedByModerator, type Participant } from '#lib/board/model/state'
 import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { maskIfHidden } from './hidden.ts'
+import { maskIfHidden } from './hidden-texts.ts'
 import type { PersonView } from './schemas.ts'
 
 type People = {

@@ -1,6 +1,6 @@
 import type { Privacy } from '#lib/board/model/state'
 import { type Attendee, seesNames, type ViewKind, viewKind } from '#lib/board/rules/policy'
-import { HIDDEN_NAME } from './hidden.ts'
+import { HIDDEN_NAME } from './hidden-texts.ts'
 import type { Origin } from './schemas.ts'
 
 export type { Earlier, EarlierTopic, Origin } from './schemas.ts'

@@ -8,7 +8,7 @@ import {
 } from '#lib/board/model/state'
 import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/model/topic-order'
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
-import { maskIfHidden } from './hidden.ts'
+import { maskIfHidden } from './hidden-texts.ts'
 import type { TopicView } from './schemas.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
 
