@@ -8,8 +8,8 @@ import { printStep } from '#lib/cli/steps'
 import { withLock } from '#lib/db/embedded/lock'
 import { actionSalt } from './action-keys.ts'
 import { isBuilt, markBuildComplete } from './builds.ts'
+import { hashOfFiles } from './file-hash.ts'
 import { trimFonts } from './fonts.ts'
-import { hashOfFiles } from './stamp.ts'
 
 const GENERATED = join('lib', 'db', 'generated')
 const BUILDS = join('.next', 'builds')

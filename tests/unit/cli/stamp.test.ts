@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, it, onTestFinished } from 'vitest'
-import { hashOfFiles } from '#lib/cli/serve/stamp'
+import { hashOfFiles } from '#lib/cli/serve/file-hash'
 
 let base: string
 
