@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Client } from 'pg'
-import { explainConnectionFailure, missingPrivilegesAdvice, type RolePrivileges } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
+import { explainConnectionFailure, missingPrivilegesAdvice, type RolePrivileges } from '#lib/db/connection-advice'
 import { DatabaseError } from '#lib/db/errors'
 import { log } from '#lib/log'
 

@@ -1,7 +1,7 @@
 import dns from 'node:dns'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { missingPrivilegesAdvice } from '#lib/db/advice'
 import { newClient } from '#lib/db/connection'
+import { missingPrivilegesAdvice } from '#lib/db/connection-advice'
 import { checkMigratable, migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, assertSupportedVersion } from '#lib/db/migrate/preconditions'
 import { log } from '#lib/log'
