@@ -1,6 +1,6 @@
 import { saveDailyBackup } from '#lib/db/backup/file'
-import { backupFolderOf } from '#lib/db/backup/port'
 import { backupInterval, recordBackup } from '#lib/db/backup/record'
+import { backupFolderOf } from '#lib/db/backup/service'
 import { measureDisk } from '#lib/db/disk'
 import { env } from '#lib/env'
 import { log } from '#lib/log'

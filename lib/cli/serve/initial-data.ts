@@ -1,7 +1,7 @@
 import { backupFolder } from '#lib/cli/data-folder'
 import { printStep } from '#lib/cli/steps'
 import { saveBackup } from '#lib/db/backup/file'
-import { setBackupService } from '#lib/db/backup/port'
+import { setBackupService } from '#lib/db/backup/service'
 import type { Env } from '#lib/env'
 
 /**
