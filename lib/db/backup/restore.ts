@@ -13,7 +13,7 @@ import { migrationNames } from '#lib/db/migrate/migrations'
 import { assertPrivileges } from '#lib/db/migrate/preconditions'
 import { unlockAllJobs } from '#lib/db/queue-tables'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
-import { BackupLines } from './lines.ts'
+import { BackupLines } from './line-reader.ts'
 
 /**
  * The result of a restore. `migrated` lists the migrations applied afterwards. `tokens` lists the backup's access
