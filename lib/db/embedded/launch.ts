@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { findProgram } from '../../programs/install.mjs'
 import { canEnterFolder, type Owner, serviceUser } from './account.ts'
 import { type Binaries, findBinaries, postgresVersionOf } from './binaries.ts'
-import { copyPostgresBinaries } from './copy.ts'
+import { copyPostgresBinaries } from './copy-binaries.ts'
 import { EmbeddedError } from './error.ts'
 
 /** How to launch PostgreSQL: which programs, and as which account. PostgreSQL refuses to run as root. */
