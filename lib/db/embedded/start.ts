@@ -14,8 +14,8 @@ import {
   startPostmaster,
   stopPostmaster,
 } from './postmaster.ts'
+import { registerProcess, unregisterProcess } from './process-markers.ts'
 import { findPostmastersByDataFolder } from './processes.ts'
-import { registerProcess, unregisterProcess } from './users.ts'
 
 export type EmbeddedDatabase = {
   url: string
