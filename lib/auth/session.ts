@@ -1,6 +1,6 @@
 import { decode, encode } from 'next-auth/jwt'
 import { db } from '#lib/db/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { env } from '#lib/env'
 import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'

@@ -7,7 +7,7 @@ import type { Failure, Result } from '#lib/result'
 import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
 import { withOutageReporting } from './outage.ts'
-import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared.ts'
+import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared-statements.ts'
 import { RetryingPool } from './retrying-pool.ts'
 import { SequentialClient } from './sequential-client.ts'
 

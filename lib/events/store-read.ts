@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
-import { idArrayParameterSql, prepared } from '#lib/db/prepared'
+import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import { attendanceCount } from '#lib/events/check-in/store-attendance'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'

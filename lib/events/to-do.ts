@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { awaitsApprovalSql } from '#lib/events/guests/store-state'
 import { notesAreQueued, waitingForNotes } from './store-feedback.ts'
 

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { convertUploadedPicture } from '#lib/events/pictures/commands'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { readVenuePhoto } from '#lib/events/pictures/store'

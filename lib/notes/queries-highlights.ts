@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { takeawaysOf } from '#lib/notes/topics/view'
 import type { PictureView } from '#lib/site/pictures/rules'
 

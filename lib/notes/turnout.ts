@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { averageRatingOf } from '#lib/board/view/ratings'
 import { db } from '#lib/db/client'
-import { idArrayParameterSql, prepared } from '#lib/db/prepared'
+import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import {
   countsTowardAttendance,
   hasCheckIns,

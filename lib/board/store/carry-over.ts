@@ -3,7 +3,7 @@ import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rul
 import type { TopicHistoryStep } from '#lib/board/view/topic-origin'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { epochMsSql } from './columns.ts'
 import type { Identity } from './read.ts'
 

@@ -14,7 +14,7 @@ import type {
 } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './rows.ts'
 
 /** SQL types by column. */

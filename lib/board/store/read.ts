@@ -8,7 +8,7 @@ import {
 } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import {
   actTable,
   boardColumns,

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
-import { prepared } from '#lib/db/prepared'
+import { prepared } from '#lib/db/prepared-statements'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
 import { type EventRole, eventRoles, rolesStillOpen, type WantedRoles } from './rules.ts'
 
