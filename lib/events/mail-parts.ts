@@ -10,8 +10,8 @@ import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail 
 import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
-import { joinUrlOf } from './join.ts'
 import { directionsAndQrCodeBlocks } from './mail-venue.ts'
+import { joinUrlOf } from './meeting-links.ts'
 import {
   addToCalendarLinksOf,
   calendarHost,

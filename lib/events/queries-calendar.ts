@@ -12,7 +12,7 @@ import { isolateBidi, mailSafeUrl } from '#lib/mail/layout'
 import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
-import { joinUrlOf } from './join.ts'
+import { joinUrlOf } from './meeting-links.ts'
 import { joinDetailsOf, rsvpLinkExpiry, rsvpTokenScope } from './rules.ts'
 
 type CalendarFields = Pick<

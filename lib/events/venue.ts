@@ -10,7 +10,7 @@ import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result
 import type { Bytes } from '#lib/site/pictures/queries'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
-import { findPersonalMeetingPath } from './join.ts'
+import { findPersonalMeetingPath } from './meeting-links.ts'
 import { mayEditEvents } from './policy.ts'
 import type { RsvpLinkView } from './queries.ts'
 import { noSuchEvent } from './rules.ts'

@@ -5,7 +5,6 @@ import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { rsvpButton } from '#lib/events/announcements/mail'
 import { type Recipient, shouldReceiveAnnouncement } from '#lib/events/announcements/store'
-import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
   guestTimeZoneOf,
@@ -14,6 +13,7 @@ import {
   rsvpFooterReason,
   subscriberFooter,
 } from '#lib/events/mail-parts'
+import { joinUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'

@@ -1,7 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { readApprovedTopicBlocks } from '#lib/events/announcements/previewed-topics'
-import { joinUrlOf } from '#lib/events/join'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -11,6 +10,7 @@ import {
   type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { directionsAndQrCodeBlocks } from '#lib/events/mail-venue'
+import { joinUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'

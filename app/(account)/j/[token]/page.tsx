@@ -6,7 +6,7 @@ import { JoinOnlineMeetingCard } from '#components/events/join-card.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { getJoinLink } from '#lib/events/join'
+import { getJoinLink } from '#lib/events/meeting-links'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 

@@ -31,7 +31,7 @@ import { currentActor, currentCookies, currentFormDraft } from '#lib/auth/curren
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
-import { getMyJoinPath } from '#lib/events/join'
+import { getMyJoinPath } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'

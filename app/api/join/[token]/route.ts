@@ -1,4 +1,4 @@
-import { checkInByMeetingLink } from '#lib/events/join'
+import { checkInByMeetingLink } from '#lib/events/meeting-links'
 import { joinMeeting } from '#lib/events/rules-join'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
