@@ -3,7 +3,7 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { paths } from '#lib/paths'
 import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'

@@ -5,10 +5,10 @@ import { getInvitedModerators } from '#lib/events/moderators'
 import { maySeeEmailAddresses, maySeeEvent } from '#lib/events/policy'
 import type { EventView } from '#lib/events/view'
 import { ok, type Result } from '#lib/result'
-import { listPublicTalks } from './planned-offers.ts'
 import { type EventRole, eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type RoleView } from './view.ts'
+import { listPublicTalks } from './volunteer-offers.ts'
 
 /**
  * The roles to show on an event's page: those that need people, have a holder who agreed to be named, or are the

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
 import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOffers, getOffersForEvent } from '#lib/people/offers/queries'

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
 import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-organizers'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'

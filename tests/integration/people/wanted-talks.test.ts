@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
 import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'

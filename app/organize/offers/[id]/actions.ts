@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
-import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/planned-offers'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { paths } from '#lib/paths'
 import {
   addOfferNote,
