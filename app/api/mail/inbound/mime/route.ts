@@ -1,4 +1,4 @@
-import { receiveMail } from '#lib/events/rsvp/commands-inbound'
+import { receiveMail } from '#lib/events/rsvp/commands-inbound-mail'
 import { handle } from '#lib/http/handler/handle'
 import { handleInboundEmail } from '#lib/http/inbound'
 import { receiveInboundMime } from '#lib/mail/api'
