@@ -16,7 +16,7 @@ import { createRsvps, findRsvps, type NewRsvp } from '#lib/events/store'
 import { countMailsInLastHour, enqueueMails, type UnlimitedMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { enqueuePendingRsvpTopics } from './held-topics.ts'
+import { enqueuePendingRsvpTopics } from './pending-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
 /** How someone wants to join, how many people they bring along, and their answers to the event's questions. */

@@ -6,7 +6,7 @@ import { mayLinkActForGuest } from '#lib/events/rules'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { savePerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
-import { type GuestTopics, saveTopicUntilRsvpApproved } from './held-topics.ts'
+import { type GuestTopics, saveTopicUntilRsvpApproved } from './pending-topics.ts'
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 

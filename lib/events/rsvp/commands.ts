@@ -26,7 +26,7 @@ import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
 import { checkRepeatRsvpRateLimit, type OwnSeatChoices, rsvpStatusMail, seatOrWaitlistGuest } from './commands-admit.ts'
-import { enqueuePendingRsvpTopics } from './held-topics.ts'
+import { enqueuePendingRsvpTopics } from './pending-topics.ts'
 import {
   cancelRsvpRow,
   createRsvpRequest,

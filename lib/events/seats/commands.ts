@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/held-topics'
+import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/pending-topics'
 import { checkEventAcceptsRsvps, nextCalendarSequenceIfInvited } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
