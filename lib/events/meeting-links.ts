@@ -12,7 +12,7 @@ import {
   meetingLinkTokenScope,
   meetingOpensAt,
   meetingUrlOrRefusalOf,
-} from './rules-join.ts'
+} from './rules-meeting-links.ts'
 import type { EventPageView } from './view.ts'
 
 const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
