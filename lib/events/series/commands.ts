@@ -12,12 +12,12 @@ import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-row'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-changes.ts'
 import {
   computeSeriesTitleNumbers,
   createMissingSeriesEvents,
   listTitlesWithSamePrefix,
 } from './commands-occurrences.ts'
-import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-plan.ts'
 import { seriesDateInWeekOrMonth } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'

@@ -12,9 +12,14 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import {
+  allDatesPassed,
+  computeSeriesEventChanges,
+  emptySeriesChanges,
+  toSeriesRow,
+} from './commands-compute-changes.ts'
 import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
-import { allDatesPassed, computeSeriesEventChanges, emptySeriesChanges, toSeriesRow } from './commands-plan.ts'
 import { isSkippedOrCanceled, patternOf } from './rules.ts'
 import { overriddenSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
