@@ -1,4 +1,4 @@
-import { hasMetricsToken, renderMetrics } from '#lib/health/scrape'
+import { hasMetricsToken, renderMetrics } from '#lib/health/prometheus-metrics'
 import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { fail } from '#lib/result'
