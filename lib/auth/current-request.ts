@@ -1,6 +1,6 @@
 import { cookies, headers } from 'next/headers'
 import { cache } from 'react'
-import { browserHashOf } from '#lib/http/browser'
+import { browserHashOf } from '#lib/http/browser-identity'
 import { findRequestContext } from '#lib/http/context'
 import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/drafts'
 import { themeOf } from '#lib/http/theme'

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import type { Actor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { type Browser, identifyBrowser } from '#lib/http/browser'
+import { type Browser, identifyBrowser } from '#lib/http/browser-identity'
 import { requireRequestContext } from '#lib/http/context'
 import { limitFormDrafts } from '#lib/http/limits'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/plain-pages'

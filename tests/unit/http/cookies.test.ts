@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest'
-import { browserHashOf, identifyBrowser } from '#lib/http/browser'
+import { browserHashOf, identifyBrowser } from '#lib/http/browser-identity'
 import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
 import { useEnv } from '#tests/support/env'
 

@@ -1,7 +1,7 @@
 import { readBoard } from '#lib/board/api'
 import { clearGuestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
-import { identifyBrowser } from '#lib/http/browser'
+import { identifyBrowser } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle'
 
 /** The board's current state, with only what the caller may see. */

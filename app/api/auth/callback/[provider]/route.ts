@@ -9,7 +9,7 @@ import {
 import { sessionCookie } from '#lib/auth/session'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators'
-import { identifyBrowser } from '#lib/http/browser'
+import { identifyBrowser } from '#lib/http/browser-identity'
 import { saveRejectedForm } from '#lib/http/handler/drafts'
 import { handle } from '#lib/http/handler/handle'
 import { redirectOrJsonResponse, redirectToForm } from '#lib/http/handler/handle-form'
