@@ -1,4 +1,4 @@
-import type { StreamConnection } from '#lib/http/connection'
+import type { StreamConnection } from '#lib/http/stream-connection'
 import type { Sink } from './reader.ts'
 
 /** How many bytes a stream buffers before it applies backpressure. */

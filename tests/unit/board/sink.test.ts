@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
-import type { StreamConnection } from '#lib/http/connection'
+import type { StreamConnection } from '#lib/http/stream-connection'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
 

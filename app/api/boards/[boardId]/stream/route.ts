@@ -3,9 +3,9 @@ import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser-identity'
-import { streamConnectionOf } from '#lib/http/connection'
 import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
+import { streamConnectionOf } from '#lib/http/stream-connection'
 
 export const dynamic = 'force-dynamic'
 
