@@ -6,7 +6,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { Draft } from '#lib/http/handler/drafts'
+import type { Draft } from '#lib/http/handler/form-drafts'
 import type { FeedbackLink } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Select, TextInput } from '#components/ui/field.tsx'
 import { type Answer, answerTo, hasWording, type Question, questionSlots } from '#lib/events/rules-questions'
-import type { Draft } from '#lib/http/handler/drafts'
+import type { Draft } from '#lib/http/handler/form-drafts'
 
 /** The organizer’s questions for guests. */
 export function QuestionFields({

@@ -4,7 +4,7 @@ import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { Draft } from '#lib/http/handler/drafts'
+import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { type OfferField, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
 

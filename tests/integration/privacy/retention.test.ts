@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import * as saved from '#lib/db/backup/file'
 import { db, transaction } from '#lib/db/client'
-import { saveRejectedForm } from '#lib/http/handler/drafts'
+import { saveRejectedForm } from '#lib/http/handler/form-drafts'
 import {
   closeRateLimiters,
   limitBoardJoins,
