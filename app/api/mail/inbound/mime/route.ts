@@ -1,6 +1,6 @@
 import { receiveMail } from '#lib/events/rsvp/commands-inbound-mail'
 import { handle } from '#lib/http/handler/handle'
-import { handleInboundEmail } from '#lib/http/inbound'
+import { handleInboundEmail } from '#lib/http/inbound-email'
 import { receiveInboundMime } from '#lib/mail/api'
 
 /** The inbound hook for Mailgun, which posts the raw message only to an address that ends in "mime". */
