@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { requireLocalRequest } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/current'
 import { isSampleCommunity } from '#lib/site/queries'

@@ -91,7 +91,7 @@ export async function getSender(
 
 type LocalMails = Awaited<ReturnType<typeof listLocalMail>>
 
-/** The newest emails of local mode, or those to one address. The route answers only this machine (lib/http/local.ts). */
+/** The newest emails of local mode, or those to one address. The route answers only this machine (lib/http/require-local-request.ts). */
 export async function getLocalMail(to?: string): Promise<LocalMails> {
   return listLocalMail({ to, take: 500 })
 }

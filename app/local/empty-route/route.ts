@@ -1,4 +1,4 @@
-import { requireLocalRequest } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/require-local-request'
 
 const notFound = () => new Response(null, { status: 404 })
 

@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { requireLocalRequest } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/require-local-request'
 import { readLocalMail } from '#lib/mail/api'
 import { getLocalMail } from '#lib/mail/queries'
 

@@ -1,6 +1,6 @@
 import { sessionCookie } from '#lib/auth/session'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { requireLocalRequest } from '#lib/http/local'
+import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { signInHere } from '#lib/people/api'
 import { signInLocally } from '#lib/people/commands'
