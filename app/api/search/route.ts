@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { limitTypeaheadRequests } from '#lib/http/lookups'
+import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { search } from '#lib/search/api'
 import { searchSite } from '#lib/search/queries'
 

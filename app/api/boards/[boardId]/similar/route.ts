@@ -1,6 +1,6 @@
 import { readSessionAndGuestCookies } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
-import { limitTypeaheadRequests } from '#lib/http/lookups'
+import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { findSimilarTopics } from '#lib/notes/api'
 import { getSimilarTopics } from '#lib/notes/queries-similar'
 
