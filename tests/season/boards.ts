@@ -3,7 +3,7 @@ import { readSessionAndGuestCookies as claimInCookies, guestCookie } from '#lib/
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
-import { makeInvitationCookie } from '#lib/http/seat-cookie'
+import { makeInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
 import { hasStarted, isOn, meetingOf } from '#tests/season/meetings'

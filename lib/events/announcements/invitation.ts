@@ -10,7 +10,7 @@ import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, 
 import { wrongField } from '#lib/events/rules-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
-import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/seat-cookie'
+import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockOrCreatePeopleByEmail, savePerson } from '#lib/people/store'

@@ -1,7 +1,7 @@
 import { leaveBoard } from '#lib/board/api'
 import { clearGuestCookie } from '#lib/board/identity'
 import { handle } from '#lib/http/handler/handle'
-import { expiredInvitationCookie } from '#lib/http/seat-cookie'
+import { expiredInvitationCookie } from '#lib/http/invitation-cookie'
 
 /** Handles the “Not you?” button: clears this browser's guest and seat cookies. The board doesn't change. */
 export const POST = handle(leaveBoard, async ({ params: { boardId } }) => {
