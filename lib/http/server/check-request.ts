@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import type { Env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request'
-import { checkLocalModeHost, checkUrlPath, type Verdict } from './guard.ts'
+import { checkLocalModeHost, checkUrlPath, type Verdict } from './host-and-path-checks.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */
 export type RequestCheckSettings = Pick<Env, 'mode' | 'siteUrl' | 'host'> & { dev: boolean; files: ReadonlySet<string> }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { clientAddress, isLoopback, isThisMachine, trustedProxies } from '#lib/http/server/address'
-import { checkLocalModeHost, checkUrlPath } from '#lib/http/server/guard'
+import { checkLocalModeHost, checkUrlPath } from '#lib/http/server/host-and-path-checks'
 
 const check = (headers: Record<string, string>, { listens = '127.0.0.1', method = 'GET', url = '/events' } = {}) => {
   const verdict = checkLocalModeHost(headers, url, listens, method)
