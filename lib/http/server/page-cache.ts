@@ -6,7 +6,7 @@ import { hasInvitationCookie } from '#lib/http/invitation-cookie'
 import { themeOf } from '#lib/http/theme'
 import type { Theme } from '#lib/http/themes'
 import { isTrackingParameter } from '#lib/tracking'
-import { NonceText } from './nonce-text.ts'
+import { NonceText } from './gzip-with-nonce.ts'
 
 /** The pages that links from outside lead to: home, events, notes and the library. */
 const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
