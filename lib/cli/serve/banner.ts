@@ -1,7 +1,7 @@
 import type { networkInterfaces } from 'node:os'
 import { renderUnicodeCompact } from 'uqr'
 import type { Env } from '#lib/env'
-import { lanSiteUrl } from '#lib/http/shared-url'
+import { lanSiteUrl } from '#lib/http/shareable-url'
 
 /** The startup message of `npm start`: the site's URL and, in local mode, the sign-in links. */
 export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {

@@ -16,7 +16,7 @@ import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitatio
 import { getMyJoinPath } from '#lib/events/meeting-links'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query'
-import { shareableSiteUrl } from '#lib/http/shared-url'
+import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { getActionsForBoard } from '#lib/notes/actions'
 import { isNoteTaker } from '#lib/notes/queries-editors'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
