@@ -22,7 +22,7 @@ import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './events.ts'
 import { makePictureSaver } from './pictures.ts'
 import { excludeInvalidSuggestions, toResourceInput, writeResources } from './resources.ts'
-import { skipExistingSiteTexts, writeSiteTexts } from './texts.ts'
+import { skipExistingSiteTexts, writeSiteTexts } from './site-texts.ts'
 import { unwrapOrAbort, type WriteContext } from './writing.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
