@@ -23,7 +23,7 @@ import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSerie
 import { makePictureSaver } from './pictures.ts'
 import { excludeInvalidSuggestions, toResourceInput, writeResources } from './resources.ts'
 import { skipExistingSiteTexts, writeSiteTexts } from './site-texts.ts'
-import { unwrapOrAbort, type WriteContext } from './writing.ts'
+import { unwrapOrAbort, type WriteContext } from './write-context.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 

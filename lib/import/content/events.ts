@@ -16,7 +16,7 @@ import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublishNotes } from '#lib/notes/rules'
 import { type NewNotes, readConfidentiality } from '#lib/notes/store'
 import { joinWithAnd } from '#lib/wording'
-import { unwrapOrAbort, type WriteContext, writeInBatches } from './writing.ts'
+import { unwrapOrAbort, type WriteContext, writeInBatches } from './write-context.ts'
 
 /**
  * Maps each event in the files to the id it is saved under. `exists` means that the site or an earlier item of this

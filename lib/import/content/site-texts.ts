@@ -4,7 +4,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readSiteTexts, saveSite, saveSiteText } from '#lib/site/store'
 import { defaultSite, siteTextKind } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
-import { unwrapOrAbort, type WriteContext } from './writing.ts'
+import { unwrapOrAbort, type WriteContext } from './write-context.ts'
 
 const collapseSpaces = (text: string) => text.replace(/\s+/g, ' ').trim()
 
