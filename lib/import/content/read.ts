@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { detectDayMonthOrders, zonesIn } from '#lib/import/dates'
-import { makeLinkedFileResolver } from '#lib/import/files/finder'
+import { makeLinkedFileResolver } from '#lib/import/files/linked-file-resolver'
 import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
 import { decodeText } from '#lib/import/formats/text'
