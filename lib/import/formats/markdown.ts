@@ -3,7 +3,7 @@ import { findYear } from '#lib/import/dates'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
-import { readCommunityReadme, siteSectionOfHeading } from './community.ts'
+import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import { isGenericTitle, readMeeting, readMeetings } from './meeting.ts'
 import {
