@@ -4,9 +4,9 @@ import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { limits, megabytes } from '#lib/import/view'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
-import { readLinkJson, readOpml } from './link-data.ts'
 import { readLinkTable } from './link-table.ts'
 import { readMarkdown } from './markdown.ts'
+import { readLinkJson, readOpml } from './opml-and-json-links.ts'
 import { readTrello } from './trello.ts'
 
 /**
