@@ -1,5 +1,5 @@
 import { makeSkipOptionMatcher } from '#lib/import/content/outcomes'
-import { readExport } from '#lib/import/formats/quorum'
+import { readExport } from '#lib/import/formats/quorum-export'
 import type { Problem, Source } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { fail, ok, type Result } from '#lib/result'
