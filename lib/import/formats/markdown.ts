@@ -15,7 +15,7 @@ import {
   meetingWords,
 } from './meeting-dates.ts'
 import { readPage } from './page.ts'
-import { isTechnologyPage, readTechnologyPage } from './topic-page.ts'
+import { isTechnologyPage, readTechnologyPage } from './technology-page.ts'
 
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
 const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
