@@ -5,7 +5,7 @@ import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
 import { decodeText } from '#lib/import/formats/text'
 import { pictureFile, textFile } from '#lib/import/markdown/convert'
-import { extractEmbeddedPictures } from '#lib/import/markdown/embedded'
+import { extractEmbeddedPictures } from '#lib/import/markdown/embedded-pictures'
 import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import {
