@@ -6,7 +6,7 @@ import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
-import { removeHiddenContent } from './hidden.ts'
+import { removeHiddenContent } from './hidden-content.ts'
 import { lineOf, textOf } from './nodes.ts'
 import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
 
