@@ -9,8 +9,8 @@ import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
+import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-status-keywords.ts'
 import { type ColumnStatuses, isHigherPriorityStatus, normalizeCellValue, readStatuses } from './rules-statuses.ts'
-import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-words.ts'
 import type { StatusColumn } from './view.ts'
 
 /** The people in a file, before they are compared with the site. */

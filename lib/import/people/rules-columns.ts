@@ -1,6 +1,6 @@
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/formats/rules'
 import type { Columns } from '#lib/import/view'
-import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-words.ts'
+import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-status-keywords.ts'
 
 const emailWords = parseNormalizedWordList(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',

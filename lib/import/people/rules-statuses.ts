@@ -1,4 +1,10 @@
-import { type ColumnRules, findOptOutWords, personStatusOfCell, type Status, yesOrNoIn } from './rules-words.ts'
+import {
+  type ColumnRules,
+  findOptOutWords,
+  personStatusOfCell,
+  type Status,
+  yesOrNoIn,
+} from './rules-status-keywords.ts'
 import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */

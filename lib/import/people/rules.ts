@@ -3,7 +3,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { formatPeopleCount, type ReportRow } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
-import type { Status } from './rules-words.ts'
+import type { Status } from './rules-status-keywords.ts'
 import type { StatusColumn } from './view.ts'
 
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
