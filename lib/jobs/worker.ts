@@ -4,9 +4,9 @@ import { newPool } from '#lib/db/connection'
 import { addRetryJitter } from '#lib/db/queue-tables'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
+import { startGraphileRunner, type WorkerRun } from './graphile-runner.ts'
 import { LivenessLocks, unlockJobsOfDeadWorkers } from './liveness.ts'
 import type { TaskName, Tasks } from './queue.ts'
-import { startGraphileRunner, type WorkerRun } from './run.ts'
 
 /** One attempt at a job: its number, and whether it is the last. */
 export type Attempt = { attempt: number; last: boolean }

@@ -13,7 +13,7 @@ import { row } from '#tests/bench/table'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
 import { type SmtpServer, startSmtp } from '#tests/support/smtp'
 
-/** Jobs that a worker runs at the same time (lib/jobs/run.ts). */
+/** Jobs that a worker runs at the same time (lib/jobs/graphile-runner.ts). */
 const AT_ONCE = 4
 /** Without an email for this long, in ms, no more will come. The jobs of a killed worker are released within 30 seconds. */
 const SILENCE_MS = 45_000
