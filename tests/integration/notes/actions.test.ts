@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getActionsForBoard, getOpenActions, setActionDone } from '#lib/notes/actions'
+import { getActionsForBoard, getOpenActions, setActionDone } from '#lib/notes/action-items'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 

@@ -5,7 +5,7 @@ import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
-import { setActionDone } from '#lib/notes/actions'
+import { setActionDone } from '#lib/notes/action-items'
 import {
   draftNotesFromBoard,
   publishNotes,
