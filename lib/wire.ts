@@ -33,10 +33,10 @@ import {
   updateNotesDraft,
 } from '#lib/notes/commands'
 import { sendQueuedThankYouEmailsNow, thankGuests } from '#lib/notes/commands-thanks'
+import { notesRequestMails, sendRequestedNotes } from '#lib/notes/email-requests'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
-import { notesRequestMails, sendRequestedNotes } from '#lib/notes/requests'
 import { rerenderAllStoredMarkdown } from '#lib/notes/stored-texts'
 import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'

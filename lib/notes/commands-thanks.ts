@@ -2,7 +2,7 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { markNextGuestsThanked, notesAreQueued } from '#lib/events/store-feedback'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
-import { sendRequestedNotes } from './requests.ts'
+import { sendRequestedNotes } from './email-requests.ts'
 
 /**
  * The job `thank-guests`: emails the published notes once to the event's guests and to everyone who requested them.

@@ -11,7 +11,7 @@ import {
   getNextEventSlugAndTime,
   getNotesRequestPageData,
   requestNotesByEmail,
-} from '#lib/notes/requests'
+} from '#lib/notes/email-requests'
 import { findActiveSubscriptionId, optOutOfEmails } from '#lib/people/subscriptions/store'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'

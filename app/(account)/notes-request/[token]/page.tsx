@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
-import { getNotesRequestPageData } from '#lib/notes/requests'
+import { getNotesRequestPageData } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Get the notes by email' }

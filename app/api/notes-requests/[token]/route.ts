@@ -1,6 +1,6 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { confirmNotesLink } from '#lib/notes/api-requests'
-import { confirmNotesRequest } from '#lib/notes/requests'
+import { confirmNotesRequest } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

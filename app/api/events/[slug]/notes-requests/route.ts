@@ -1,7 +1,7 @@
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/limits'
 import { askForNotes } from '#lib/notes/api-requests'
-import { requestNotesByEmail } from '#lib/notes/requests'
+import { requestNotesByEmail } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
