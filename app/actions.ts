@@ -4,7 +4,7 @@ import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { setActionDone } from '#lib/notes/action-items'
-import { actionChange } from '#lib/notes/rules-actions'
+import { actionChange } from '#lib/notes/rules-action-items'
 
 /** Checks off an action item, or opens it again. The list is not refreshed, so that a mistake can be undone. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {

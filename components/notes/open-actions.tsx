@@ -7,7 +7,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
-import type { OpenAction } from '#lib/notes/rules-actions'
+import type { OpenAction } from '#lib/notes/rules-action-items'
 import { paths } from '#lib/paths'
 
 /** A list with more actions than this starts collapsed. */

@@ -8,7 +8,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, type Result } from '#lib/result'
 import { updateNotesWithHistory } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
-import { type ActionChange, findActionItems, type OpenAction, withActionDone } from './rules-actions.ts'
+import { type ActionChange, findActionItems, type OpenAction, withActionDone } from './rules-action-items.ts'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from './store.ts'
 
 const noSuchAction = () =>

@@ -1,7 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { notReachedHeading } from '#lib/notes/rules'
-import { actionsHeading } from '#lib/notes/rules-actions'
+import { actionsHeading } from '#lib/notes/rules-action-items'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }

@@ -2,7 +2,7 @@ import type { Element, ElementContent, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { notReachedHeading } from '#lib/notes/rules'
-import { actionsHeading } from '#lib/notes/rules-actions'
+import { actionsHeading } from '#lib/notes/rules-action-items'
 
 /**
  * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { renderMarkdown, renderMarkdownOrThrow } from '#lib/markdown/render'
 import { renderDraft } from '#lib/notes/commands'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
-import { findActionItems } from '#lib/notes/rules-actions'
+import { findActionItems } from '#lib/notes/rules-action-items'
 import { topicTitlesOf } from '#lib/notes/view'
 
 function aTopic(topic: Partial<DraftTopic> = {}): DraftTopic {
