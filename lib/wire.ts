@@ -37,7 +37,7 @@ import { notesRequestMails, sendRequestedNotes } from '#lib/notes/email-requests
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
-import { rerenderAllStoredMarkdown } from '#lib/notes/stored-texts'
+import { rerenderAllStoredMarkdown } from '#lib/notes/rerender-markdown'
 import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'
 import { reportMails } from '#lib/people/reports'
