@@ -8,7 +8,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { findAddressChange } from './address.ts'
+import { findAddressChange } from './email-change.ts'
 import { isSignInRequestOpen, signInTokenScope } from './rules.ts'
 import {
   type AddressSide,

@@ -7,7 +7,7 @@ import { cancelRsvpAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } fro
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/email-change'
 import { setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 import { invitationTokens, type Mail } from '#tests/season/inbox'

@@ -1,7 +1,7 @@
 import type { Member } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
-import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/address'
+import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/email-change'
 import { emailChangeTokenScope } from '#lib/people/rules-address'
 import { valued } from '#tests/support/factories'
 

@@ -16,7 +16,6 @@ import { parse } from '#lib/http/handler/parse'
 import { limitEmailRequests } from '#lib/http/limits'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { cancelAddressChange, requestAddressChange } from '#lib/people/address'
 import { resetCalendarUrl } from '#lib/people/calendar'
 import {
   endOtherSessions,
@@ -25,6 +24,7 @@ import {
   setOwnSearchVisibility,
   signOutEverywhere,
 } from '#lib/people/commands'
+import { cancelAddressChange, requestAddressChange } from '#lib/people/email-change'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'

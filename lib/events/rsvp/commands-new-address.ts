@@ -5,7 +5,7 @@ import { nextCalendarSequence } from '#lib/events/rules'
 import { listActiveRsvpEventIds, setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
-import { wasRsvpEmailSentTo } from '#lib/people/address'
+import { wasRsvpEmailSentTo } from '#lib/people/email-change'
 import { lockPerson } from '#lib/people/store'
 
 /**
