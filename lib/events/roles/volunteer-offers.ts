@@ -18,7 +18,7 @@ import {
 } from '#lib/people/offers/rules'
 import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
-import { setPublicTopic } from '#lib/people/offers/store-wanted'
+import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
 import { lockExistingPerson, lockOrCreatePersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'

@@ -16,7 +16,7 @@ import {
 } from './rules.ts'
 import * as store from './store.ts'
 import { recordTalkMatch } from './store-matches.ts'
-import { setPublicTopic } from './store-wanted.ts'
+import { setPublicTopic } from './store-talk-topics.ts'
 
 /** Runs an organizer's command on a confirmed offer, which is locked until commit. */
 async function withLockedOffer(

@@ -6,7 +6,7 @@ import { noSuchOffer, offerTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import { listOffers, type OfferListOptions } from './store-list.ts'
 import { listTalkMatches } from './store-matches.ts'
-import { listRequestedTalkTopics } from './store-wanted.ts'
+import { listRequestedTalkTopics } from './store-talk-topics.ts'
 import type { ListedOffer, OfferPage, OfferView, TalkMatch } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
