@@ -31,6 +31,7 @@ import {
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
 import { setTags } from '#lib/people/commands-tags'
+import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import {
   addOfferNote,
   answerOffer,
@@ -38,7 +39,6 @@ import {
   emailTalkMatchToBothSides,
   publishTalkTopic,
 } from '#lib/people/offers/commands-organizers'
-import { saveReportNoteAndStatus } from '#lib/people/reports'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'

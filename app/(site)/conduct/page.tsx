@@ -7,7 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
-import { countReportReaders } from '#lib/people/reports'
+import { countReportReaders } from '#lib/people/conduct-reports'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 
 export const metadata: Metadata = {

@@ -2,7 +2,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { limitConductReports } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { sendReport } from '#lib/people/api'
-import { fileReport } from '#lib/people/reports'
+import { fileReport } from '#lib/people/conduct-reports'
 import { ok } from '#lib/result'
 
 /** Takes a report under the code of conduct. Needs no account. */

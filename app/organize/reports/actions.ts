@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { paths } from '#lib/paths'
-import { getReport, saveReportNoteAndStatus } from '#lib/people/reports'
+import { getReport, saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import { reportAnswer } from '#lib/people/schema-reports'
 
 /** Saves the note on a report, and closes or reopens it. */

@@ -11,7 +11,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { mailtoLink } from '#components/ui/mailto.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import type { ReportView } from '#lib/people/reports'
+import type { ReportView } from '#lib/people/conduct-reports'
 
 /** A code of conduct report, with a form for the organizers’ note. */
 export function ReportCard({
