@@ -11,7 +11,7 @@ import {
   signInCodeBody,
   signInLinkBody,
 } from './schema.ts'
-import { reportBody } from './schema-reports.ts'
+import { reportBody } from './schema-conduct-reports.ts'
 
 const emptyObject = z.strictObject({})
 const signInRefusals = { 403: ['removed'], 422: ['name-needed'] } as const

@@ -10,7 +10,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import type { ReportAnswer, ReportBody } from './schema-reports.ts'
+import type { ReportAnswer, ReportBody } from './schema-conduct-reports.ts'
 import { listOrganizerEmails } from './store-organizers.ts'
 
 /**

@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { paths } from '#lib/paths'
 import { getReport, saveReportNoteAndStatus } from '#lib/people/conduct-reports'
-import { reportAnswer } from '#lib/people/schema-reports'
+import { reportAnswer } from '#lib/people/schema-conduct-reports'
 
 /** Saves the note on a report, and closes or reopens it. */
 export async function saveReport(_before: FormState, form: FormData): Promise<FormState> {

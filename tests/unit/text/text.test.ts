@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { parse } from '#lib/http/handler/parse'
 import { notesBody } from '#lib/notes/schema'
 import { returnPath, signInCodeBody } from '#lib/people/schema'
-import { reportAnswer } from '#lib/people/schema-reports'
+import { reportAnswer } from '#lib/people/schema-conduct-reports'
 import { siteSettings } from '#lib/site/schema'
 import { emailAddress, label, optional, prose, revisionNumber, webAddress } from '#lib/text'
 
