@@ -17,7 +17,7 @@ import {
   emailTakenError,
   isConfirmedByBothAddresses,
   isEmailChangePending,
-} from './rules-address.ts'
+} from './rules-email-change.ts'
 import { deleteOtherSessions, lockPerson } from './store.ts'
 
 /**

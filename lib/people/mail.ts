@@ -15,7 +15,7 @@ import {
   emailChangeTokenScope,
   isConfirmedByBothAddresses,
   isEmailChangePending,
-} from './rules-address.ts'
+} from './rules-email-change.ts'
 import { findPersonByEmail, findSignInRequest } from './store.ts'
 
 type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'address-from' | 'address-to' | 'address-changed'

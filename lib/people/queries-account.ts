@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { AddressChange } from '#lib/db/generated/client'
 import { findAddressChangeByToken, isEmailTaken } from './email-change.ts'
-import { type AddressSide, isConfirmedByBothAddresses, isEmailChangePending } from './rules-address.ts'
+import { type AddressSide, isConfirmedByBothAddresses, isEmailChangePending } from './rules-email-change.ts'
 import { isPersonVisibleInSearch, listSessions } from './store.ts'
 import { deviceOf, type PendingAddressChange, type SessionView } from './view.ts'
 

@@ -2,7 +2,7 @@ import type { Member } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/email-change'
-import { emailChangeTokenScope } from '#lib/people/rules-address'
+import { emailChangeTokenScope } from '#lib/people/rules-email-change'
 import { valued } from '#tests/support/factories'
 
 /** Changes a member's email address, confirmed from both sides. Sends no email and runs no job. */
