@@ -5,7 +5,7 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest'
 import { finishOAuth, readPendingSignIn, startOAuth } from '#lib/auth/oauth'
 import type { SignInProvider } from '#lib/env'
 import { log } from '#lib/log'
-import { checkProviderProfile } from '#lib/people/rules-providers'
+import { checkProviderProfile } from '#lib/people/rules-sign-in-providers'
 import { useEnv } from '#tests/support/env'
 
 // The answers are those of GitHub's documentation: "Authorizing OAuth apps", "Get the authenticated user", "List email

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { checkProviderProfile } from '#lib/people/rules-providers'
+import { checkProviderProfile } from '#lib/people/rules-sign-in-providers'
 
 const checked = (profile: object) => {
   const result = checkProviderProfile(profile, 'Example ID')

@@ -26,7 +26,7 @@ import {
   providerBadResponseError,
   providerRefusedError,
   providerSignInExpiredError,
-} from '#lib/people/rules-providers'
+} from '#lib/people/rules-sign-in-providers'
 import { returnPath, signInBody } from '#lib/people/schema'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 

@@ -3,7 +3,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { limitProviderSignIns } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { startProviderSignIn } from '#lib/people/api'
-import { providerUnreachableError } from '#lib/people/rules-providers'
+import { providerUnreachableError } from '#lib/people/rules-sign-in-providers'
 import { fail, ok } from '#lib/result'
 
 /** Starts an OAuth sign-in by redirecting to the provider. */
