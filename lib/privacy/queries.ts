@@ -6,7 +6,7 @@ import { findUnsubscribedAt } from '#lib/people/subscriptions/store'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { createExportTopicTitleGetter, isRecentSignIn } from './rules.ts'
-import * as store from './store-download.ts'
+import * as store from './store-data-download.ts'
 import { addressesOf, countOrganizers, readSessionStart } from './store-forget.ts'
 
 /** All stored data about a person, with readable names; dates in ISO 8601. */
