@@ -19,7 +19,7 @@ import { notify } from '#lib/realtime/port'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { isRecentSignIn, recentSignInRequiredError } from './rules.ts'
-import * as store from './store-forget.ts'
+import * as store from './store-delete-person.ts'
 
 const wrongAddress = (message: string) => fail('invalid', 'other-address', message, { fields: { email: [message] } })
 

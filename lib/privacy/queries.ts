@@ -7,7 +7,7 @@ import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { createExportTopicTitleGetter, isRecentSignIn } from './rules.ts'
 import * as store from './store-data-download.ts'
-import { addressesOf, countOrganizers, readSessionStart } from './store-forget.ts'
+import { addressesOf, countOrganizers, readSessionStart } from './store-delete-person.ts'
 
 /** All stored data about a person, with readable names; dates in ISO 8601. */
 export type OwnData = Record<string, unknown> & { about: string; profile: object }
