@@ -5,7 +5,7 @@ import { redirect } from 'next/navigation'
 import type { FormState } from '#components/organize/form-state.ts'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
-import { hideSetupChecklist } from '#lib/sample/first-steps'
+import { hideSetupChecklist } from '#lib/sample/setup-checklist'
 
 /** Hides the checklist of a new community. */
 export async function hideChecklist(): Promise<FormState> {

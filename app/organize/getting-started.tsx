@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { SetupChecklist } from '#components/sample/setup-checklist.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
-import { getSetupChecklist } from '#lib/sample/first-steps'
+import { getSetupChecklist } from '#lib/sample/setup-checklist'
 import { currentSite } from '#lib/site/current'
 import { hideChecklist } from './actions.ts'
 

@@ -7,7 +7,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { FirstSteps } from '#lib/sample/first-steps'
+import type { FirstSteps } from '#lib/sample/setup-checklist'
 
 const steps = [
   {
