@@ -11,8 +11,8 @@ import { parse } from '#lib/http/handler/parse'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
+import { setUpCommunity } from '#lib/sample/community-setup'
 import { newCommunity } from '#lib/sample/schema'
-import { setUpCommunity } from '#lib/sample/welcome'
 import { readUpload } from '#lib/site/pictures/queries'
 
 /** Creates the community, signs in its first organizer if needed, and redirects to the Organize pages. */

@@ -8,7 +8,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { zoneOptions } from '#lib/dates'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
-import { getSetupFormData } from '#lib/sample/welcome'
+import { getSetupFormData } from '#lib/sample/community-setup'
 import { start } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Start your community', robots: { index: false } }
