@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '#lib/result'
 import { maxQueryLength } from './rules.ts'
-import { kindsForWord, withoutFillerWords } from './rules-filler.ts'
+import { kindsForWord, withoutFillerWords } from './rules-filler-words.ts'
 import { type Calendar, extractTimeExpressions, scoredDateTokensOf, type TimeExpression } from './rules-time.ts'
 import {
   acronymTokensOf,
