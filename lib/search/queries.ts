@@ -5,7 +5,7 @@ import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
 import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, withoutFilters } from './rules-query.ts'
 import type { SearchAnswer } from './schema.ts'
-import { findClosestMatches } from './store-closest.ts'
+import { findClosestMatches } from './store-fuzzy-matches.ts'
 import * as store from './store-items.ts'
 import { createMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
 
