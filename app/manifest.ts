@@ -1,7 +1,7 @@
 import type { MetadataRoute } from 'next'
 import { connection } from 'next/server'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
 
 /** The web app manifest, which lets phones add the site to the home screen with the community's name. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { isSampleCommunity } from '#lib/site/queries'
 
 /** A banner that says the site shows sample data. On localhost, it links to starting a real community. */

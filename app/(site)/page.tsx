@@ -28,7 +28,7 @@ import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/queries-lis
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
 import { defaultHeadline } from '#lib/site/view'
 

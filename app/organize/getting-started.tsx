@@ -4,7 +4,7 @@ import { SetupChecklist } from '#components/sample/setup-checklist.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { getSetupChecklist } from '#lib/sample/setup-checklist'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { hideChecklist } from './actions.ts'
 
 /** Redirects to the welcome page while the site is empty. For a new community, shows the setup checklist. */

@@ -24,7 +24,7 @@ import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/calendar'
 import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import {
   askForAddress,
   callOffAddress,

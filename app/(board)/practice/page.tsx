@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { PracticeBoard } from '#components/board/practice-board.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import '../../../components/board/board.css'
 
 export const metadata: Metadata = { title: 'Practice board', robots: { index: false } }

@@ -12,7 +12,7 @@ import { zoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { getLibrary } from '#lib/resources/queries-library'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = {
   title: 'About',

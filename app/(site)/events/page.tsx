@@ -22,7 +22,7 @@ import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 
 export const metadata: Metadata = {

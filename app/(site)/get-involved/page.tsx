@@ -10,7 +10,7 @@ import { getEventsWithOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = {
   title: 'Get involved',

@@ -17,7 +17,7 @@ import { afterDeletion, storedUntilDeletion } from '#lib/privacy/rules-after-del
 import { retentionRules } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { joinWithOr } from '#lib/wording'
 
 export const metadata: Metadata = {

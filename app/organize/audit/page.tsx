@@ -11,7 +11,7 @@ import { zoneName } from '#lib/date-format'
 import { getAuditLog } from '#lib/events/audit'
 import { auditQuery, auditSubjects } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { formatCount } from '#lib/wording'
 
 export const metadata: Metadata = { title: 'Organize: audit log', robots: { index: false } }

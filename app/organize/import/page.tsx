@@ -10,7 +10,7 @@ import { zoneOptions } from '#lib/dates'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Organize: import', robots: { index: false } }
 

@@ -11,7 +11,7 @@ import { WebhookForm } from '#components/site/webhook-form.tsx'
 import { WebhookList } from '#components/site/webhook-list.tsx'
 import { paths } from '#lib/paths'
 import { getAccessTokens } from '#lib/people/access-tokens'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { getWebhooks } from '#lib/site/webhooks/queries'
 import { addHook, makeToken, removeHook, resendMessage, revokeToken, testHook } from './actions.ts'
 

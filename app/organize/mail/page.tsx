@@ -15,7 +15,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { getInboundStatus } from '#lib/mail/inbound'
 import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { again, allAgain, allow, tryNow, tryOut } from './actions.ts'
 

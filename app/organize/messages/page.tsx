@@ -8,7 +8,7 @@ import { isOrganizer } from '#lib/auth/actor'
 import { getMessages } from '#lib/events/messages/queries'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Organize: messages to subscribers', robots: { index: false } }
 

@@ -13,7 +13,7 @@ import { paths } from '#lib/paths'
 import { getOffers, getTalkMatches } from '#lib/people/offers/queries'
 import { offerListQuery } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { formatCount } from '#lib/wording'
 import { match, move } from './actions.ts'
 

@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
 import { peopleQuery } from '#lib/people/schema-organizers'
 import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#lib/people/view-organizers'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { formatCount } from '#lib/wording'
 import { add } from './actions.ts'
 

@@ -9,7 +9,7 @@ import { ReportCard } from '#components/people/reports/report-card.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { getReports } from '#lib/people/conduct-reports'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { saveReport } from './actions.ts'
 

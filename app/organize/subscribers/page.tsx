@@ -11,7 +11,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { getSubscribers, getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { formatCount } from '#lib/wording'
 import { remove } from './actions.ts'
 

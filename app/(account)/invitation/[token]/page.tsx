@@ -22,7 +22,7 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { statusOf } from '#lib/http/handler/problem'
 import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
 import { resolveLinks } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Your invitation' }
 

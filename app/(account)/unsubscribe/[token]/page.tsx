@@ -7,7 +7,7 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Unsubscribe' }
 

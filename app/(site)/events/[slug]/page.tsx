@@ -45,7 +45,7 @@ import { getLeftoversAndLastHighlights } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { cancelSeat, claim, giveBack, publishDraft, saveSeat, showName, undoCancel } from './actions.ts'
 
 type Props = PageProps<'/events/[slug]'>

@@ -21,7 +21,7 @@ import { getNotesWithResolvedLinks } from '#lib/notes/topics/queries'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { getLinkedLibraryItems, getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/notes/[slug]'>

@@ -19,7 +19,7 @@ import { getBacklinks, getNextEventAcceptingTopics } from '#lib/resources/mentio
 import { getEntry } from '#lib/resources/queries'
 import { entryKinds, minutesToRead, tableOfContentsOf } from '#lib/resources/view-entry'
 import { libraryKinds } from '#lib/resources/view-library'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/resources/[slug]'>

@@ -9,7 +9,7 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { getSamplePersonForSignIn } from '#lib/people/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Sign in' }
 

@@ -14,7 +14,7 @@ import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { saveNewEvent } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: new event', robots: { index: false } }

@@ -25,7 +25,7 @@ import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { isTalkOffer } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { asksForTalk } from '#lib/people/offers/view-forms'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: offer', robots: { index: false } }

@@ -16,7 +16,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { changeName, changeRole, changeTags, remove } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: person', robots: { index: false } }

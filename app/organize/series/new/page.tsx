@@ -12,7 +12,7 @@ import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { saveNewSeries } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: new series', robots: { index: false } }

@@ -17,7 +17,7 @@ import { type TopicItem, topicAnchorOf } from '#lib/notes/topics/view'
 import { excerptOf } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import { getLinkedLibraryItems, getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 
 type Props = PageProps<'/notes/[slug]/[topic]'>

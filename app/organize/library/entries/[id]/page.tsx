@@ -15,7 +15,7 @@ import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getEntryForEditor } from '#lib/resources/queries'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import { writeEntry } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: library page', robots: { index: false } }

@@ -12,7 +12,7 @@ import { withCurrentQueryString } from '#lib/http/keep-query'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { getNextEventSlugAndTime } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
-import { currentSite } from '#lib/site/current'
+import { currentSite } from '#lib/site/cached-settings'
 import '../../../../../../components/board/wall/screen.css'
 
 export const metadata: Metadata = { title: 'Big screen', robots: { index: false } }
