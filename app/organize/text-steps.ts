@@ -9,7 +9,7 @@ import { runAction } from '#lib/http/run-action'
 import { clearAutosaves, getTextVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
 import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/rules-editor'
 import { type Failure, ok, type Result } from '#lib/result'
-import { compareTexts, mergeLists } from '#lib/site/rules-versions'
+import { compareTexts, mergeLists } from '#lib/site/rules-text-versions'
 
 // Helpers shared by the server actions that edit notes and library pages.
 

@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { Merge } from '#lib/notes/editor'
-import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/rules-versions'
+import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/rules-text-versions'
 
 /** The state that the server returns to the editor form for notes or a page, after any submit but a successful save. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import type { DiffBlock } from '#lib/site/rules-versions'
+import type { DiffBlock } from '#lib/site/rules-text-versions'
 
 const blockStyles = {
   same: { Tag: 'span', sign: '', spokenPrefix: '', className: 'text-muted' },

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
-import type { TextHistory, VersionItem } from '#lib/site/rules-versions'
+import type { TextHistory, VersionItem } from '#lib/site/rules-text-versions'
 
 /** When a version was saved, and by whom. */
 export function VersionLabel({ version, zone }: { version: VersionItem; zone: string }): ReactNode {

@@ -11,7 +11,7 @@ import type { PendingThanks } from '#lib/events/schema-feedback'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import { paths } from '#lib/paths'
-import type { TextHistory } from '#lib/site/rules-versions'
+import type { TextHistory } from '#lib/site/rules-text-versions'
 import { NotesForm } from './notes-form.tsx'
 
 /** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */

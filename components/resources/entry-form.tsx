@@ -13,7 +13,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
-import type { TextHistory } from '#lib/site/rules-versions'
+import type { TextHistory } from '#lib/site/rules-text-versions'
 
 const scope = 'entry'
 

@@ -12,7 +12,13 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { type Bytes, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { getSite } from '#lib/site/queries'
-import { compareTexts, type DiffBlock, mergeTexts, type TextHistory, type VersionItem } from '#lib/site/rules-versions'
+import {
+  compareTexts,
+  type DiffBlock,
+  mergeTexts,
+  type TextHistory,
+  type VersionItem,
+} from '#lib/site/rules-text-versions'
 import {
   createAutosave,
   deleteAutosaves,

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
-import type { VersionItem } from './rules-versions.ts'
+import type { VersionItem } from './rules-text-versions.ts'
 
 /** The notes or the page that versions belong to. Both ids are null for a page that was never saved. */
 export type VersionOwner = { notesId: string | null; entryId: string | null }

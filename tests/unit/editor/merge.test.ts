@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareTexts, mergeLists, mergeTexts } from '#lib/site/rules-versions'
+import { compareTexts, mergeLists, mergeTexts } from '#lib/site/rules-text-versions'
 
 /** Each letter is a line. */
 const text = (letters: string) => [...letters].join('\n')
