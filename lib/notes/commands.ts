@@ -10,7 +10,7 @@ import { type Rendered, renderMarkdown, renderMarkdownOrThrow } from '#lib/markd
 import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
-import { createVersions, deleteVersionsUnlessBeingEdited, saveVersion } from '#lib/site/store-versions'
+import { createVersions, deleteVersionsUnlessBeingEdited, saveVersion } from '#lib/site/store-text-versions'
 import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThankYouEmails } from './commands-thanks.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'

@@ -31,7 +31,7 @@ import {
   readTextAtRevision,
   readVersion,
   type VersionOwner,
-} from '#lib/site/store-versions'
+} from '#lib/site/store-text-versions'
 import { loadNotesForEditor } from './commands.ts'
 import {
   type AutosaveInput,
