@@ -34,7 +34,7 @@ export function arrivals(...ways: Arrival[]): Part {
       rows: found.flatMap(({ rows }) => rows),
       notes: [
         ...found.flatMap(({ notes }) => notes),
-        `Memory: VmHWM of the server's process with its worker, without a limit. ${releaseNote(old)} It gets no visitors.`,
+        `Memory: VmHWM of the server's process with its worker, without a limit. ${releaseNote(old)} It gets no visitors and no organizers.`,
       ],
     }
   }

@@ -77,7 +77,7 @@ export const libraryCommands: Record<string, () => Promise<Case>> = {
     await db().resource.create({ data: { id: newId(), slug: 'raft', title: 'Raft', kind: 'paper', line: '', check } })
     return { run: stopLinkCheck, act: 'link-check-stopped', subjectId: null, again: 'ok' }
   },
-  declineUrl: async () => {
+  dismissSuggestedUrl: async () => {
     const run = (actor: Actor) => dismissSuggestedUrl(actor, 'https://example.org/aside')
     return { run, act: 'address-declined', subjectId: null, again: 'ok' }
   },

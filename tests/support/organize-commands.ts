@@ -145,7 +145,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const message = messageBody.parse({ ...same, id: newId(), intent: 'send' })
     return { run: (actor) => saveOrSendMessage(actor, message), act: 'message-sent', subjectId: eventId, again: 'ok' }
   },
-  stopMessage: async () => {
+  cancelScheduledMessage: async () => {
     const { id: eventId } = await anEvent()
     const id = newId()
     const text = { subject: 'Hello', markdown: 'See you.', tree: {}, audience: [] }
@@ -162,7 +162,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().suppressedAddress.create({ data: { email, reason: 'It came back.' } })
     return { run: (actor) => unblockEmailAddress(actor, email), act: 'address-allowed', subjectId: null, again: 'ok' }
   },
-  switchReminder: async () => {
+  setReminderEnabled: async () => {
     const { id } = await anEvent()
     const run = (actor: Actor) => setReminderEnabled(actor, { id, reminder: 'day', to: 'off' })
     return { run, act: 'reminder-switched', subjectId: id, again: 'ok, again' }
@@ -258,18 +258,18 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => answerOffer(actor, { id, text: 'Gladly.' })
     return { run, act: 'offer-answered', subjectId: id, again: 'ok' }
   },
-  changeOffer: async () => {
+  setVolunteerOfferState: async () => {
     const id = await anOffer()
     const run = (actor: Actor) => setVolunteerOfferState(actor, { id, state: 'done' })
     return { run, act: 'offer-moved', subjectId: id, again: 'ok' }
   },
-  planOffer: async () => {
+  markVolunteerOfferPlanned: async () => {
     const id = await anOffer()
     const { id: eventId } = await anEvent()
     const run = (actor: Actor) => markVolunteerOfferPlanned(actor, { id, eventId })
     return { run, act: 'offer-moved', subjectId: id, again: 'ok' }
   },
-  matchOffers: async () => {
+  emailTalkMatchToBothSides: async () => {
     const talk = (side: string) => anOffer({ kind: 'speaker', answers: { side, topic: 'Clocks', about: 'Ticking.' } })
     const pair = { learnId: await talk('learn'), explainId: await talk('explain') }
     const run = (actor: Actor) => emailTalkMatchToBothSides(actor, pair)
@@ -296,7 +296,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => hideName(actor, { personId: id, hidden: true })
     return { run, act: 'name-hidden', subjectId: id, again: 'ok' }
   },
-  answerReport: async () => {
+  saveReportNoteAndStatus: async () => {
     const { id, revision } = await db().report.create({ data: { id: newId(), what: 'Somebody shouted.' } })
     const run = (actor: Actor) =>
       saveReportNoteAndStatus(actor, { id, revision, note: 'Spoke with both.', state: 'closed' })
@@ -313,7 +313,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     await db().outgoingMail.create({ data: { id: newId(), ...mail, failedAt: new Date(), lastError: 'Refused.' } })
     return { run: resendFailedMails, act: 'mails-sent-again', subjectId: null, again: 'ok' }
   },
-  tryWaitingMails: async () => {
+  retryMailsAsOrganizer: async () => {
     await db().$executeRaw`SELECT graphile_worker.add_job('send-mail', run_at := now() + interval '1 hour')`
     await db().$executeRaw`UPDATE graphile_worker._private_jobs SET attempts = 1`
     return { run: retryMailsAsOrganizer, act: 'mails-tried', subjectId: null, again: 'ok' }
@@ -329,7 +329,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await aPerson('Mo', { removedAt: new Date() })
     return { run: (actor) => unblockPerson(actor, id), act: 'person-reinstated', subjectId: id, again: 'ok' }
   },
-  forgetPerson: async () => {
+  deletePersonAsOrganizer: async () => {
     const { id: personId, email } = await aPerson('Mo')
     const run = (actor: Actor) => deletePersonAsOrganizer(actor, { personId, email, words: false })
     return { run, act: 'person-forgotten', subjectId: personId, again: 'no-such-person' }

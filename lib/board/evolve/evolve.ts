@@ -61,7 +61,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const topic: Topic = { ...NEW_TOPIC, ...proposal, interest: event.interest ?? 0 }
       const next = { ...board, topics: withEntry(board.topics, id, topic) }
       // An `authorId` equal to the topic's id means no author: the topic was imported, or it is anonymous and its
-      // author was deleted (store/forget.ts).
+      // author was deleted (store/anonymize.ts).
       return authorId === id ? withoutAuthor(next, topic) : next
     }
     case 'topic-edited': {

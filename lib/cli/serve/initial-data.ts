@@ -15,7 +15,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
     const folder = backupFolder(env.mode)
     setBackupService({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
-    const { scheduleUpcomingSampleEvents: ensureNextMeeting } = await import('#lib/sample/next-meeting')
+    const { scheduleUpcomingSampleEvents } = await import('#lib/sample/next-meeting')
     const { hasNoCommunity } = await import('#lib/sample/queries')
     if (await hasNoCommunity()) {
       // Loaded lazily, because it imports all languages of the code highlighter.
@@ -23,7 +23,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
       await seedSample()
       printStep('loaded the sample community')
     }
-    await ensureNextMeeting()
+    await scheduleUpcomingSampleEvents()
   }
   const { storeAllEventUids } = await import('#lib/events/uids')
   await storeAllEventUids()

@@ -13,8 +13,8 @@ const INSTANCE_WAIT_MS = 15_000
 export async function adoptInstallationId(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env
   // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
-  const { getOrCreateInstallationId: ensureSharedInstanceId } = await import('#lib/db/installation')
-  const shared = { ...env, instance: await ensureSharedInstanceId(env.instance, isNewFolder ? INSTANCE_WAIT_MS : 0) }
+  const { getOrCreateInstallationId } = await import('#lib/db/installation')
+  const shared = { ...env, instance: await getOrCreateInstallationId(env.instance, isNewFolder ? INSTANCE_WAIT_MS : 0) }
   setEnv(shared)
   return shared
 }

@@ -45,7 +45,9 @@ it('covers every command that the Organize pages call', () => {
   )
   expect(called.length).toBeGreaterThan(10)
   // These change nothing that readers see. The save that follows them is logged.
-  const unlogged = ['autosaveText', 'uploadPicture']
+  const beforeSaving = ['autosaveText', 'listLinkSuggestions', 'previewText', 'readEventForm', 'uploadPicture']
+  // The first only hides a hint for organizers. The second calls `createSeries`, which is logged.
+  const unlogged = [...beforeSaving, 'hideSetupChecklist', 'previewOrCreateSeries'].sort()
   expect([...new Set(called)].filter((name) => !Object.hasOwn(organizeCommands, name)).sort()).toEqual(unlogged)
 })
 

@@ -15,7 +15,7 @@ describe('clockOffsetOf', () => {
   })
 })
 
-describe('createClock', () => {
+describe('createServerClock', () => {
   it("shows the server's time on a device whose clock is ten minutes off", async () => {
     const local = () => noon - 600_000
     const clock = createServerClock(async () => noon, local, noon + 3_000)
