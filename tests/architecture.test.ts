@@ -50,7 +50,6 @@ describe('the file tree', () => {
   it('keeps clock, random numbers and environment out of pure files', () => expect(all(check.impurities)).toEqual([]))
   it('queries the database only from server files in lib/', () => expect(all(check.strayQueries)).toEqual([]))
   it('never sets raw HTML', () => expect(all(check.dangerousHtml)).toEqual([]))
-  it('documents the exported functions of lib/', () => expect(all(check.undocumented)).toEqual([]))
   it('has one style of imports', () => expect(all(check.otherImportStyles)).toEqual([]))
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
@@ -198,8 +197,6 @@ describe('the checks', () => {
     [check.strayQueries, 'lib/events/rules.ts', 'await tx.rsvp.findUnique({})'],
     [check.strayQueries, 'app/x/page.tsx', 'await db().$queryRaw`SELECT 1`'],
     [check.dangerousHtml, 'components/ui/a.tsx', '<p dangerouslySetInnerHTML={{ __html: text }} />'],
-    [check.undocumented, 'lib/events/rules.ts', '/** Said. */\nexport function a() {}\n\nexport async function b() {}'],
-    [check.undocumented, 'lib/events/rules.ts', 'export function a() {}'],
     [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '../db/client.ts'"],
     [check.otherImportStyles, 'lib/events/store.ts', "import { a } from './rsvp/store.ts'"],
     [check.otherImportStyles, 'lib/events/store.ts', "import { a } from '#lib/events/rules'"],

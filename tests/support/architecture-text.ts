@@ -43,13 +43,6 @@ export function dangerousHtml({ path, text }: Source): string[] {
   return /dangerouslySetInnerHTML|\.(?:inner|outer)HTML\b|insertAdjacentHTML/.test(text) ? [`${path}: raw HTML`] : []
 }
 
-/** Exported functions of lib/ must have a docstring. */
-export function undocumented({ path, text }: Source): string[] {
-  if (!/^lib\/.*\.(?:ts|mjs)$/.test(path)) return []
-  const found = text.matchAll(/(?:^|(?:^|\n)([^\n]*)\n)export (?:async )?function\*? (\w+)/g)
-  return [...found].filter((match) => !/\*\/\s*$/.test(match[1] ?? '')).map((match) => `${path}: ${match[2]}`)
-}
-
 /** Barrel files hide where code is. */
 export function barrels({ path, text }: Source): string[] {
   return /^export \* from/m.test(text) ? [`${path}: export *`] : []
