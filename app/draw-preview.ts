@@ -8,14 +8,10 @@ import { linkedInPostSize, pictureSize, respondWithPicture } from '#lib/images/l
 import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
-/** Whether the picture is for a post on LinkedIn. */
 export const isForLinkedInPost = (request: Request): boolean =>
   new URL(request.url).searchParams.get('for') === 'linkedin'
 
-/**
- * Responds with a link preview image: `facts` beside the photo, the event's uploaded cover or a generated cover,
- * whichever exists first. It shows only public data, since shared caches store it.
- */
+/** Uses the photo, else the uploaded cover, else a generated one. Only public data, since shared caches store it. */
 export function linkPreviewResponse(
   request: Request,
   facts: LinkPreviewContent,

@@ -34,8 +34,7 @@ const textLatin = localFont({
   weight: '400 700',
   display: 'swap',
   preload: true,
-  // Next's fallback font needs Arial, which Android and Linux lack. components/ui/tokens.css defines one that works
-  // there too.
+  // Next's fallback font needs Arial, which Android and Linux lack. Ours is in components/ui/tokens.css.
   adjustFontFallback: false,
 })
 
@@ -89,8 +88,7 @@ const proseLatin = localFont({
   variable: '--font-prose-latin',
   display: 'swap',
   preload: false,
-  // Next's serif fallback is always Times New Roman, and ignores italics. components/ui/tokens.css defines our own
-  // fallbacks.
+  // Next's serif fallback is always Times New Roman, and ignores italics. Ours is in components/ui/tokens.css.
   adjustFontFallback: false,
 })
 

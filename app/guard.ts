@@ -9,8 +9,7 @@ import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 
-// A page returns one of the `…Page` views below instead of its content. They set the HTTP status and need no
-// JavaScript.
+// A page returns a `…Page` view below instead of its content. These set the HTTP status and need no JavaScript.
 
 /** The signed-in member. Redirects a visitor to sign in, and from there to `returnTo`. */
 export async function requireMember(returnTo: string): Promise<Member> {
@@ -33,7 +32,6 @@ export function notFoundPage(explanation?: ReactNode): ReactNode {
   return createElement(NotFoundView, null, explanation)
 }
 
-/** The page for an emailed link that does not work. */
 export function brokenLinkPage(props: ComponentProps<typeof BrokenLink>, status = 404): ReactNode {
   setStatus(status)
   return createElement(BrokenLink, props)

@@ -5,7 +5,6 @@ import { getFeed } from '#lib/notes/queries-feeds'
 import { toJsonFeed } from '#lib/notes/view-feed'
 import { paths } from '#lib/paths'
 
-/** The latest events and notes as JSON Feed. */
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => ({
     type: 'application/feed+json; charset=utf-8',

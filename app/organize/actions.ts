@@ -7,7 +7,6 @@ import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { hideSetupChecklist } from '#lib/sample/setup-checklist'
 
-/** Hides the checklist of a new community. */
 export async function hideChecklist(): Promise<FormState> {
   const hidden = await runAction(hideSetupChecklist)
   if (!hidden.ok) return { failure: hidden.failure, values: {} }

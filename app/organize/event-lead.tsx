@@ -15,9 +15,7 @@ import { getTopicCount } from '#lib/notes/turnout'
 
 type Props = { event: ManagedEvent; loadedView?: EventView; children: ReactNode }
 
-/**
- * A card with an event's cover, numbers and next step, for Organize's home and event pages. `children` is the heading.
- */
+/** `children` is the card's heading. */
 export async function EventOverviewCard({ event, loadedView, children }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const now = new Date()

@@ -92,10 +92,7 @@ export async function stateAfterTextConflict(
   return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 
-/**
- * The form's values after unpublishing. They take the new revision only if no one else saved in between, so that the
- * next save still detects a conflict.
- */
+/** Takes the new revision only if no one else saved in between, so that the next save still detects a conflict. */
 export function valuesAfterUnpublishing(values: FormValues, saved: { revision: number } | null): FormValues {
   const revision = Number(values.revision) + 1
   return saved?.revision === revision ? { ...values, revision: String(revision) } : values

@@ -6,7 +6,6 @@ import { toSitemap } from '#lib/notes/view-feed'
 // Otherwise Next would generate this file at build time, when the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
 
-/** The public pages, for search engines. */
 export function GET(request: Request): Promise<Response> {
   return feedResponse(request, async () => ({
     type: 'application/xml; charset=utf-8',

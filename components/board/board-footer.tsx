@@ -5,7 +5,6 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 
-/** The button that opens the moderator log. It is hidden while the log is empty. */
 export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNode {
   const hasEntries = useBoard((state) => state.view.acts.length > 0)
   const openDialog = useDialog()
@@ -19,7 +18,6 @@ export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNod
   )
 }
 
-/** The button that opens the settings for timer alerts (sound, vibration, notification). */
 export function TimerAlertsButton(): ReactNode {
   const closed = useBoard((state) => state.view.stage === 'closed')
   const openDialog = useDialog()

@@ -26,15 +26,12 @@ export type BoardEvent = {
   hasNotes: boolean
   /** The next event, with its date and time formatted for display. */
   next?: { slug: string; when: string } | null
-  /** The short link for joining. */
   joinAddress: string | null
   /** The link to the video call. Null if this viewer may not see it. */
   callUrl?: string | null
-  /** The community's own logo, or null if it has none. */
   logoUrl: string | null
 }
 
-/** The board's header: event title, phase, start or end time, timer, number of people, and the Propose button. */
 export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const present = useBoard((state) => state.present)

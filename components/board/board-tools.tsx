@@ -14,7 +14,6 @@ import type { BoardEvent } from './board-header.tsx'
 /** The "Split into tables" button appears only if the board has more participants than this. */
 const maxPeopleAtOneTable = 10
 
-/** Buttons for the less frequent moderator actions, shown beside the phase bar. */
 export function ModeratorToolButtons({
   event,
 }: {

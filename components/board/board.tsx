@@ -70,7 +70,6 @@ export function Board({
   event: BoardEvent
   /** Creates a backend to use instead of the site's API. Only the practice board passes one. */
   serve?: () => BoardServer
-  /** A notice to show above the board. */
   notice?: ReactNode
   /** Shown on the closed board: the offer to get the notes by email. */
   afterward?: ReactNode
@@ -177,10 +176,7 @@ function BoardShell({
   )
 }
 
-/**
- * Scrolls to the top when the discussion starts or the board closes, because the whole layout changes and a phone may
- * be scrolled far down. Does not scroll while the user is typing.
- */
+/** The whole layout changes when the discussion starts or the board closes. Does not scroll while the user types. */
 function useScrollToTopOnPhaseChange(phase: Phase): void {
   const last = useRef(phase)
   useEffect(() => {

@@ -9,10 +9,7 @@ import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 
-/**
- * The join form, or the reason why joining is not possible. Renders nothing for participants. `scope` keeps ids unique
- * if a page has two of these forms.
- */
+/** Renders nothing for participants. `scope` keeps ids unique if a page has two of these forms. */
 export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: string; scope?: string }): ReactNode {
   const me = useBoard((state) => state.me)
   const signedOut = useBoard((state) => state.signedOut)
@@ -52,14 +49,12 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   )
 }
 
-/** The join form's opening sentence, which says what will happen after joining. */
 function joinFormLeadTextOf({ phase, proposing, settings }: BoardView, idea: string): string {
   if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
   if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'
   return `Everyone proposes topics and votes, then we discuss the favorites for ${durationText(settings.ladder[0] ?? 300)} each.`
 }
 
-/** Explains why the viewer cannot join the board, and what they can do about it. */
 function CannotJoinReason({
   refused,
   slug,

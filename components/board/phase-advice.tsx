@@ -7,10 +7,7 @@ import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
-/**
- * Tells a participant what to do before the discussion. Empty for moderators, who get advice in the phase bar, and for
- * visitors, who get the join form.
- */
+/** Empty for moderators, who get advice in the phase bar, and for visitors, who get the join form. */
 function participantAdviceOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')
@@ -20,10 +17,7 @@ function participantAdviceOf({ view, me }: BoardState): string {
     : 'Propose what you’d like to talk about, and we’ll vote once the moderator starts voting.'
 }
 
-/**
- * Tells participants in one sentence what to do while proposing and voting. On phones it also shows the phase, to save
- * space in the header.
- */
+/** Says what to do while proposing and voting. On phones it also shows the phase, to save space in the header. */
 export function PhaseAdvice({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)
   const advice = useBoard(participantAdviceOf)

@@ -92,7 +92,6 @@ function NextPhaseButton({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
   )
 }
 
-/** The moderator's first step on an empty board: invite people. */
 function InvitePeoplePrompt({ slug, address }: { slug: string; address: string }): ReactNode {
   const openDialog = useDialog()
   return (
@@ -103,7 +102,6 @@ function InvitePeoplePrompt({ slug, address }: { slug: string; address: string }
   )
 }
 
-/** The "Close the board" button, shown once every topic has been discussed. */
 export function CloseBoardButton(): ReactNode {
   return (
     <Button className="needs-script" onClick={useCloseBoard()}>
@@ -121,7 +119,6 @@ function tablesStillDiscussingText({ view, index }: BoardState): string {
   return sentences?.join('') ?? ''
 }
 
-/** Returns a function that asks for confirmation and then closes the board for everyone. */
 function useCloseBoard(): () => void {
   const from = useBoard(phaseAfterPendingCommands)
   const running = useBoard(tablesStillDiscussingText)

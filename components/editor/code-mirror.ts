@@ -67,21 +67,14 @@ export type Editor = {
   setText: (text: string) => void
   /** Sets the id and the ARIA attributes of the element that takes the focus. */
   setAttributes: (attributes: Record<string, string>) => void
-  /** Highlights every occurrence of these names in the text. */
   markNames: (names: readonly string[]) => void
-  /**
-   * Tracks the cursor position, or the position at `point`, through edits. Returns a function that inserts Markdown
-   * there.
-   */
+  /** Tracks the cursor, or the position at `point`, through edits. The returned function inserts Markdown there. */
   trackInsertPosition: (point?: { x: number; y: number }) => (markdown: string) => void
   focus: () => void
   destroy: () => void
 }
 
-/**
- * The CSP nonce of the initial page load, whose policy still applies. Scripts that arrive with later client-side
- * navigations have different nonces.
- */
+/** The nonce of the initial page load, whose CSP still applies. Scripts from later navigations have other nonces. */
 function documentNonce(): string {
   return document.querySelector<HTMLScriptElement>('body > script[nonce]:not([src])')?.nonce ?? ''
 }

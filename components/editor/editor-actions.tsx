@@ -10,9 +10,7 @@ type Action<T> = (form: FormData) => Promise<Result<T>>
 /** An autocomplete suggestion for a `[[link]]`. `insert` is the text that goes between the brackets. */
 export type LinkCompletion = { kind: string; title: string; insert: string }
 
-/**
- * The server actions that an editor calls. Each call's `FormData` has `textKind` and `textId`, which identify the text.
- */
+/** Server actions. Each call's `FormData` has `textKind` and `textId`, which identify the text. */
 export type EditorActions = {
   autosave: Action<null>
   preview: Action<Root>
@@ -22,7 +20,6 @@ export type EditorActions = {
 
 const Context = createContext<EditorActions | null>(null)
 
-/** Provides the server actions to all editors inside it. */
 export function EditorActionsProvider({
   actions,
   children,
@@ -39,10 +36,7 @@ export const unreachableFailure = fail(
   'We can’t reach the site. Check your connection and try again.',
 )
 
-/**
- * Returns a function that calls a server action for this text. It never throws, so that a lost connection doesn't
- * replace the form with the error page.
- */
+/** The returned function never throws, so that a lost connection doesn't replace the form with the error page. */
 export function useEditorAction<Name extends keyof EditorActions>(
   name: Name,
   { textKind, textId = '' }: TextRef,

@@ -13,7 +13,6 @@ const theme = EditorView.theme({
   },
 })
 
-/** A CodeMirror extension that highlights every occurrence of these names. */
 export function highlightNames(names: readonly string[]): Extension {
   if (names.length === 0) return []
   const marks = EditorView.decorations.compute(['doc'], ({ doc }) =>

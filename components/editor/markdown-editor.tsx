@@ -17,9 +17,7 @@ type Props = Omit<FieldProps, 'label'> & {
   text: TextRef
   defaultValue: string | undefined
   placeholder?: string
-  /**
-   * True for a page's main text, whose editor loads with the page. Other editors load on the first click or key press.
-   */
+  /** True for a page's main text, whose editor loads at once. Others load on the first click or key press. */
   long?: boolean
   /** Names of people to highlight in the text. */
   names?: readonly string[] | undefined
@@ -170,8 +168,6 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   )
 }
 
-/**
- * Whether a paste should be treated as text. Word processors and spreadsheets also copy an image of the selected text.
- */
+/** Word processors and spreadsheets also copy an image of the selected text. */
 const isTextPaste = (copied: DataTransfer) =>
   copied.types.includes('text/html') && copied.getData('text/plain').trim() !== ''

@@ -9,7 +9,6 @@ const blockStyles = {
   gap: { Tag: 'span', sign: '⋮', spokenPrefix: '', className: 'text-muted' },
 } as const
 
-/** The differences between two texts. */
 export function TextDiff({ changes }: { changes: readonly DiffBlock[] }): ReactNode {
   return (
     <div className="overflow-hidden rounded-field border border-line bg-surface font-mono text-[0.875rem] leading-normal">

@@ -2,7 +2,6 @@ import type { Root } from 'hast'
 import type { ReactNode } from 'react'
 import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
 
-/** Renders the Markdown preview as readers will see it. */
 export function TextPreview({ tree }: { tree: Root }): ReactNode {
   return (
     <section

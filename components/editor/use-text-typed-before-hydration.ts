@@ -2,9 +2,7 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 
 const noSubscription = () => () => undefined
 
-/**
- * Keeps text that was typed into a textarea before hydration. React would otherwise replace it with the server's text.
- */
+/** Keeps the typed text, which React would otherwise replace with the server's text. */
 export function useTextTypedBeforeHydration(id: string): void {
   const isHydrating = useSyncExternalStore(
     noSubscription,

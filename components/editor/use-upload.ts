@@ -15,10 +15,7 @@ type Upload = {
   errors: string[]
 }
 
-/**
- * Uploads pictures for a Markdown text. While an upload runs, the form that contains `field` cannot be submitted,
- * because the text would lack the pictures.
- */
+/** While an upload runs, the form around `field` cannot be submitted, because the text would lack the pictures. */
 export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | null>): Upload {
   const send = useEditorAction('upload', text)
   const [left, setLeft] = useState(0)

@@ -3,7 +3,6 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/rules-text-versions'
 
-/** When a version was saved, and by whom. */
 export function VersionLabel({ version, zone }: { version: VersionItem; zone: string }): ReactNode {
   const { savedAt, author, isAutosave } = version
   return (
@@ -14,10 +13,7 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
   )
 }
 
-/**
- * Lists the text's earlier versions. Each is a submit button, so that choosing one keeps the typed text. Place the list
- * after the Save button.
- */
+/** Each version is a submit button, so that choosing one keeps the typed text. Place this after the Save button. */
 export function VersionList({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
   return (

@@ -4,7 +4,6 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
 
-/** The settings section with snippets for embedding the next events in other sites. */
 export function EmbedSection({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
   const { frame, readme } = embedSnippets(name, siteUrl)
   return (

@@ -66,10 +66,7 @@ export function EventCover({
   )
 }
 
-/**
- * Tints the top of the page, behind the site's header, in the colors of the event's cover, fading into the background.
- * Put it anywhere on the page outside positioned elements. It takes no space.
- */
+/** Tints the top of the page, behind the header. Put it anywhere outside positioned elements. It takes no space. */
 export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
   const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : coverBackgroundOf(event)
   return (

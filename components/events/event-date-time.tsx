@@ -14,10 +14,7 @@ import {
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 
-/**
- * An event’s time, in its own time zone and in the reader’s.
- * @param readerZone - the time zone in a member’s settings; by default that of the device
- */
+/** Shows the time in the event’s zone and in `readerZone`, a member’s setting that defaults to the device’s zone. */
 export function EventDateTime({
   event,
   past = false,

@@ -6,10 +6,7 @@ import { CoverTint, EventCover } from './event-cover.tsx'
 /** Longer titles get a smaller font, so that more of the page fits above the fold. */
 const longTitleLength = 44
 
-/**
- * The layout of an event's page and its invitation. On wide screens, the cover, `people` and `aside` form a side
- * column. Phones show everything in the order of these props.
- */
+/** On wide screens, the cover, `people` and `aside` form a side column. Phones follow the order of these props. */
 export function EventPageLayout({
   event,
   compact = false,
@@ -31,8 +28,7 @@ export function EventPageLayout({
   const { cover, title, status } = event
   // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
-  // On phones, a square or tall cover goes beside the title. Above the title, it would be tiny, with gaps on both
-  // sides.
+  // On phones, a square or tall cover goes beside the title. Above it, the cover would be tiny, with gaps around it.
   const beside = compact || (cover !== null && ratio < 1.3)
   return (
     <div className={cx('poster', beside && 'poster-compact')} style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}>

@@ -9,7 +9,6 @@ import { peopleText, rsvpCountText } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
-/** Who hosts an event, and who is going or came. */
 export function EventPeople({
   event,
   site,

@@ -38,7 +38,6 @@ export function LocationRow({
   )
 }
 
-/** How to find a place, with a photo of it. */
 export function Directions({ text, photo }: { text: string; photo: PictureView | null }): ReactNode {
   return (
     <div className="grid gap-4">

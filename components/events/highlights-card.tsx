@@ -6,7 +6,6 @@ import { cutAtWord } from '#lib/markdown/excerpt'
 import type { Highlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 
-/** A card with a few takeaways of an event, and a link to its notes. */
 export function HighlightsCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of
   const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatMonthAndDay)(startsAt, timeZone)

@@ -63,7 +63,6 @@ export function JoinOnlineMeetingCard({
   )
 }
 
-/** The next step for a guest who cannot join now. */
 function CannotJoinActions({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
   const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
   if (barrier === 'early')

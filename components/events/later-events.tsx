@@ -11,7 +11,6 @@ import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
 import { DraftOrCanceledBadge } from './past-events.tsx'
 
-/** Upcoming events after the next one, as small cards. */
 export function LaterEvents({ events }: { events: readonly EventView[] }): ReactNode {
   const now = new Date()
   return (

@@ -19,9 +19,7 @@ const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
   return { accent: fill, rim, logoVersion }
 }
 
-/**
- * The preview image's attendance text and seat dots. Without a seat limit, it has one dot per guest, and at least 7.
- */
+/** Without a seat limit, there is one dot per guest, and at least 7. */
 function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
@@ -32,7 +30,6 @@ function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent
   return { count, total: capacity, filled: Math.min(going, capacity) }
 }
 
-/** The text and numbers on the preview picture of an event. */
 export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past: boolean): LinkPreviewContent {
   const start = new Date(event.startsAt)
   const day = (past ? formatDay : formatUpcomingDay)(start, event.timeZone)
@@ -50,7 +47,6 @@ export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past
   }
 }
 
-/** The text and numbers on the preview picture of an event’s notes. */
 export function notesPreviewContent(
   event: PreviewEvent,
   site: PreviewSite,
@@ -65,7 +61,6 @@ export function notesPreviewContent(
   }
 }
 
-/** The text and numbers on the preview picture of the site, with its next event if there is one. */
 export function sitePreviewContent(
   site: PreviewSite & { tagline: string },
   next: PreviewEvent | null,

@@ -58,7 +58,6 @@ export async function askForAddress(_before: FormState, form: FormData): Promise
   redirect(`${paths.settings()}#address`)
 }
 
-/** Cancels the change of email address. */
 export async function callOffAddress(): Promise<void> {
   await cancelAddressChange(await currentActor())
   redirect(`${paths.settings()}#address`)
@@ -93,7 +92,6 @@ export async function replaceCalendar(_before: FormState, form: FormData): Promi
   return runForm(form, z.object({}), { command: resetCalendarUrl, done: () => redirectToSettingsSection('calendar') })
 }
 
-/** Signs out one device. */
 export async function endOneSession(form: FormData): Promise<void> {
   const given = parse(sessionBody, formValues(form))
   if (given.ok) await endSession(await currentActor(), given.value.sessionId)

@@ -7,7 +7,6 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }
 
-/** Asks for a board's join code. */
 export default async function FindBoardPage({ searchParams }: PageProps<'/b'>): Promise<ReactNode> {
   const { code } = await searchParams
   if (typeof code === 'string' && code.trim()) redirect(paths.joinBoard(code.trim().slice(0, 40)))

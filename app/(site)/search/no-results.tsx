@@ -5,7 +5,6 @@ import { getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { getCommonTags } from '#lib/resources/tags'
 import { findSearchWithoutFilters } from '#lib/search/queries'
 
-/** Suggests what to try after a search without results. */
 export async function NoResults({ typed }: { typed: string }): Promise<ReactNode> {
   const actor = await currentActor()
   const [wider, next, tags] = await Promise.all([

@@ -5,10 +5,7 @@ import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import * as api from '#lib/site/api'
 
-/**
- * The site's health and the checks that failed. 503 if the site cannot serve: without a database, or while
- * stopping.
- */
+/** Answers 503 if the site cannot serve: without a database, or while stopping. */
 export const GET = handle(api.readHealth, async ({ request }) => {
   const health = await runHealthChecks()
   const { status } = health

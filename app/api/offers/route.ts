@@ -6,10 +6,7 @@ import { submitOffer } from '#lib/people/offers/commands'
 import { isOfferKind } from '#lib/people/offers/view-forms'
 import { ok } from '#lib/result'
 
-/**
- * Submits an offer to help, speak or host. A visitor's offer takes effect only once the emailed link is confirmed. The
- * response never reveals whether the address is known (rule 4).
- */
+/** A visitor's offer waits until the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
 export const POST = handleForm(
   offerSomething,
   {

@@ -53,5 +53,4 @@ const document = makeOpenApiDocument({
   ...imported,
 })
 
-/** The OpenAPI document. */
 export const GET = handle(site.readDocument, async () => ok(document))

@@ -3,5 +3,4 @@ import { listResources } from '#lib/resources/api'
 import { getResources } from '#lib/resources/queries-library'
 import { ok } from '#lib/result'
 
-/** A page of the library's resources. */
 export const GET = handle(listResources, async ({ actor, query }) => ok(await getResources(actor, query)))

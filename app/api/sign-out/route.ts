@@ -5,7 +5,6 @@ import { endOwnSession } from '#lib/people/api'
 import { signOut } from '#lib/people/commands'
 import { ok } from '#lib/result'
 
-/** Signs out this browser. */
 export const POST = handleForm(endOwnSession, { name: 'sign-out', back: () => paths.home() }, async ({ actor }) => {
   await signOut(actor)
   return ok({ to: paths.home(), json: {}, cookies: [setCookie('session', '', 0)] })

@@ -8,10 +8,7 @@ import { subscribe } from '#lib/people/api'
 import { requestSubscription } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
-/**
- * Requests emails about future events. Takes effect only once the emailed link is confirmed. The response never reveals
- * whether the address is known (rule 4).
- */
+/** Takes effect once the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
 export const POST = handleForm(
   subscribe,
   { name: 'subscribe', back: () => paths.subscribe() },

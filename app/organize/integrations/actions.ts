@@ -26,7 +26,6 @@ export async function makeToken(_before: TokenState, form: FormData): Promise<To
   return { failure: null, values: {}, token: made.value.token }
 }
 
-/** Revokes an access token. */
 export async function revokeToken(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, tokenIdBody, {
     command: (actor, { id }) => revokeAccessToken(actor, id),
@@ -46,7 +45,6 @@ async function runWebhookCommand(
   })
 }
 
-/** Adds a webhook. */
 export async function addHook(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, webhookBody, {
     command: addWebhook,
@@ -54,7 +52,6 @@ export async function addHook(_before: FormState, form: FormData): Promise<FormS
   })
 }
 
-/** Removes a webhook. */
 export async function removeHook(_before: FormState, form: FormData): Promise<FormState> {
   return runWebhookCommand(form, removeWebhook, 'webhook-removed')
 }
@@ -64,7 +61,6 @@ export async function testHook(_before: FormState, form: FormData): Promise<Form
   return runWebhookCommand(form, testWebhook, 'webhook-tested')
 }
 
-/** Resends a failed webhook delivery. */
 export async function resendMessage(_before: FormState, form: FormData): Promise<FormState> {
   return runWebhookCommand(form, resendWebhook, 'webhook-resent')
 }

@@ -22,7 +22,6 @@ function redirectAfterSettingsChange(what: string): never {
   redirect(`${paths.organizeSettings()}?done=${what}&at=${Date.now()}`)
 }
 
-/** Saves the site's settings. */
 export async function saveSettings(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, siteSettings, {
     command: saveSiteSettings,
@@ -39,7 +38,6 @@ function logoVersionInForm(form: FormData): number | undefined {
   return seen === undefined ? undefined : Number(seen)
 }
 
-/** Replaces the logo. */
 export async function changeLogo(_before: FormState, form: FormData): Promise<FormState> {
   const bytes = await readUpload(form, 'logo')
   const saved = await runActionWithFile(async (actor) => {
@@ -49,7 +47,6 @@ export async function changeLogo(_before: FormState, form: FormData): Promise<Fo
   return saved.ok ? redirectAfterSettingsChange('logo') : { failure: saved.failure, values: {} }
 }
 
-/** Deletes the logo. */
 export async function takeLogoAway(_before: FormState, form: FormData): Promise<FormState> {
   const removed = await runAction((actor) => removeLogo(actor, logoVersionInForm(form)))
   return removed.ok ? redirectAfterSettingsChange('no-logo') : { failure: removed.failure, values: {} }

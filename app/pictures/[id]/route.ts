@@ -6,7 +6,6 @@ import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ id: string }> }
 
-/** An uploaded picture: a cover, a photo, or one in a text. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const { id } = await params

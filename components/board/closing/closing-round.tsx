@@ -16,7 +16,6 @@ import type { TakeawayView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
-/** Whether the viewer can add or change a takeaway. */
 export function useMayWriteTakeaway(): boolean {
   const { pageTime } = useBoardLive()
   return useBoard(

@@ -8,7 +8,6 @@ import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
 
-/** Lists the takeaways and decisions noted under each topic, followed by all action items. */
 export function BoardOutcomeList(): ReactNode {
   const lines = useBoard(({ view }) => view.lines)
   const { topics } = takeawaysOf({ lines, topics: useBoard(({ view }) => view.topics) })

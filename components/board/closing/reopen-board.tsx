@@ -5,10 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
-/**
- * The button that lets moderators reopen a closed board.
- * @param until - the event's planned end time. Pass it only if the notes are published.
- */
+/** For moderators. `until` is the event's planned end time. Pass it only if the notes are published. */
 export function ReopenBoardButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
   const { pageTime } = useBoardLive()
   const may = useBoard(({ me, view }) => me?.moderator === true && view.deputyId !== me.id && !view.cancelled)

@@ -8,7 +8,6 @@ import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
 import { Button } from '#components/ui/button.tsx'
 
-/** The key under which the error for a refused takeaway is stored and shown. */
 export const takeawayErrorKey = 'takeaway'
 
 /** The form that adds the viewer's takeaway, or edits the `saved` one. If saving fails, the text stays in the field. */

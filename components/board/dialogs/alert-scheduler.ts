@@ -8,10 +8,7 @@ export type WatchedTimer = { id: Id; endsAt: Instant | null; lengthMs: number }
 /** The "one minute left" alert is skipped if its timeout fires at least this many ms late. */
 const maxAlertDelayMs = 10_000
 
-/**
- * Calls `onAlert` when a timer has one minute left, and when it ends. Each alert has its own timeout, because browsers
- * throttle chained timeouts in hidden tabs to one a minute.
- */
+/** Each alert has its own timeout, because browsers throttle chained timeouts in hidden tabs to one a minute. */
 export function createAlertScheduler(
   clock: Pick<BoardClock, 'now' | 'subscribe'>,
   onAlert: (moment: AlertPoint) => void,

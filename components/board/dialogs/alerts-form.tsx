@@ -42,7 +42,6 @@ function alertUnsupportedText(alertKind: AlertKind): string {
     : alertTexts[alertKind].cannot
 }
 
-/** The checkboxes that turn each kind of timer alert on or off in this browser. */
 export function AlertsForm(): ReactNode {
   const [on, setOn] = useState(() =>
     Object.fromEntries(alertKinds.map((alertKind) => [alertKind, isAlertEnabled(alertKind)])),

@@ -39,10 +39,7 @@ const titles = {
 /** Dialogs without a form to submit. They get a Close button. */
 const dialogsWithoutForm: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
 
-/**
- * The board's modal `<dialog>`. `liveRegionRef` gets the element that hosts screen reader announcements while the
- * dialog is open, because the page behind the dialog is inert.
- */
+/** `liveRegionRef` gets an element for screen reader announcements, because the page behind the dialog is inert. */
 export function BoardDialog({
   dialog,
   onClose,

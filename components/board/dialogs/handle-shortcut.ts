@@ -1,15 +1,11 @@
 import { areShortcutsEnabled, findShortcut, type ShortcutKeyPress } from './shortcut-keys.ts'
 
-/** Matches the elements that take text input. */
 const textInputSelector = 'input, textarea, select, [contenteditable]'
 
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 const openDialogSelector = 'dialog[open]'
 
-/**
- * Runs the shortcut for a key press: clicks a visible button, focuses a field, or moves between cards. Does nothing
- * while the user types or a dialog is open. The `?` key calls `showShortcutList`, even if shortcuts are turned off.
- */
+/** Does nothing while the user types or a dialog is open. The `?` key works even if shortcuts are turned off. */
 export function handleShortcut(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
   showShortcutList: () => void,
@@ -40,8 +36,7 @@ export function handleShortcut(
 }
 
 function findVisibleControl(within: ParentNode | null, act: string): HTMLElement | undefined {
-  // Don't use `checkVisibility`, which Safari has only since 17.4. The content of a closed `<details>` may still have a
-  // layout box, so that case is checked separately.
+  // Safari before 17.4 lacks `checkVisibility`. The content of a closed `<details>` may still have a layout box.
   const shown = (one: HTMLElement) => one.getClientRects().length > 0 && !one.closest('details:not([open])')
   return [...(within?.querySelectorAll<HTMLElement>(`[data-key="${act}"]`) ?? [])].find(shown)
 }

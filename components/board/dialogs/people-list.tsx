@@ -52,7 +52,6 @@ function PersonRow({ person }: { person: PersonView }): ReactNode {
   )
 }
 
-/** A moderator's buttons for one person: grant or revoke the moderator role, remove the person, or step down. */
 function PersonActions({
   person: { id, name, guest, moderates },
   mine,

@@ -37,7 +37,6 @@ export function changedSettings(opened: Settings, typed: FormData): Partial<Sett
   return Object.fromEntries(changed.map((name) => [name, next[name]]))
 }
 
-/** Maps the server's refusal to error messages on the form fields that caused it. */
 export function fieldErrorsOfRefusal({ code, message, fields }: Refusal, sent: Partial<Settings>): FieldErrors {
   if (fields) {
     const found: FieldErrors = {}

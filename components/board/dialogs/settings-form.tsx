@@ -9,7 +9,6 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { changedSettings, type FieldErrors, fieldErrorsOfRefusal, validateSettingsForm } from './settings-change.ts'
 
-/** The form for this board's settings. It sends only the settings that were changed. */
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const current = useBoard((state) => state.view.settings)

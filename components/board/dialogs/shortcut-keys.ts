@@ -13,7 +13,6 @@ export type Shortcut = {
   shift?: true
   action?: string
   inCard?: true
-  /** The description shown in the shortcuts dialog. */
   description: string
   /** Restricts the shortcut: `moderate` to moderators, `run` to moderators and the person who runs a table's timer. */
   only?: 'moderate' | 'run'
@@ -131,7 +130,6 @@ export function areShortcutsEnabled(): boolean {
   }
 }
 
-/** Turns shortcuts on or off in this browser. */
 export function setShortcutsEnabled(on: boolean): void {
   enabledInMemory = on
   try {

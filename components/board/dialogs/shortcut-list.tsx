@@ -6,7 +6,6 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import { areShortcutsEnabled, keyLabelsOf, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'
 
-/** Lists the keyboard shortcuts that the viewer may use, with a checkbox that turns them all off. */
 export function ShortcutList(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const runs = useBoard(mayRunDiscussion)

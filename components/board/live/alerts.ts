@@ -15,7 +15,6 @@ export function findTimerAlertDueBetween(before: number, now: number, lengthSeco
   return minute && lengthSeconds > shortTimerSeconds ? 'minute' : null
 }
 
-/** The alerts that are still to come for a timer, each with the time at which it is due. */
 export function upcomingAlerts(
   { endsAt, lengthMs }: { endsAt: Instant; lengthMs: number },
   now: Instant,
@@ -38,7 +37,6 @@ export function isAlertEnabled(alertKind: AlertKind): boolean {
 
 const listeners = new Set<() => void>()
 
-/** Calls the listener whenever an alert is turned on or off on this page. Returns a function that unsubscribes. */
 export function subscribeToAlertSettings(listener: () => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)
@@ -85,7 +83,7 @@ async function requestNotificationPermission(): Promise<boolean> {
 /** Because all notifications have the same tag, each replaces the previous one. `renotify` alerts the user again. */
 const notificationOptions = { tag: 'quorum-time', renotify: true }
 
-/** Runs the callback and returns false if it throws, so that a failing alert cannot break the page. */
+/** A failing alert must not break the page. Returns false if `work` throws. */
 function runIgnoringErrors(work: () => void): boolean {
   try {
     work()
@@ -129,10 +127,7 @@ function playChime(moment: AlertPoint): void {
 
 let audioSessionTimer: ReturnType<typeof setTimeout> | undefined
 
-/**
- * Lets the chime play on an iPhone in silent mode, which mutes Web Audio unless the page declares media playback.
- * Playback mode pauses other audio, so it is switched off again after the chime.
- */
+/** An iPhone in silent mode mutes Web Audio, except in playback mode. That pauses other audio, so we end it soon. */
 function overrideSilentMode(): void {
   const { audioSession } = navigator as { audioSession?: { type: string } }
   if (!audioSession) return
@@ -159,10 +154,7 @@ function playDing(context: AudioContext, at: number): void {
   }
 }
 
-/**
- * Unlocks audio playback. Call it on each user gesture, because browsers block sound until the first gesture, and again
- * after a phone has been locked.
- */
+/** Call it on each user gesture: browsers block sound until the first one, and again after a phone was locked. */
 export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
   runIgnoringErrors(() => {

@@ -26,7 +26,6 @@ function isEventInProgress(meeting: Meeting | null, now: number, beforeMs = earl
   return now >= Date.parse(meeting.startsAt) - beforeMs && now < Date.parse(meeting.endsAt)
 }
 
-/** Joins a signed-in member automatically, and notices when they are signed out. */
 export function createAutoJoin(
   server: Pick<BoardServer, 'join'>,
   store: BoardStore,
@@ -45,10 +44,7 @@ export function createAutoJoin(
     reconnect()
   }
 
-  /**
-   * Adds this member to the list of people once the event has started. This is needed under the Chatham House Rule,
-   * where the list omits a member who has only proposed a topic.
-   */
+  /** Once the event has started. Under the Chatham House Rule, the list omits a member who only proposed a topic. */
   async function addToPeopleList(): Promise<void> {
     const { view, me, meeting } = store.get()
     const hasStarted =
@@ -85,9 +81,7 @@ export function createAutoJoin(
 
   return {
     join,
-    /**
-     * Returns the error to show for a refused command. Signs out if the session has ended, and joins on `join-first`.
-     */
+    /** Returns the error to show. Signs out if the session has ended, and joins on `join-first`. */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isSessionEnded({ code, message })) endSession()
       if (code === justJoinedRefusal.code) {
@@ -97,9 +91,7 @@ export function createAutoJoin(
       const away = store.get().signedOut && sessionEndedCodes.has(code)
       return away ? signedOut : { code, message, ...(fields && { fields }) }
     },
-    /**
-     * Stores the viewer's own state from the stream. If a member's turns null, they were signed out while disconnected.
-     */
+    /** If a member's state turns null, they were signed out while disconnected. */
     applyMe(me: Me | null): void {
       const before = store.server().me
       if (before && !before.guest && !me) store.signOut()

@@ -18,10 +18,7 @@ export type BoardServer = {
   practice: boolean
 }
 
-/**
- * The board backend that calls the site's API. With `publicly`, it streams the public view even if someone is signed
- * in.
- */
+/** With `publicly`, it streams the public view even if someone is signed in. */
 export function createBoardApiClient(boardId: Id, publicly: boolean): BoardServer {
   const as = publicly ? 'public' : undefined
   return {

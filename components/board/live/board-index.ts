@@ -45,7 +45,6 @@ function groupLinesByTopic(lines: readonly LineView[], last?: BoardIndex['linesO
   return groups
 }
 
-/** Shallow comparison of two lists. */
 export function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((item, at) => item === b[at])
 }

@@ -33,10 +33,7 @@ export type OutboxOptions = {
   onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
-  /**
-   * The storage keys for this board and user. All are read, but only the first is written. The list is empty for
-   * anonymous clients, which store nothing.
-   */
+  /** All are read, but only the first is written. Empty for anonymous clients, which store nothing. */
   keys(): readonly string[]
 }
 
@@ -130,7 +127,6 @@ export function createCommandOutbox(port: OutboxOptions) {
   }
 
   return {
-    /** Commands that the server's view does not include yet, in order. */
     list: (): readonly PendingCommand[] => pending,
     /** Resolves when the command is saved or refused. */
     add(command: BoardCommand, place: string): Promise<Outcome> {

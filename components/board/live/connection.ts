@@ -19,7 +19,6 @@ export type StreamConnectionOptions = {
   open(since: string | null): EventStream
   onFrame(name: FrameName, data: string): void
   onState(state: ConnectionState): void
-  /** Whether the tab is visible. */
   visible(): boolean
 }
 
@@ -31,9 +30,7 @@ export const silenceTimeoutMs = 40_000
 const stallGraceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
 const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
-/**
- * The number and spacing of quick retries when the tab becomes visible, since the browser may reuse dead connections.
- */
+/** Quick retries when the tab becomes visible, since the browser may reuse dead connections. */
 const wakeRetries = { attempts: 4, apartMs: 400 }
 
 /**
@@ -41,10 +38,7 @@ const wakeRetries = { attempts: 4, apartMs: 400 }
  * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
 export function createEventStreamConnection(port: StreamConnectionOptions) {
-  /**
-   * The open streams. While connected there is one. While reconnecting there are up to two new attempts and the stalled
-   * stream, because a slow stream may still be the first to respond.
-   */
+  /** One while connected. While reconnecting, up to two attempts and the stalled stream, which may yet respond. */
   let streams: EventStream[] = []
   let since: string | null = port.place
   let tries = 0
@@ -56,7 +50,6 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
     timers.push(setTimeout(work, ms))
   }
 
-  /** Clears all timers and closes every stream except the given ones. */
   function closeAllExcept(...kept: (EventStream | undefined)[]): void {
     for (const timer of timers) clearTimeout(timer)
     timers = []
@@ -154,17 +147,12 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
       port.onState('connecting')
       open()
     },
-    /**
-     * Reconnects at once. `withSnapshot` requests a full snapshot, needed after a missed patch or a change of viewer.
-     */
+    /** Reconnects at once. `withSnapshot` is needed after a missed patch or a change of viewer. */
     restart(withSnapshot = false): void {
       if (withSnapshot) since = null
       restart()
     },
-    /**
-     * Closes the stream when the browser goes offline, and retries after a delay. An immediate retry could still
-     * connect and then stall.
-     */
+    /** Closes the stream and retries after a delay, since an immediate retry could still connect and then stall. */
     handleOffline(): void {
       if (streams.length > 0) closeAndRetry()
     },
@@ -173,9 +161,7 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
       closeAllExcept()
       port.onState('asleep')
     },
-    /**
-     * Reconnects when the tab becomes visible. On a phone that was locked, the old stream may have stalled silently.
-     */
+    /** Reconnects when the tab becomes visible, since the stream of a locked phone may have stalled silently. */
     wake(): void {
       port.onState('connecting')
       restart()

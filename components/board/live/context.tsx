@@ -16,7 +16,6 @@ import type { BoardState } from './store.ts'
 
 const BoardContext = createContext<BoardLive | null>(null)
 
-/** Provides the live board to its children, starting from the state that the server rendered. */
 export function BoardProvider({
   first,
   serve,
@@ -42,10 +41,7 @@ export function useBoardLive(): BoardLive {
   return live
 }
 
-/**
- * Selects a value from the board's state, which is the server's view with pending commands applied. Re-renders only
- * when the value changes. Pass the comparison `same` if `select` returns a new object each time.
- */
+/** Re-renders only when the selected value changes. Pass `same` if `select` returns a new object each time. */
 export function useBoard<T>(select: (state: BoardState) => T, same: (a: T, b: T) => boolean = Object.is): T {
   const { store } = useBoardLive()
   const last = useRef<{ value: T } | null>(null)

@@ -5,10 +5,7 @@ import type { DisconnectionTracker, LastSeen, SeenView } from './missed-changes.
 
 export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
-/**
- * Stores what the user last saw of a board in this tab, so that after a reload the page can show what they missed. This
- * matters on phones, which unload hidden pages. Only ids and statuses are stored, no text.
- */
+/** Lets a tab show what the user missed after a reload, as phones unload hidden pages. Stores only ids and statuses. */
 export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
@@ -22,10 +19,7 @@ export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, v
   }
 
   return {
-    /**
-     * Restores the last-seen state of an earlier page load, and saves it whenever the tab is hidden. Returns a function
-     * that stops saving.
-     */
+    /** Restores the state of an earlier page load, and saves whenever the tab is hidden. Returns a stop function. */
     start(): () => void {
       gap.resume(parseLastSeen(readTabDraft(name())))
       document.addEventListener('visibilitychange', saveIfHidden)

@@ -20,7 +20,6 @@ import { watchTabVisibility } from './tab-visibility.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
-/** A command that has not been given its id yet. */
 export type CommandDraft = WithoutId<BoardCommand>
 
 /** What the server rendered: the board, the time, and the viewer. */
@@ -43,9 +42,7 @@ const noCookiesRefusal = {
 const frameBatchMs = 8
 const settleDelayMs = 60
 
-/**
- * Creates the client of a live board from its store, clock, command queue and event stream. Nothing runs until `start`.
- */
+/** Nothing runs until `start`. */
 export function createBoardLive(
   { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
@@ -95,10 +92,7 @@ export function createBoardLive(
 
   const membership = createAutoJoin(server, store, () => connection.restart(true), clock.now)
 
-  /**
-   * Brings the view up to date after a command is saved, in case the event stream doesn't: it fetches the board if the
-   * stream is down, and reconnects if the command made this client a participant.
-   */
+  /** In case the stream brings no update: fetches the board if it is down, reconnects if this client just joined. */
   function syncAfterSave({ version }: PendingCommand): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
@@ -140,9 +134,7 @@ export function createBoardLive(
 
   let bufferedFrames: (() => void)[] = []
 
-  /**
-   * Buffers stream messages briefly, so that one change to the view and to the viewer's state causes only one render.
-   */
+  /** Buffers briefly, so that one change to the view and to the viewer's state causes only one render. */
   function bufferFrame(name: FrameName, data: string): void {
     hasReachedServer = true
     gap.recordFrame()
@@ -210,9 +202,6 @@ export function createBoardLive(
     return checkCommandInBrowser({ ...view, phase: phaseAfterPendingCommands(store.get()) }, me, command, clock.now())
   }
 
-  /**
-   * Turns a draft into a command by adding an id. If the room is split into tables, `start-topic` also gets the table.
-   */
   function commandOf(draft: CommandDraft): BoardCommand {
     const { table } = store.get()
     return { id: newId(), ...(draft.type === 'start-topic' && table && { table }), ...draft } as BoardCommand
@@ -252,24 +241,15 @@ export function createBoardLive(
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
-    /**
-     * Reloads the list of connected people. It ignores the rest of the response, which may be older than the current
-     * view.
-     */
+    /** Ignores the rest of the response, which may be older than the current view. */
     refreshPresence: (): void =>
       void server.read().then(
         ({ here }) => store.setHere(here),
         () => undefined,
       ),
-    /**
-     * Call this when a member starts typing. It joins them to the board now, because joining just before posting an
-     * anonymous topic would reveal its author.
-     */
+    /** Joins a member as they start typing, since joining just before posting an anonymous topic reveals its author. */
     joinOnTyping: (): void => void membership.join(true),
-    /**
-     * Repeats the join request, so that someone who came early or only watched counts as taking part. The stream then
-     * sends them the private notes.
-     */
+    /** Joins again, so that someone who came early or only watched counts as taking part and gets the private notes. */
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, ...(store.get().viewer.member && { member: true as const }) }),
     /** Joins as a guest or with the board's code, then runs the command that prompted the user to join. */

@@ -16,16 +16,12 @@ export type SeenView = Pick<BoardView, 'phase' | 'cancelled'> & {
   acts?: readonly Pick<ActView, 'id' | 'kind'>[]
 }
 
-/** The last view that the user saw, and when they saw it. */
 export type LastSeen = { view: SeenView; at: number }
 
 /** One line of "While you were away". It is shown as long as `isStillTrue` returns true. */
 export type MissedLine = { text: string; isStillTrue(view: BoardView, me: Me | null): boolean }
 
-/**
- * The lines of "While you were away": up to three changes between two views, most important first. They are no longer
- * shown once the phase changes.
- */
+/** "While you were away": up to three lines, most important first. They disappear once the phase changes. */
 export function summarizeMissedChanges(before: SeenView, after: BoardView): MissedLine[] {
   const lines = [
     describePhaseChange,
@@ -97,10 +93,7 @@ function summarizeTopicTitles(topics: readonly TopicView[]): string {
 
 const quotedTitleOf = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
 
-/**
- * The sentence about new notes. It counts decisions, actions and takeaways, or all new notes if there are none of
- * those.
- */
+/** Counts decisions, actions and takeaways, or all new notes if there are none of those. */
 function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))
@@ -141,10 +134,7 @@ export function createDisconnectionTracker(onMissed: (lines: MissedLine[]) => vo
   let lastFrameAt = now()
   let lastSeen: LastSeen | null = null
   return {
-    /**
-     * Sets the last-seen state that an earlier page load in this tab stored, so that the time since counts as an
-     * absence.
-     */
+    /** Takes the state that an earlier page load in this tab stored, so that the time since counts as an absence. */
     resume(earlier: LastSeen | null): void {
       lastSeen ??= earlier
     },

@@ -3,9 +3,7 @@ import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardIndex } from './board-index.ts'
 import { bidiIsolate } from './texts.ts'
 
-/**
- * The text for each kind of log entry. It is shown after the actor's name, with `…` replaced by the topic or person.
- */
+/** Each is shown after the actor's name, with `…` replaced by the topic or person. */
 const logTemplates = {
   'phase-collecting': 'went back to collecting topics',
   'phase-voting': 'started voting',
@@ -80,7 +78,6 @@ export function logEntryText(
   return `${who} ${what.replace('…', () => logEntryTargetNameOf(kind, target, named))}${table ? ` at table ${table}` : ''}`
 }
 
-/** Returns "undone by Mo", or just "undone" if the entry does not say by whom. */
 export function undoneByText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: NameIndex, meId?: string): string {
   if (!undoneBy) return 'undone'
   return `undone by ${undoneBy === meId ? 'you' : personNameOf(undoneBy, named, 'a moderator')}`

@@ -7,16 +7,12 @@ export type PaperCount = { voters: number; votes: ReadonlyMap<Id, number> }
 
 type PaperCommand = Extract<CommandDraft, { type: 'set-paper-voters' | 'set-paper-votes' }>
 
-/** The paper voters and paper votes that the board has now, for its open topics. */
 export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'paperVoters' | 'topics'>): PaperCount {
   const open = topics.filter(({ status }) => status === 'open')
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
 
-/**
- * The commands that save a submitted paper votes form. The form's values are compared with the current board, which may
- * have changed since the form was opened.
- */
+/** Compares the form's values with the current board, which may have changed since the form was opened. */
 export function paperVoteCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,
@@ -30,10 +26,7 @@ export function paperVoteCommandsFromForm(
   return diffPaperVotesToCommands(now, { voters: count('voters', now.voters), votes })
 }
 
-/**
- * The commands that change the paper votes from the state `from` to the state `to`. They are ordered so that the votes
- * never exceed what the voters may cast: add voters first, then lower votes, then raise votes, and remove voters last.
- */
+/** So that votes never exceed what the voters may cast: adds voters, lowers votes, raises votes, removes voters. */
 export function diffPaperVotesToCommands(from: PaperCount, to: PaperCount): PaperCommand[] {
   const voters: PaperCommand[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]
   const changed = [...to.votes].filter(([id, votes]) => votes !== (from.votes.get(id) ?? 0))

@@ -1,7 +1,6 @@
 import type { Phase } from '#lib/board/model/state'
 import type { BoardState } from './store.ts'
 
-/** The phase that the board will be in once all pending commands are saved. */
 export function phaseAfterPendingCommands({ view, pending }: Pick<BoardState, 'view' | 'pending'>): Phase {
   return pending.reduce((phase, { command }) => (command.type === 'set-phase' ? command.phase : phase), view.phase)
 }

@@ -12,10 +12,7 @@ const phaseTexts = {
   closed: 'The board is closed.',
 }
 
-/**
- * The screen reader announcement for a change of phase, tables, acting moderator, timer, thumb vote or topic, or for a
- * reset of the votes. Null for other changes, such as a single vote.
- */
+/** Null for minor changes, such as a single vote. */
 export function boardChangeAnnouncement(before: BoardView, after: BoardView): string | null {
   if (before.cancelled !== after.cancelled)
     return after.cancelled ? 'This event is canceled.' : 'This event is back on.'
@@ -32,7 +29,6 @@ export function boardChangeAnnouncement(before: BoardView, after: BoardView): st
   return news.length > 0 ? news.join(' ') : null
 }
 
-/** The announcement when the viewer is removed or let back in, or gains or loses the moderator role. Otherwise null. */
 export function ownRoleChangeAnnouncement(before: Me | null, after: Me | null): string | null {
   if (!before || !after || before.id !== after.id) return null
   if (before.removed !== after.removed)
@@ -56,9 +52,7 @@ function actingModeratorAnnouncement(
   return `${name ? bidiIsolate(name) : 'Someone'} is acting moderator.`
 }
 
-/**
- * The announcement that the votes were reset. Null if they weren't, or if the viewer could see that there were none.
- */
+/** Null if the votes weren't reset, or if the viewer could see that there were none. */
 function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)
@@ -77,10 +71,7 @@ function phaseTimerAnnouncement({ clock: was, phase }: BoardView, { clock: is, p
   return was && !is && phase === now ? 'The timer was stopped.' : null
 }
 
-/**
- * Announces a thumb vote's result or a stopped countdown. Example: "Thumbs: 3 more time, 1 either, 2 move on. Another 3
- * minutes in 5 seconds."
- */
+/** Announces the result or a stopped countdown, such as "Thumbs: 3 more time, 1 either, 2 move on. …" */
 function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): string | null {
   const { round: is, current } = after
   if (!is || is.open || was?.id !== is.id) return null

@@ -1,11 +1,7 @@
-/**
- * One measurement of the server's clock, in ms: the local time of the request and the response, and the server's time.
- */
+/** In ms: the local times of the request and the response, and the server's time. */
 export type ClockSample = { asked: number; answered: number; server: number }
 
-/**
- * The server clock's offset from the local one, using the fastest sample. It is accurate to half of that round trip.
- */
+/** The server's offset from the local clock, by the fastest sample. It is accurate to half of that round trip. */
 export function clockOffsetOf(samples: readonly ClockSample[]): number | null {
   let best: ClockSample | null = null
   for (const sample of samples) if (!best || sample.answered - sample.asked < best.answered - best.asked) best = sample
@@ -29,12 +25,7 @@ const samplesPerMeasurement = 5
 const maxDriftMs = 1_500
 const noticeableChangeMs = 40
 
-/**
- * Creates an estimate of the server's clock.
- * @param fetchTime - fetches the server's time
- * @param local - reads this device's clock
- * @param server - the server's time when it rendered the page
- */
+/** `fetchTime` fetches the server's time, `local` reads this device's, and `server` is when the page was rendered. */
 export function createServerClock(fetchTime: () => Promise<number>, local: () => number, server: number): BoardClock {
   const listeners = new Set<() => void>()
   let offset = server - local()

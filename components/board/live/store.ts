@@ -17,10 +17,7 @@ import type { ConnectionState } from './connection.ts'
 import type { MissedLine } from './missed-changes.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
-/**
- * The person viewing the board. A member joins automatically on their first command or keystroke; a visitor must join
- * as a guest first.
- */
+/** A member joins automatically on their first command or keystroke; a visitor must join as a guest first. */
 export type Viewer = {
   member: { id: Id; name: string } | null
   /** The name of a visitor who RSVPed through an invitation in this browser. */
@@ -65,9 +62,7 @@ export type BoardState = {
   meeting: Meeting | null
   /** What happened while this page was disconnected. */
   missed: readonly MissedLine[]
-  /**
-   * The latest announcement for screen readers. `count` increases each time, so that a repeated text is spoken again.
-   */
+  /** For screen readers. `count` increases each time, so that a repeated text is spoken again. */
   news: { kind: AnnouncementKind; text: string; count: number }
   /** `joinAsked` counts the commands refused because the viewer must join first. `joinFor` is the latest one's type. */
   joinAsked: number
@@ -85,11 +80,7 @@ export type BoardStore = ReturnType<typeof createBoardStore>
 
 export type Snapshot = { view: BoardView; me: Me | null; present: number }
 
-/**
- * Creates the client-side store that holds the `BoardState`.
- * @param now - returns the server's time, for optimistic updates
- * @param fixedTable - the table that a projector shows, regardless of who is signed in on it
- */
+/** `now` returns the server's time. `fixedTable` is the table that a projector shows, whoever is signed in on it. */
 export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: () => number, fixedTable?: number) {
   let viewer = initialViewer
   const listeners = new Set<() => void>()
@@ -131,9 +122,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     added: null,
   }
 
-  /**
-   * For each UI element with an error: its refused command, and the error code last predicted for it (null if none).
-   */
+  /** For each UI element with an error: its refused command, and the error code last predicted for it, if any. */
   const refused = new Map<string, { command: BoardCommand; verdict: string | null }>()
 
   let batchDepth = 0
@@ -184,8 +173,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const about = refused.get(place)
       if (!about) return false
       const verdict = predictRefusalCode(about.command, shown)
-      // The change that caused the refusal may not have reached this page yet, so keep the error while the prediction
-      // is unchanged.
+      // The refusal's cause may not have reached this page yet, so keep the error while the prediction is unchanged.
       const stillApplies = verdict === code || verdict === about.verdict
       about.verdict = verdict
       return !stillApplies
@@ -263,13 +251,11 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     },
     setRunsTable: (runsTable: number | null): void => setState({ runsTable }),
     setHere: (here: readonly Id[]): void => setState({ here }),
-    /** Shows and announces the "While you were away" lines. */
     setMissed(lines: readonly MissedLine[]): void {
       const missed = filterStillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')
       setState({ missed, ...(texts && { news: announcement(`While you were away: ${texts}`) }) })
     },
-    /** Announces a text to screen readers. */
     announce: (text: string, kind: AnnouncementKind = 'own'): void => setState({ news: announcement(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */
     refuse(place: string, refusal: Refusal, command?: BoardCommand): void {

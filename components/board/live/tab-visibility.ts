@@ -61,7 +61,6 @@ export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisib
   }
 
   return {
-    /** Starts watching the tab's visibility. Returns a function that stops watching. */
     start(): () => void {
       tabs = openCrossTabChannel()
       tabs?.addEventListener('message', onTabMessage)

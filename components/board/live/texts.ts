@@ -65,15 +65,12 @@ export function normalizeNoteInput(kind: LineKind, typed: string): Pick<LineView
   return { kind: kind === 'note' && asWebUrl(text) ? 'link' : kind, text }
 }
 
-/** A URL without its scheme: "meet.example.org/b/7XK2QD". */
 export function withoutScheme(address: string): string {
   return address.replace(/^https?:\/\//i, '')
 }
 
-/** The suffix after the topic count when a moderator has ordered the topics by hand. */
 export const manualOrderSuffix = ' · in the moderator’s order'
 
-/** Capitalizes the first letter. */
 export function capitalizeFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
 }

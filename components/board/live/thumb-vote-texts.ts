@@ -8,7 +8,6 @@ export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thu
   return Math.max(0, Math.floor(headCount / 2) + 1 - thumbs)
 }
 
-/** The turnout of a thumb vote, such as "1 of 5 voted, 2 more needed". */
 export function thumbVoteTurnoutText({
   thumbs,
   headCount,
@@ -21,7 +20,6 @@ export function thumbVoteTurnoutText({
   return open ? `${voted}, ${missing} more needed` : `${voted}, ${missing} short`
 }
 
-/** The prompt of a thumb vote, such as "Vote on another 3 minutes." */
 export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): string {
   return `Vote on another ${durationText(nextExtensionSeconds(view))}.`
 }
@@ -33,12 +31,10 @@ export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): st
     : 'A tie means we move on.'
 }
 
-/** The word for who decides when a thumb vote doesn't: "table" in a split room, otherwise "moderator". */
 export function thumbVoteDeciderLabel({ tables }: Pick<BoardView, 'tables'>): string {
   return tables ? 'table' : 'moderator'
 }
 
-/** The text for a thumb vote's outcome, such as "Another 3 minutes" or "Next topic". */
 export function thumbVoteOutcomeText(
   outcome: Outcome,
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
@@ -64,15 +60,12 @@ export function thumbVoteResultText(
     : thumbVoteOutcomeText(outcome, view)
 }
 
-/** The length of the current topic's next time extension, in seconds. */
 export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }
 
-/** The label of the button that moves on: "Next topic", or "Finish topic" if no open topic is left. */
 export function moveOnLabel({ topics }: Pick<BoardView, 'topics'>): string {
   return topics.some(({ status }) => status === 'open') ? 'Next topic' : 'Finish topic'
 }
 
-/** Formats a delay, such as "in 5 seconds". */
 export const inSeconds = (seconds: number): string => `in ${formatCount(seconds, 'second')}`

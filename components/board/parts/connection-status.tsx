@@ -12,7 +12,6 @@ const names: Record<ConnectionState, string> = {
   asleep: 'Paused',
 }
 
-/** State of the connection, and the number of unsent changes. */
 export function ConnectionStatus(): ReactNode {
   const link = useBoard((state) => state.connectionState)
   const stuck = useBoard((state) => state.stuck)

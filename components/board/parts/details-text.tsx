@@ -8,13 +8,10 @@ import { LinkedText } from './linked-text.tsx'
 const markdownSyntax = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
 
 type Props = { details: string; plain: ReactNode }
-/** The fallback module if the parser cannot be loaded. It shows the plain text. */
 const plainTextFallback = { default: ({ plain }: Props): ReactNode => plain }
 const LazyMarkdown = lazy(() => import('./details-markdown.tsx').catch(() => plainTextFallback))
 
-/**
- * Shows a topic's details as plain text at first, and as Markdown once the parser has loaded, unless they are `folded`.
- */
+/** Shows plain text at first, and Markdown once the parser has loaded, unless the details are `folded`. */
 export function TopicDetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
   if (!details) return null
   const plain = (

@@ -30,16 +30,13 @@ export type DialogKind =
 
 export const OpenDialogContext = createContext<(dialog: DialogKind) => void>(() => undefined)
 
-/** The function that opens the board's dialog. */
 export function useDialog(): (dialog: DialogKind) => void {
   return use(OpenDialogContext)
 }
 
 export const LiveRegionHostContext = createContext<Element | null>(null)
 
-/**
- * The element in the open dialog for screen reader announcements, as the page behind is inert. Null if none is open.
- */
+/** Screen reader announcements go into the open dialog, as the page behind it is inert. Null if none is open. */
 export function useLiveRegionHost(): Element | null {
   return use(LiveRegionHostContext)
 }

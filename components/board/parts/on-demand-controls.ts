@@ -9,9 +9,7 @@ export const useDiscussionControls = createLazyModuleHook(
   mayRunDiscussion,
 )
 
-/**
- * Lazily loads the moderator's buttons for phases, settings, and moving, merging and hiding topics. Null for others.
- */
+/** Lazily loads the moderator's buttons. Returns null for other viewers. */
 export const useModeratorControls = createLazyModuleHook(
   async () => {
     const [phases, menus] = await Promise.all([

@@ -3,10 +3,7 @@
 import type { ReactNode } from 'react'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 
-/**
- * A notice that the board's JavaScript has not started. Hydration removes it. Until then, not-started.css controls when
- * it becomes visible.
- */
+/** Hydration removes it. Until then, not-started.css controls when it becomes visible. */
 export function ScriptsNotStartedNotice(): ReactNode {
   if (useAfterHydration()) return null
   return (

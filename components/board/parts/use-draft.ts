@@ -5,7 +5,6 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 
-/** The value that a draft stores for a checked checkbox. */
 export const checkedDraftValue = 'on'
 
 /**
@@ -33,7 +32,6 @@ export function useDraft(
   }
 }
 
-/** The storage key of a draft for the current user. Null if `key` is null. */
 export function useDraftKey(key: string | null): string | null {
   const who = useBoard(({ me, viewer }) => viewerIdsOf(me, viewer)[0] ?? '')
   return key === null ? null : draftKey(who, key)

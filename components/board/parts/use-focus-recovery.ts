@@ -3,10 +3,7 @@
 import { type RefObject, useEffect } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 
-/**
- * When the focused element is removed from the board, focuses the element whose id is in the closest ancestor's
- * `data-home` attribute, or else the element with the id `fallback`.
- */
+/** When the focused element is removed, focuses the id in its closest ancestor's `data-home`, or else `fallback`. */
 export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback: string): void {
   const { store } = useBoardLive()
   useEffect(() => {

@@ -6,10 +6,7 @@ import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
-/**
- * Names the acting moderator, and offers the role when no moderator has been connected for a minute: first to members
- * with a seat, after three minutes to everyone.
- */
+/** Offers the role to members with a seat after a minute without a moderator, and to everyone after three minutes. */
 export function ActingModeratorNotice(): ReactNode {
   const deputyId = useBoard((state) => state.view.deputyId)
   const name = useBoard((state) => state.index.people.get(state.view.deputyId ?? '')?.name)

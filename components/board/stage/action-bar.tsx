@@ -10,10 +10,7 @@ import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
 import { ThumbVoteBar } from './thumb-vote-bar.tsx'
 
-/**
- * The viewer's main buttons during a topic: below the timer, or at the bottom of a phone's screen. The bottom row never
- * changes. New buttons appear in a row above it, so that no one taps them by accident.
- */
+/** The bottom row never changes. New buttons appear in a row above it, so that no one taps them by accident. */
 export function DiscussionActionBar({ current }: { current: Current }): ReactNode {
   const joined = useBoard((state) => ownParticipantId(state) !== null)
   const runs = useBoard(mayRunDiscussion)
@@ -34,7 +31,6 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   )
 }
 
-/** Shows the viewer's position in the speaking queue, or that it is their turn. */
 function SpeakingQueuePosition(): ReactNode {
   const hand = useBoard((state) => state.index.people.get(ownParticipantId(state) ?? '')?.hand ?? 0)
   const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownParticipantId(state))

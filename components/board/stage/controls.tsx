@@ -112,7 +112,6 @@ function usePresenceRefresh(): void {
   }, [hands, present, reloadPresence])
 }
 
-/** The less frequently used buttons during a topic, such as "+1 min", "Start thumb vote" and "Park". */
 export function SecondaryDiscussionButtons({ current }: { current: Current }): ReactNode {
   const over = useTimeIsUp(current)
   const { topicId } = current
@@ -164,7 +163,6 @@ const minuteButtons = [
   { seconds: 60, sign: '+1 min', accessibleLabel: 'add one minute' },
 ]
 
-/** Buttons to call on a person or lower their hand. */
 export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: PersonView }): ReactNode {
   const { id: participantId } = person
   const name = useBoard(({ index }) => index.people.get(participantId)?.name)

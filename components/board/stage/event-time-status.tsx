@@ -10,7 +10,6 @@ import { type MeetingEnd, useEventEnd } from './use-event-end.ts'
 
 const showStartWithinMs = 12 * 60 * 60 * 1000
 
-/** The phase and the event's start or end time, such as "Voting · Ends 7:00 PM". */
 export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   return (
@@ -23,10 +22,7 @@ export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): 
   )
 }
 
-/**
- * Shows "Starts 6:00 PM" in the 12 hours before the event, then "Ends 7:00 PM · 33 min left". Uses the server's clock
- * and the event's time zone.
- */
+/** "Starts 6:00 PM" from 12 hours before, then "Ends 7:00 PM", by the server's clock and in the event's time zone. */
 export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
   const now = useCurrentMinute()
   const hourCycle = useHourCycle()

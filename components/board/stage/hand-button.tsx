@@ -19,7 +19,6 @@ export function ownParticipantId({ me }: BoardState): Id | null {
   return me && me.id !== '' && !me.removed ? me.id : null
 }
 
-/** Raises or lowers your hand. */
 export function RaiseHandButton({ topicId, variant }: { topicId: Id; variant: 'secondary' | 'quiet' }): ReactNode {
   const me = useBoard(ownParticipantId)
   const up = useBoard(({ index }) => index.people.get(me ?? '')?.hand !== undefined)

@@ -47,10 +47,7 @@ export function CurrentTopicNotes(): ReactNode {
   )
 }
 
-/**
- * The note button in a phone's bottom bar. It focuses the note field, or sends the note if the field has text. CSS
- * shows the matching one of its two labels.
- */
+/** On phones: focuses the note field, or sends the note if the field has text. CSS shows the matching label. */
 export function NoteButton(): ReactNode {
   return (
     <Button

@@ -10,10 +10,7 @@ import type { PhaseClock } from '#lib/board/model/state'
 import { SoundButton } from './sound-button.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/**
- * The coffee cup graphic shown while people propose and vote. It shows the moderator's timer, if any, and one dot per
- * person, which is filled once they're done voting.
- */
+/** A coffee cup with the moderator's timer, if any, and one dot per person, filled once they're done voting. */
 export function PhaseProgress(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
   const voting = useBoard((state) => state.view.phase === 'voting')
@@ -98,7 +95,6 @@ function PhaseTimerLabel({ clock, voting }: { clock: PhaseClock; voting: boolean
   return <span className="font-semibold">{over ? 'Time’s up.' : `Time ${what}`}</span>
 }
 
-/** Tells screen readers when a minute is left, and when time is up. */
 function usePhaseTimerAnnouncements({ lengthMs }: PhaseClock, seconds: number): void {
   const { store } = useBoardLive()
   const last = useRef(seconds)

@@ -16,9 +16,7 @@ export function parseTimerLength(text: string): number | null {
   return seconds >= 10 && seconds <= 3600 ? seconds : null
 }
 
-/**
- * Lets a moderator set a timer for proposing or voting, which everyone sees. The phase does not change when it ends.
- */
+/** A moderator's timer for proposing or voting, which everyone sees. The phase does not change when it ends. */
 export function PhaseTimerMenu(): ReactNode {
   const running = useBoard((state) => state.view.clock?.id)
   const [open, setOpen] = useState(false)

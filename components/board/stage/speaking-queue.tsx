@@ -9,7 +9,6 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
 import { raisedHandsOf } from './hand-button.tsx'
 
-/** Shows the current speaker and the raised hands. If there are none, it shows a hint on what to do. */
 export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
   const hands = useBoard(({ view }) => raisedHandsOf(view), haveSameItems)

@@ -26,7 +26,6 @@ import { LastThumbVoteResult, ThumbVotePanel } from './thumb-vote-panel.tsx'
 import { TopicTimer } from './timer.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** The panel that shows the current topic or, between topics, the next one. */
 export function CurrentTopicPanel(): ReactNode {
   const current = useBoard((state) => state.view.current)
   const topic = useBoard((state) => state.index.topics.get(state.view.current?.topicId ?? ''))
@@ -103,13 +102,11 @@ function TimeSpentOnTopic({ current, spentMs }: { current: Current; spentMs: num
   return ` · ${formatMinutesSeconds(spentMs + Math.max(0, running))} so far`
 }
 
-/** A timebox's label, such as "5-minute timebox" or "1:30 extension". */
 function timeboxText({ number, lengthMs }: Timebox): string {
   const length = lengthMs % 60_000 === 0 ? `${lengthMs / 60_000}-minute` : formatMinutesSeconds(lengthMs)
   return `${length} ${number === 1 ? 'timebox' : 'extension'}`
 }
 
-/** Between two topics: shows the next one, for the moderator to start. */
 function NextTopic(): ReactNode {
   const next = useBoard((state) => state.view.topics.find((topic) => topic.status === 'open' && !topic.hidden))
   const intro = useBoard((state) => capitalizeFirst(introducerTextOf(state, next?.id ?? '')))

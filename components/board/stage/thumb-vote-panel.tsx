@@ -17,7 +17,6 @@ import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
 import { useSecondsUntil } from './use-countdown.ts'
 
-/** The thumb vote: your choice, how many have voted, and the time left. Once it's closed, the result and the counts. */
 export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const { run } = useBoardLive()
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
@@ -77,7 +76,6 @@ function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): 
   return round.actsAt === null ? (runs ? 'It’s your call.' : '') : 'One moment…'
 }
 
-/** The counts of the last thumb vote. */
 export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode {
   if (round.open || !round.tally || round.thumbs === 0) return null
   return (

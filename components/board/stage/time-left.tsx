@@ -7,10 +7,7 @@ import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/**
- * The remaining time in small digits, for when the main timer is scrolled out of view. It is hidden from screen
- * readers, which read the main timer.
- */
+/** For when the main timer is scrolled out of view. Hidden from screen readers, which read the main timer. */
 export function TimeLeft(): ReactNode {
   const time = useBoard(({ view }) => (view.cancelled ? null : (view.current?.timebox ?? view.clock)))
   const seconds = useSecondsLeft({ endsAt: null, leftMs: null, ...time })

@@ -8,9 +8,7 @@ import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/**
- * The topic's timer, drawn as a cup of coffee with one dot per person. Once time is up, the dots show how many voted.
- */
+/** A cup of coffee with one dot per person. Once time is up, the dots show how many voted. */
 export function TopicTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)
@@ -44,7 +42,6 @@ export function TopicTimer({ current }: { current: Current }): ReactNode {
   )
 }
 
-/** Says how many people are present, such as "1 person is here." or "3 of 5 people are here." */
 export function presenceText(present: number, people: number): string {
   if (present === 0) return 'No one is here.'
   if (people === 1) return '1 person is here.'

@@ -7,9 +7,7 @@ import { estimateTopicsThatFit, type TopicsThatFit } from '#lib/board/view/topic
 
 const tickMs = 1_000
 
-/**
- * Estimates which open topics can still be discussed before the event ends. Re-renders only when the result changes.
- */
+/** An estimate. Re-renders only when the result changes. */
 export function useTopicsFittingTimeLeft(until: Instant | null): TopicsThatFit | null {
   const { store, clock, pageTime } = useBoardLive()
   const last = useRef<TopicsThatFit | null>(null)
@@ -40,7 +38,6 @@ export function useTopicsFittingTimeLeft(until: Instant | null): TopicsThatFit |
   )
 }
 
-/** The fields of an event that determine when it ends. */
 export type MeetingEnd = Pick<Meeting, 'endsAt' | 'hasTime' | 'timeZone'> & { slug: string }
 
 /** The event with its latest title and time: an organizer may change them while the board is open. */

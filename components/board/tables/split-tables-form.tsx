@@ -14,9 +14,7 @@ import { formatCount } from '#lib/wording'
 const suggestedTableSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
-/**
- * The form that sets the number of tables and shows a QR code for each. The join URL `address` is null for practice.
- */
+/** `address` is the join URL for each table's QR code. It is null on a practice board. */
 export function SplitTablesForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)

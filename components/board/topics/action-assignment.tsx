@@ -8,7 +8,6 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
-/** Fields for an action's owner and due date. */
 export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; due: string | undefined }): ReactNode {
   const people = useBoard(({ index }) => index.people)
   const isChathamHouse = useBoard((state) => state.view.settings.chathamHouse)
@@ -36,7 +35,6 @@ export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; du
   )
 }
 
-/** Shows an action's owner and due date, such as "Ana, due December 1". */
 export function AssignmentLabel({ line }: { line: LineView }): ReactNode {
   const owner = useBoard(({ index }) => index.people.get(line.ownerId ?? '')?.name)
   const text = ownerAndDueText(owner, line.due)

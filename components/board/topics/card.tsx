@@ -32,7 +32,6 @@ export function bylineOf({ index, me }: BoardState, topicId: Id): string {
   return author ? `${how} ${bidiIsolate(author.name)}` : ''
 }
 
-/** The avatar of the topic's author. Renders nothing for an anonymous topic. */
 export function AuthorAvatar({ topic }: { topic: TopicView }): ReactNode {
   return topic.anonymous ? null : <PersonAvatar id={topic.authorId} />
 }

@@ -6,10 +6,7 @@ import type { CarryQuestions } from '#lib/board/queries-carry-over'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 
-/**
- * A card on the RSVP page that lets people bring back or drop their undiscussed topics from earlier events. It works
- * without JavaScript. `ids` are pregenerated ids for the new topics, so that submitting twice adds a topic only once.
- */
+/** Works without JavaScript. `ids` are pregenerated for the new topics, so that submitting twice adds each once. */
 export function CarryOverQuestions({
   questions: { count, waiting, brought },
   token,

@@ -1,12 +1,9 @@
-/** A card being dragged within its list. */
 export type Drag = {
-  /** Moves the card to follow the pointer. */
   moveTo(pointer: Pointer): void
   /** Ends the drag and returns the drop position, or null if the card stays where it was. */
   end(): Drop | null
 }
 
-/** A drop position in a list: before or after another card. */
 export type Drop = { card: Element; side: 'before' | 'after' }
 
 type Pointer = { clientX: number; clientY: number }

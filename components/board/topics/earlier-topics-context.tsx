@@ -10,7 +10,6 @@ import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/topic-origin
 type EarlierTopicsValue = {
   waiting: readonly EarlierTopic[]
   origins: ReadonlyMap<string, Origin>
-  /** Fetches the list again. */
   reload: () => void
 }
 
@@ -25,10 +24,7 @@ export function useEarlierTopics(): EarlierTopicsValue {
 /** The maximum random delay before fetching, so that not all clients send their request at once. */
 const jitterMs = 2_000
 
-/**
- * Provides the topics left over from earlier boards. Refetches them on `reload`, when a carried-over topic appears
- * whose origin is not loaded yet, and when the viewer gains or loses the right to see authors' names.
- */
+/** Refetches on `reload`, for a carried-over topic of unknown origin, and when the right to see authors changes. */
 export function EarlierTopicsProvider({
   first = noEarlierTopics,
   children,

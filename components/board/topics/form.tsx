@@ -103,7 +103,6 @@ export function TopicForm({
     })
   }
 
-  /** Proposes the popular topic that was clicked, together with any details already typed into the form. */
   function proposePopular(title: string): void {
     if (!element.current) return
     void submitTopic(element.current, { ...readTopicForm(element.current), title })

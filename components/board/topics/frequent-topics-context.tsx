@@ -4,7 +4,6 @@ import { createContext, type ReactNode, use } from 'react'
 
 const FrequentContext = createContext<readonly string[]>([])
 
-/** Provides the community's popular topics. */
 export function FrequentTopicsProvider({
   frequent,
   children,

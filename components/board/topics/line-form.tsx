@@ -17,10 +17,7 @@ import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
 const kinds = Object.keys(noteKindLabels) as LineKind[]
 
-/**
- * The form that adds a note to a topic, or edits the note `line`. If saving fails, the text stays in the field.
- * `onDone` is called once the note is saved.
- */
+/** Adds a note, or edits `line`. Calls `onDone` once it is saved. If saving fails, the text stays in the field. */
 export function LineForm({
   topicId,
   title,

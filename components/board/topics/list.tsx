@@ -16,15 +16,11 @@ import { useMyTopicsFilter } from './my-topics-filter.tsx'
 import { mayVolunteerToIntroduce } from './topic-introducer.tsx'
 import { useReorderAnimation } from './use-reorder-animation.ts'
 
-/**
- * How many topics the server renders, enough to fill a large window. The rest are rendered after hydration or, without
- * JavaScript, reached through a link.
- */
+/** The server renders this many, to fill a large window. The rest come after hydration, or through a link. */
 const initialTopicCount = 18
 /** Lists with at least this many topics use `content-visibility`, so that the browser skips off-screen cards. */
 const longListLength = 60
 
-/** The topics of one status under a heading, in the board's order. */
 export function TopicList({
   status,
   title,
@@ -99,9 +95,7 @@ export function TopicList({
   )
 }
 
-/**
- * False for topics hidden until voting starts and, during the discussion, for other tables' topics (listed separately).
- */
+/** False for topics hidden until voting and, during the discussion, for other tables' topics (listed separately). */
 const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 

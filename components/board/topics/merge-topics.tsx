@@ -10,10 +10,8 @@ import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 
-/** A list with more topics than this gets a search field. */
 const maxTopicsWithoutSearch = 7
 
-/** The dialog that merges a topic into another one. */
 export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const topic = useBoard((state) => state.index.topics.get(topicId))

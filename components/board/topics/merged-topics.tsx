@@ -89,7 +89,6 @@ export function returnedVotesText(
   return `${why}, so you got ${formatCount(votes, 'vote')} back.`
 }
 
-/** Tells screen readers when the viewer gets votes back because two topics were merged. */
 export function useReturnedVotesAnnouncement(): void {
   const { store } = useBoardLive()
   const released = useBoard(({ me }) => me?.released)

@@ -49,7 +49,6 @@ function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
   )
 }
 
-/** The moderator's menu on the topic under discussion. Its only item hides or restores the topic. */
 export function CurrentTopicMenu({ topic: { id, title, hidden } }: { topic: TopicView }): ReactNode {
   return (
     <MoreMenu name={title}>
@@ -58,7 +57,6 @@ export function CurrentTopicMenu({ topic: { id, title, hidden } }: { topic: Topi
   )
 }
 
-/** The moderator's menu on a note: Hide or Restore, followed by the items in `children`. */
 export function LineMenu({ line: { id, text, hidden }, children }: { line: LineView; children: ReactNode }): ReactNode {
   return (
     <MoreMenu name={text}>
@@ -68,7 +66,6 @@ export function LineMenu({ line: { id, text, hidden }, children }: { line: LineV
   )
 }
 
-/** A moderator's menu items for an open topic: move it, park it or merge it. */
 function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   const move = useMoveTopic(topicId, title)
   const several = useBoard(({ view }) => view.topics.filter(({ status }) => status === 'open').length > 1)
@@ -105,7 +102,6 @@ function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicVie
   )
 }
 
-/** The button that puts a parked topic back among the open topics. */
 export function UnparkButton({ topic: { id: topicId, title } }: { topic: TopicView }): ReactNode {
   return (
     <CommandButton

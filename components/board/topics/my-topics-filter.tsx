@@ -9,10 +9,7 @@ import type { Id } from '#lib/board/model/state'
 const maxUnfilteredTopics = 6
 const noIds: readonly Id[] = []
 
-/**
- * Filters a long list to the viewer's votes or topics during voting. Returns the ids to show and the filter chips. The
- * filtered list is frozen when a chip is chosen, so that taking back a vote doesn't shift the other buttons.
- */
+/** The filtered list is frozen when a chip is chosen, so that taking back a vote doesn't shift the other buttons. */
 export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readonly Id[], ReactNode] {
   const on = useBoard(
     ({ view, me }) => offered && ids.length > maxUnfilteredTopics && view.voting && me !== null && !me.removed,

@@ -12,7 +12,6 @@ const noSubscription = () => () => undefined
 type Field = 'name' | 'code'
 const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
 
-/** The form for joining a board. It asks a guest for their name, and for the join code if the board requires one. */
 export function NameAndJoinCodeForm({
   scope,
   signIn,

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Settings } from '#lib/board/model/state'
 
-/** The hint below a note's field that says who will be able to read the note. */
 export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
   const words = useBoard(({ view }) => noteVisibilityText(view.settings, view.locked))
   return (

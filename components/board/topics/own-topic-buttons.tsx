@@ -31,7 +31,6 @@ export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
   )
 }
 
-/** The button that withdraws or removes a topic, after asking for confirmation. */
 export function RemoveTopicButton({
   topic: { id: topicId, title },
   mine,

@@ -9,16 +9,11 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 
-/**
- * A second click within `confirmWindowMs` confirms the removal. One within `doubleClickMs` is ignored as a double
- * click.
- */
+/** A second click within `confirmWindowMs` confirms the removal, unless it comes within `doubleClickMs`. */
 const confirmWindowMs = 5_000
 const doubleClickMs = 400
 
-/**
- * The button that removes a note. Removing one's own note is confirmed with a second click, someone else's in a dialog.
- */
+/** Removing one's own note is confirmed with a second click, and someone else's in a dialog. */
 export function RemoveLineButton({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
   const { run } = useBoardLive()
   const openDialog = useDialog()

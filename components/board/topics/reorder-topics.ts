@@ -1,10 +1,8 @@
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 
-/** A move within the open topics: one step, to the top, to the end, or next to another topic. */
 export type Move = 'up' | 'down' | 'top' | 'end' | { beside: Id; side: 'before' | 'after' }
 
-/** The ids of the open topics, in order. */
 export function openTopicIds({ topics }: Pick<BoardView, 'topics'>): Id[] {
   return topics.filter(({ status }) => status === 'open').map(({ id }) => id)
 }
@@ -15,9 +13,7 @@ function insertionIndexOf(others: readonly Id[], { beside, side }: Exclude<Move,
   return side === 'before' ? at : at + 1
 }
 
-/**
- * The command that moves a topic, and its new 1-based position. Null if it would not move, or `move.beside` is gone.
- */
+/** `place` is the topic's new position, counted from 1. Null if it would not move, or if `move.beside` is gone. */
 export function moveCommandOf(
   ids: readonly Id[],
   topicId: Id,

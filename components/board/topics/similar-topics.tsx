@@ -12,10 +12,7 @@ import type { SimilarTopics as Found } from '#lib/notes/schema-similar'
 type SimilarOnBoard = Found['here'][number]
 type Callbacks = { onVoted: () => void; onLeave: (() => void) | undefined }
 
-/**
- * Lists topics similar to the one being typed: those on this board, which the user can vote for instead, and those in
- * notes and the library. It is below the form's buttons, so that they don't move when it appears.
- */
+/** From this board, the notes and the library. It is below the form's buttons, so they don't move when it appears. */
 export function SimilarTopics({
   id,
   found: { here, earlier },
@@ -70,7 +67,6 @@ export function SimilarTopicsJumpButton({ id, found: { here, earlier } }: { id: 
   )
 }
 
-/** A label such as "We talked about this in April 2026". */
 function discussedInText(day: string | null): string {
   return `We talked about this${day === null ? '' : ` in ${formatMonth(new Date(day), 'UTC')}`}`
 }

@@ -30,7 +30,6 @@ export function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: 
   return status === 'open' && me !== null && !settled && !hidden && !isHiddenUntilVoting(view, topic)
 }
 
-/** The button with which the viewer volunteers to introduce a topic, or withdraws that offer. */
 export function IntroduceTopicButton({ topic }: { topic: TopicView }): ReactNode {
   const { id: topicId, title, status, introducerId } = topic
   const mine = useBoard(({ me }) => status === 'open' && introducerId !== undefined && me?.id === introducerId)

@@ -5,13 +5,9 @@ import { readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
-/** The form values of an unsent note. */
 export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'ownerId' | 'due'>
 
-/**
- * Stores an unsent note in this tab, as `useDraft` does for a field. With a null key, nothing is stored.
- * @param onRestored - called with the stored draft; must be stable
- */
+/** Stores an unsent note in this tab, like `useDraft`. A null key stores nothing. `onRestored` must be stable. */
 export function useLineDraft(key: string | null, onRestored: (draft: LineDraft) => void): (draft: LineDraft) => void {
   const name = useDraftKey(key)
   useEffect(() => {

@@ -5,7 +5,6 @@ import { bidiIsolate } from '#components/board/live/texts.ts'
 import type { Id } from '#lib/board/model/state'
 import { type Move, moveCommandOf, openTopicIds } from './reorder-topics.ts'
 
-/** Returns a function that moves an open topic and announces its new position. */
 export function useMoveTopic(topicId: Id, title: string): (move: Move) => void {
   const { run, store } = useBoardLive()
   return (move) => {

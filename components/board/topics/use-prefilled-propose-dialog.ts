@@ -1,10 +1,7 @@
 import { useEffect } from 'react'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 
-/**
- * Opens the propose dialog with the title from the `idea` URL parameter, once the viewer may propose. Does so only
- * where the sidebar form is hidden, as on phones.
- */
+/** Opens with the `idea` from the URL once the viewer may propose, but only where the sidebar form is hidden. */
 export function usePrefilledProposeDialog(idea: string, proposing: boolean): void {
   const openDialog = useDialog()
   useEffect(() => {

@@ -7,7 +7,6 @@ import { paths } from '#lib/paths'
 import { similarityKeywordsOf } from '#lib/search/rules'
 import { formatCount } from '#lib/wording'
 
-/** Delay between the last keystroke and the lookup. */
 const debounceMs = 350
 
 const noResults: SimilarTopics = { here: [], earlier: [] }

@@ -20,7 +20,6 @@ export function ownVotesByTopicOf({
 
 const hasSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 
-/** Lists the viewer's own votes once voting is over. */
 export function OwnVotesSummary(): ReactNode {
   const receipt = useBoard(ownVotesByTopicOf, hasSameJson)
   const closed = useBoard((state) => state.view.stage === 'closed')

@@ -5,7 +5,6 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { formatCount } from '#lib/wording'
 
-/** The dialog content that explains resetting all votes and asks for confirmation. */
 export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
   const each = useBoard((state) => state.view.settings.votesEach)

@@ -6,10 +6,7 @@ import type { BoardLive } from '#components/board/live/live-board.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 
-/**
- * Marks the viewer as done voting if they have no votes left. The browser does this instead of the server, which would
- * thereby reveal hidden votes and also count people who voted in advance but didn't come.
- */
+/** Runs in the browser, as the server would reveal hidden votes and count advance voters who didn't come. */
 export function finishVotingIfNoVotesLeft({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
   const { me, view } = store.get()
   if (view.phase !== 'voting' || !view.voting || !me || me.done || me.votesLeft > 0) return
@@ -38,18 +35,15 @@ export function takeVoteBack({ run, store }: Pick<BoardLive, 'run' | 'store'>, t
   if (had && store.get().me?.done) void run({ type: 'set-done', done: false }, 'done')
 }
 
-/** Returns the functions that cast and take back the viewer's vote for a topic. */
 export function useVoting(topicId: Id): { vote: () => void; takeBack: () => void } {
   const live = useBoardLive()
   return { vote: () => void castVote(live, topicId), takeBack: () => takeVoteBack(live, topicId) }
 }
 
-/** The number of votes on the board that this viewer may see. */
 export function visibleVoteCount({ view }: Pick<BoardState, 'view'>): number {
   return view.topics.reduce((sum, { votes = 0 }) => sum + votes, 0)
 }
 
-/** Whether at least one topic has been discussed. */
 export function hasDiscussedTopic({ view }: Pick<BoardState, 'view'>): boolean {
   return view.topics.some(({ status }) => status === 'discussed')
 }

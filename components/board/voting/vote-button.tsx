@@ -11,7 +11,6 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { useVoting } from './use-voting.ts'
 
-/** The number of your own votes on a topic. */
 export function ownVoteCount({ me }: BoardState, topicId: Id): number {
   return me?.votes.filter((id) => id === topicId).length ?? 0
 }
@@ -31,9 +30,7 @@ type Props = {
   hidden: boolean
 }
 
-/**
- * A topic's vote button. It is a toggle, or separate Vote and Take back buttons if several votes per topic are allowed.
- */
+/** A toggle, or separate Vote and Take back buttons if several votes per topic are allowed. */
 export function VoteButton(props: Props): ReactNode {
   const voting = useBoard((state) => state.view.voting)
   const stacking = useBoard((state) => state.view.settings.stacking)
@@ -75,9 +72,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
   )
 }
 
-/**
- * The buttons for boards that allow several votes on one topic: the first adds a vote, and the second takes one back.
- */
+/** For boards that allow several votes on one topic. */
 function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useIsCommandPending(`topic ${topicId}`, isVote)

@@ -7,10 +7,7 @@ import { findBestTextSize } from './text-size.ts'
 /** How long each page shows, in ms. */
 const pageMs = 12_000
 
-/**
- * Fits its content into the available space. The text shrinks from `--largest` to `--smallest`, and what still doesn't
- * fit goes onto further pages, which rotate. All pages stay in the DOM for screen readers.
- */
+/** Shrinks text from `--largest` to `--smallest`, then rotates pages, which all stay in the DOM for screen readers. */
 export function AutoFitPages({
   heading,
   className,
@@ -50,7 +47,6 @@ export function AutoFitPages({
   )
 }
 
-/** Refits the text whenever its content, box size or font changes. Returns a function that stops observing. */
 function refitTextOnChange(flow: HTMLElement, onPages: (pages: number) => void): () => void {
   // CSS columns that don't fit overflow to the right of the box, so `scrollWidth` gives the page count.
   const pageCountAt = (fit: number): number => {

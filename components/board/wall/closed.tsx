@@ -10,9 +10,7 @@ import { AutoFitPages } from './auto-fit-pages.tsx'
 import { HowToJoin } from './join.tsx'
 import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 
-/**
- * A card on a closed board's wall: one topic's takeaways, or one closing-round takeaway, which has no title or table.
- */
+/** One topic's takeaways, or one closing-round takeaway, which has no title or table. */
 type TakeawayCard = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
 
 /** The takeaway cards in display order: topics with a table (by table number), the closing round, then other topics. */

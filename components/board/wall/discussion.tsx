@@ -49,10 +49,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
   )
 }
 
-/**
- * The wall between two topics. A table's own wall doesn't name the next topic, as that would reveal at which table its
- * author sits.
- */
+/** A table's own wall doesn't name the next topic, as that would reveal at which table its author sits. */
 function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
   const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
   const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title

@@ -54,7 +54,6 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
   )
 }
 
-/** Shows the timer for proposing or voting, if any, and the number of topics or of people who are done voting. */
 function WallProgress({ voting }: { voting: boolean }): ReactNode {
   const topics = useBoard((state) => topicsLeftToDiscussOf(state.view).length)
   const done = useBoard((state) => votingProgressOf(state).done)

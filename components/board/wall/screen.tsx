@@ -27,9 +27,7 @@ const Tiles = lazy(() => import('./tiles.tsx').catch(() => tilesFallback))
 
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 
-/**
- * The board for a projector: large text, no controls and no names. With `table`, it shows that table while it exists.
- */
+/** The board for a projector, without controls or names. With `table`, it shows that table while it exists. */
 export function WallScreen({ first, ...wall }: Props & { first: InitialBoardState }): ReactNode {
   useEffect(keepScreenOn, [])
   return (

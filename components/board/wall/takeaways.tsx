@@ -13,8 +13,7 @@ const maxTakeaways = 2
 const debounceMs = 300
 
 /**
- * Returns the board view from which the projector reads notes. The projector's public stream omits private notes, so
- * those are fetched with the browser's own session, usually the moderator's. Null until that response arrives.
+ * The projector's public stream omits private notes, so this fetches them with the browser's session. Null at first.
  */
 export function useBoardViewWithNotes(): BoardView | null {
   const { boardId } = useBoardLive()

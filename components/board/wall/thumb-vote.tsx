@@ -18,7 +18,6 @@ import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 
-/** The full-screen thumb vote on the projector: the question and the three choices, then the result with the counts. */
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
   const result = useBoard(({ view }) => (round.open ? null : thumbVoteResultText(round, view)))
   const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbRuleText(view)}`)

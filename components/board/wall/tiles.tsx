@@ -93,7 +93,6 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
   )
 }
 
-/** A table's thumb vote, then its result. */
 function TableTileThumbVote({ current, round }: { current: Current; round: RoundView }): ReactNode {
   const { open, outcome, actsAt, tally, headCount } = round
   const seconds = useSecondsUntil(open ? round.endsAt : null)

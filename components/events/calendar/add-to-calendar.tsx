@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import type { AddToCalendarLinks } from '#lib/events/queries-calendar'
 
-/** Links that add an event to the guest's own calendar. */
 export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
   return (
     <>

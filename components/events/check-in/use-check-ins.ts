@@ -61,10 +61,7 @@ type CheckInState = {
   add: (who: Omit<WalkInInput, 'id'>) => string
 }
 
-/**
- * The guest list for check-in. Check-ins are queued in localStorage until the server has saved them, so they survive a
- * lost connection or an expired session.
- */
+/** Check-ins wait in localStorage until they are saved, so they survive a lost connection or an expired session. */
 export function useCheckIns(eventId: string, initialGuests: readonly CheckInGuest[]): CheckInState {
   const key = `door ${eventId}`
   const [guests, setGuests] = useState(initialGuests)

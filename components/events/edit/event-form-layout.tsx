@@ -19,7 +19,6 @@ const hiddenFieldNames =
     ' ',
   )
 
-/** The layout of the event and series forms: the main fields, and a sidebar with the cover and collapsed options. */
 export function EventFormLayout({
   fields,
   extras,

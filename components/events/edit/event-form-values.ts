@@ -14,7 +14,6 @@ type EventAndSeriesFields = Pick<
   'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'
 >
 
-/** The values that the forms of an event and of a series share. */
 export function commonEventFormValuesOf(saved: EventAndSeriesFields & EventSettings): FormValues {
   return {
     id: saved.id,
@@ -37,9 +36,7 @@ function toFormFieldString(value: string | number | boolean | null | undefined):
   return String(value ?? '')
 }
 
-/**
- * The form value of `separateSeats`. Defaults to "yes" for a non-hybrid event, in case the organizer makes it hybrid.
- */
+/** Defaults to "yes" for a non-hybrid event, in case the organizer makes it hybrid. */
 const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
   separate || mode !== 'hybrid' ? 'yes' : 'no'
 

@@ -12,16 +12,12 @@ import { PictureFields } from './picture-fields.tsx'
 import { QuestionRows } from './question-rows.tsx'
 import { SelectField } from './select-field.tsx'
 
-/** Joins the non-empty parts with commas, and capitalizes the result. */
 function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {
   const text = parts.filter(Boolean).join(', ') || none
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
-/**
- * The collapsed sections with options that most events don't need. The form must have the class `group/event`.
- * @param live - the form's current values, for the sections' summaries
- */
+/** The form must have the class `group/event`. `live` has its current values, for the sections' summaries. */
 export function EventOptions({
   fields,
   live,

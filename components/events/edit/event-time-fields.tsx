@@ -73,7 +73,6 @@ export function EventTimeFields({
   )
 }
 
-/** The hint next to the end time: the event ends on the next day if the end is before the start. */
 export function endTimeHintOf({
   date,
   startTime,

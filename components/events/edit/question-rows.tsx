@@ -4,10 +4,7 @@ import { questionSlots } from '#lib/events/rules-questions'
 import type { EventFormFields } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
-/**
- * Fields for the RSVP questions, starting at question number `slot`. Each blank row is a nested `<details>`, so adding
- * a question needs no JavaScript.
- */
+/** Starts at question number `slot`. Blank rows are nested `<details>`, so adding a question needs no JavaScript. */
 export function QuestionRows({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields

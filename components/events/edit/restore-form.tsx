@@ -8,7 +8,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { ConfirmChange } from './confirm-change.tsx'
 
-/** The form that restores a canceled event. It lists the consequences above its button. */
 export function RestoreEventForm({
   action,
   eventId,

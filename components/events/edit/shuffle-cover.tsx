@@ -7,10 +7,7 @@ import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
 import type { EventFormFields } from './form-fields.ts'
 
-/**
- * An event's generated cover, with a button that picks a new seed for the form to save. Without JavaScript, the button
- * is a checkbox.
- */
+/** Picks a new seed for the generated cover, which the form saves. Without JavaScript, the button is a checkbox. */
 export function ShuffleCover({
   cover,
   fields: { field, typed },

@@ -18,10 +18,7 @@ export function countSeatedPeople(parties: readonly Party[]): number {
   return parties.filter(({ state }) => state === 'going').reduce((sum, { people }) => sum + people, 0)
 }
 
-/**
- * Returns a phrase such as "12 people going and 3 on the waitlist", or null for no guests. Callers must not append a
- * verb, since the phrase may be singular or plural.
- */
+/** Such as "12 people going and 3 on the waitlist", or null. Don't append a verb: it may be singular or plural. */
 export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): string | null {
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
     ([, count]) => count > 0,

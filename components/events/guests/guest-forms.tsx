@@ -9,7 +9,6 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 
-/** The form with which an organizer adds a guest. */
 export function AddGuestForm({
   action,
   eventId,
@@ -47,7 +46,6 @@ export function AddGuestForm({
   )
 }
 
-/** Asks for a reason before a guest is removed or declined. */
 export function RemoveGuestForm({
   who,
   action,

@@ -28,10 +28,7 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
   )
 }
 
-/**
- * Joins names as a list, each in a `<bdi>` to isolate its text direction. The children are spread to avoid keys, since
- * names can repeat.
- */
+/** Each name is in a `<bdi>` to isolate its direction. The children are spread to avoid keys, as names can repeat. */
 function joinNames(names: readonly string[]): ReactNode {
   const parts = listFormat.formatToParts(names)
   return createElement(

@@ -21,7 +21,6 @@ import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 
-/** One page of an event's guest list, as a table. */
 export function GuestTable({
   eventId,
   found,

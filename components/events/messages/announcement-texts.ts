@@ -2,12 +2,10 @@ import { formatDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { formatCount } from '#lib/wording'
 
-/** Formats a number of subscribers: "1 subscriber", "1,204 new subscribers". */
 export function subscriberCountText(count: number, which?: 'new'): string {
   return formatCount(count, which ? `${which} subscriber` : 'subscriber')
 }
 
-/** A sentence about the status of an event's invitation to subscribers. */
 export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {
   if (announcement.state === 'closed') return announcement.reason
   if (announcement.state === 'sent')

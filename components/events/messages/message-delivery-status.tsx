@@ -14,7 +14,6 @@ const deliveryStatusLabels = {
   dropped: 'Not needed anymore',
 } as const
 
-/** The delivery status of a message’s emails: totals, then each recipient with the reason for any failure. */
 export function MessageDeliveryStatus({
   eventId,
   id,

@@ -12,10 +12,7 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join online' }
 
-/**
- * The page behind a guest's personal link to the call. Email scanners open it too, so only its button opens the call
- * and records that the guest came.
- */
+/** A guest's personal link to the call. Email scanners open it too, so only its button joins and records attendance. */
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params

@@ -9,7 +9,6 @@ import { paths } from '#lib/paths'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { forgetMeBody } from '#lib/privacy/schema'
 
-/** Deletes the signed-in person's account. */
 export async function deleteMe(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, forgetMeBody, {
     command: deleteOwnAccount,

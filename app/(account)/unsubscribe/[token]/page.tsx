@@ -11,10 +11,7 @@ import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Unsubscribe' }
 
-/**
- * Unsubscribes with one button, without signing in. Opening the page changes nothing, because link scanners open it
- * too.
- */
+/** Needs no sign-in. Only the button unsubscribes, because link scanners open the page too. */
 export default async function UnsubscribePage({
   params,
   searchParams,

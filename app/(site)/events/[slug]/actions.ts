@@ -37,25 +37,19 @@ const rsvpForm = z.object({
   series: id.optional(),
 })
 
-/**
- * Gives a member a seat or a place on the waitlist. Depending on the checkboxes, also subscribes them to emails about
- * future events, and makes them a regular of the series.
- */
+/** Gives a member a seat or a waitlist place. Checkboxes can also subscribe them or make them a series regular. */
 export async function saveSeat(form: FormData): Promise<void> {
   await runRsvpCommand(form, 'yes', rsvpAsMember)
 }
 
-/** Cancels a member's RSVP. */
 export async function cancelSeat(form: FormData): Promise<void> {
   await runRsvpCommand(form, 'no', cancelRsvpAsMember)
 }
 
-/** Undoes a member's cancellation. */
 export async function undoCancel(form: FormData): Promise<void> {
   await runRsvpCommand(form, 'yes', undoCancelAsMember)
 }
 
-/** Publishes a draft event from its preview page. */
 export async function publishDraft(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ id }), {
     command: (actor, { id }) => publishEvent(actor, id),

@@ -53,7 +53,6 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   )
 }
 
-/** The topic from the query string, which prefills the form. */
 function topicFromQuery(given: string | string[] | undefined): string | undefined {
   return typeof given === 'string' ? given.slice(0, 140) : undefined
 }

@@ -4,7 +4,6 @@ import { toEventView } from '#lib/events/view'
 import { handle } from '#lib/http/handler/handle'
 import { fail, ok } from '#lib/result'
 
-/** One event, in the same format as in the list. */
 export const GET = handle(readEvent, async ({ actor, params }) => {
   const event = await getEvent(actor, params.slug)
   return event ? ok(toEventView(event)) : fail('not-found', 'no-such-event', 'We can’t find that event.')

@@ -6,7 +6,6 @@ import { registerRouteBypassingNext } from '#lib/http/server/direct-routes'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Saves an RSVP, using the token from an invitation email. */
 export const POST = handleForm(
   answerInvitation,
   { name: 'invitation', back: ({ token }) => paths.invitation(token), long: Object.keys(answers) },

@@ -4,7 +4,6 @@ import { confirmNotesRequest } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Confirms a request for an event's notes, using the token from the confirmation email. */
 export const POST = handleForm(
   confirmNotesLink,
   { name: 'notes-link', back: ({ token }) => paths.notesRequest(token) },

@@ -4,7 +4,6 @@ import { confirmOfferLink } from '#lib/people/api'
 import { confirmOffer } from '#lib/people/offers/commands'
 import { ok } from '#lib/result'
 
-/** Confirms an offer to help, speak or host, using the token from the confirmation email. */
 export const POST = handleForm(
   confirmOfferLink,
   { name: 'offer-link', back: ({ token }) => paths.offer(token) },

@@ -3,7 +3,6 @@ import { runActionAs } from '#lib/http/run-action'
 import { createResource } from '#lib/resources/api'
 import { addResource } from '#lib/resources/commands-resources'
 
-/** Adds a resource. */
 export const POST = handle(createResource, ({ actor, body }) =>
   runActionAs(actor, (organizer) => addResource(organizer, body)),
 )

@@ -4,10 +4,8 @@ import { changeSubscribers, listSubscribers } from '#lib/people/api-subscribers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
 
-/** A page of subscribers, for organizers. */
 export const GET = handle(listSubscribers, ({ actor, query }) => getSubscribers(actor, query))
 
-/** Removes a subscriber. */
 export const POST = handle(changeSubscribers, ({ actor, body }) =>
   runActionAs(actor, (organizer) => removeSubscriber(organizer, body.id)),
 )

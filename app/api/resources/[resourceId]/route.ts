@@ -2,5 +2,4 @@ import { handle } from '#lib/http/handler/handle'
 import { readResource } from '#lib/resources/api'
 import { getResourceById } from '#lib/resources/queries-library'
 
-/** One resource. */
 export const GET = handle(readResource, ({ actor, params }) => getResourceById(actor, params.resourceId))

@@ -7,7 +7,6 @@ import { runActionAs } from '#lib/http/run-action'
 /** A series with its upcoming dates, for organizers. */
 export const GET = handle(readSeries, ({ actor, params }) => getEditableSeries(actor, params.seriesId))
 
-/** Replaces the fields of a series. */
 export const POST = handle(
   editSeries,
   ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...series } }) =>

@@ -3,7 +3,6 @@ import { previewSeriesEdit } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** Previews the effects of saving a series. */
 export const POST = handle(previewSeries, ({ actor, body: { id = null, ...series } }) =>
   runActionAs(actor, (organizer) => previewSeriesEdit(organizer, id, series)),
 )

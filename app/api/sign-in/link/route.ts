@@ -7,7 +7,6 @@ import { signInWithLink } from '#lib/people/api'
 import { signInByLink } from '#lib/people/commands'
 import { ok } from '#lib/result'
 
-/** Signs in with a mailed link. */
 export const POST = handleForm(
   signInWithLink,
   {

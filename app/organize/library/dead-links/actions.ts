@@ -7,7 +7,6 @@ import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
 
-/** Starts or stops the check for dead links. */
 export async function switchCheck(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ to: z.string().default('') }), {
     command: (actor, { to }) => (to === 'start' ? startLinkCheck : stopLinkCheck)(actor),

@@ -27,7 +27,6 @@ import {
 import type { Result } from '#lib/result'
 import { id } from '#lib/text'
 
-/** Runs a command with the values of a form, and shows the offer again. */
 async function runOfferCommand<Input extends { id: string }>(
   form: FormData,
   schema: z.ZodType<Input>,
@@ -81,7 +80,6 @@ export async function note(_before: FormState, form: FormData): Promise<FormStat
   return runOfferCommand(form, offerNote, addOfferNote, () => 'saved')
 }
 
-/** Deletes a note. */
 export async function deleteNote(_before: FormState, form: FormData): Promise<FormState> {
   return runOfferCommand(form, offerNoteId, deleteOfferNote, () => 'note-deleted')
 }

@@ -130,7 +130,6 @@ export default async function OrganizeOfferPage({
   )
 }
 
-/** The options for the event field: upcoming events, and the one that is chosen now. */
 async function eventSelectOptionsOf(
   actor: Actor,
   chosen: OfferView['event'],

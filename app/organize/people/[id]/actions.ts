@@ -34,7 +34,6 @@ export async function changeName(_before: FormState, form: FormData): Promise<Fo
   })
 }
 
-/** Replaces a person's tags. */
 export async function changeTags(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, tagsBody, {
     command: setTags,

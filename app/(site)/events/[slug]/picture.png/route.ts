@@ -10,7 +10,6 @@ import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 
-/** An event's link preview image, which other sites show. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const parsed = slugParams.safeParse(await params)

@@ -11,7 +11,6 @@ import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
 
-/** The link preview image of published notes, which other sites show. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const parsed = slugParams.safeParse(await params)

@@ -80,7 +80,6 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   )
 })
 
-/** The person's profile from the provider, or an error. */
 async function readProviderProfile(
   provider: SignInProvider,
   query: Record<string, string | undefined>,

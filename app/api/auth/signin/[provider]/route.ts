@@ -6,7 +6,6 @@ import { startProviderSignIn } from '#lib/people/api'
 import { providerUnreachableError } from '#lib/people/rules-sign-in-providers'
 import { fail, ok } from '#lib/result'
 
-/** Starts an OAuth sign-in by redirecting to the provider. */
 export const POST = handleForm(
   startProviderSignIn,
   { name: 'sign-in', back: (_params, { to }) => paths.signIn(to) },

@@ -19,8 +19,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   if (guests && !guests.ok) return guests
   let isNewParticipant = false
   try {
-    // After too many wrong join codes, the code is ignored. Existing participants, and boards that need no code, are
-    // not affected.
+    // After too many wrong join codes, the code is ignored. That affects only newcomers to boards that need a code.
     const { code, ...name } = body
     const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
     const claim = await readSessionAndGuestCookies(cookies, boardId)

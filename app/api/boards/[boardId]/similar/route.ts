@@ -4,7 +4,6 @@ import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { findSimilarTopics } from '#lib/notes/api'
 import { getSimilarTopics } from '#lib/notes/queries-similar'
 
-/** Topics and notes similar to a topic that someone is typing. */
 export const GET = handle(findSimilarTopics, async ({ actor, request, address, params: { boardId }, query }) => {
   const { sessionId, guest } = await readSessionAndGuestCookies(request.headers.get('cookie'), boardId)
   const limited = await limitTypeaheadRequests(sessionId ?? guest, address)

@@ -9,10 +9,7 @@ import { streamConnectionOf } from '#lib/http/stream-connection'
 
 export const dynamic = 'force-dynamic'
 
-/**
- * The live board as Server-Sent Events (lib/board/live/frames.ts). `?since=` or Last-Event-ID resumes after the frame
- * with that id.
- */
+/** Server-Sent Events (lib/board/live/frames.ts). `?since=` or Last-Event-ID resumes after the frame with that id. */
 export const GET = handle(watchBoard, async ({ request, params, query, address }) => {
   const cookies = request.headers.get('cookie')
   const headers = new Headers({
@@ -20,8 +17,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     'cache-control': 'no-cache, no-transform',
     'x-accel-buffering': 'no',
   })
-  // Sets the browser's cookie now, so that a guest can be recognized if the response to joining is lost (see
-  // joinBoard).
+  // Sets the cookie now, so that a guest is recognized even if the response to joining is lost (see joinBoard).
   const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
   if (request.method === 'HEAD') return new Response(null, { headers })

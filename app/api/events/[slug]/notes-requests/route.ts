@@ -5,10 +5,7 @@ import { requestNotesByEmail } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/**
- * Requests an event's notes by email. Takes effect only once the emailed link is confirmed. The response never reveals
- * whether the address is known (rule 4).
- */
+/** Takes effect once the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
 export const POST = handleForm(
   askForNotes,
   { name: 'notes-request', back: ({ slug }) => paths.askForNotes(slug) },

@@ -9,7 +9,6 @@ import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 import { ok, type Result } from '#lib/result'
 
-/** The roles at an event: those that are open, and those that are taken. */
 export const GET = handle(readRoles, async ({ actor, params }) => {
   const event = await getEvent(actor, params.slug)
   return event ? ok({ roles: await getEventRoles(actor, event.id) }) : noSuchEvent()

@@ -6,10 +6,7 @@ import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/**
- * Requests an RSVP by email. Takes effect only once the emailed link is confirmed. The response never reveals whether
- * the address is known (rule 4).
- */
+/** Takes effect once the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
 export const POST = handleForm(
   askForSeat,
   { name: 'rsvp', back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },

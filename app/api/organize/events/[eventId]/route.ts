@@ -4,10 +4,8 @@ import { getEditableEvent } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** An event with all its editable fields, for organizers. */
 export const GET = handle(readWrittenEvent, ({ actor, params }) => getEditableEvent(actor, params.eventId))
 
-/** Replaces the fields of an event. */
 export const POST = handle(
   editEvent,
   ({ actor, params, body: { revision, emailGuests, emailInvited, note, samePlace, ...event } }) =>

@@ -3,7 +3,6 @@ import { runActionAs } from '#lib/http/run-action'
 import { editResource } from '#lib/resources/api'
 import * as commands from '#lib/resources/commands-resources'
 
-/** Replaces the fields of a resource. */
 export const POST = handle(editResource, ({ actor, params, body: { revision, ...resource } }) =>
   runActionAs(actor, (organizer) => commands.editResource(organizer, params.resourceId, resource, revision)),
 )

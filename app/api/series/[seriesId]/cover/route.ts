@@ -3,7 +3,6 @@ import { runCoverAction } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** Saves or removes the cover picture of a series. */
 export const POST = handle(changeSeriesCover, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) => runCoverAction(organizer, { of: 'series', id: params.seriesId }, body)),
 )

@@ -3,7 +3,6 @@ import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** Skips a date of a series, or restores it. */
 export const POST = handle(changeSeriesDate, ({ actor, params, body: { date, action } }) => {
   const command = action === 'skip' ? skipSeriesDate : restoreSeriesDate
   return runActionAs(actor, (organizer) => command(organizer, params.seriesId, date))

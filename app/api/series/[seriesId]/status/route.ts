@@ -3,7 +3,6 @@ import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** Ends or deletes a series. */
 export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, body }) =>
   runActionAs(actor, (organizer) =>
     body.action === 'end' ? endSeries(organizer, seriesId, body) : deleteSeries(organizer, seriesId),

@@ -13,9 +13,7 @@ import { tick } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: check-in', robots: { index: false } }
 
-/**
- * The check-in page. A guest's QR code opens it with `?guest=`; the guest is checked in only when a button is pressed.
- */
+/** A guest's QR code opens this page with `?guest=`. Only pressing a button checks the guest in. */
 export default async function DoorPage({
   params,
   searchParams,

@@ -20,10 +20,7 @@ import { id, revisionNumber } from '#lib/text'
 
 const eventRevisionForm = z.object({ id, revision: revisionNumber })
 
-/**
- * Saves an edited event. If someone else saved in the meantime, returns the form with their changes merged in. An edit
- * that affects people is saved only after the organizer has seen its consequences.
- */
+/** On a conflict, returns the merged form. An edit that affects people waits until the organizer has seen how. */
 export async function saveEvent(_before: FormState, form: FormData): Promise<FormState> {
   const read = await readEventForm(form, formValues(form))
   if (read.failure) return read

@@ -41,7 +41,6 @@ export default async function EditEventPage({
   )
 }
 
-/** The hint beside the button that says what saving will do. */
 function saveButtonHintOf(event: ManagedEvent, past: boolean): string {
   if (event.status === 'draft') return 'It stays a draft.'
   if (past) return 'This event is over, so no one gets an email.'

@@ -16,7 +16,6 @@ import { revisionNumber } from '#lib/text'
 
 const resourceIdForm = z.object({ id: z.string().default('') })
 
-/** Adds or changes a resource. */
 export async function writeResource(_before: FormState, form: FormData): Promise<FormState> {
   const { id = '', revision } = formValues(form)
   return runForm(form, resourceBody, {

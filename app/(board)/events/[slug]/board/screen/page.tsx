@@ -19,10 +19,7 @@ export const metadata: Metadata = { title: 'Big screen', robots: { index: false 
 
 type Props = PageProps<'/events/[slug]/board/screen'>
 
-/**
- * The wall: the board for a projector. `?table=2` shows only that table. It always shows the public view, even to a
- * moderator.
- */
+/** The wall: the board for a projector. Always the public view, even for a moderator. `?table=2` shows one table. */
 export default async function WallScreenPage({ params, searchParams }: Props): Promise<ReactNode> {
   const visitor = { kind: 'visitor' } as const
   const { slug: asked } = await params

@@ -6,7 +6,6 @@ import { runActionAs } from '#lib/http/run-action'
 import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
 import { ok } from '#lib/result'
 
-/** The email that announces an event, and whether it was sent. */
 export const GET = handle(readAnnouncement, async ({ actor, params }) => {
   const found = await getAnnouncement(actor, params.eventId, teaserMailBlocks)
   if (!found.ok) return found
@@ -14,7 +13,6 @@ export const GET = handle(readAnnouncement, async ({ actor, params }) => {
   return ok({ ...found.value.announcement, email: { subject, text, html }, topics: found.value.topics })
 })
 
-/** Announces an event to subscribers. */
 export const POST = handle(sendAnnouncement, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) => announceEvent(organizer, params.eventId, body)),
 )

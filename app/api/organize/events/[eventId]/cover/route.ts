@@ -3,7 +3,6 @@ import { runCoverAction, shuffleCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** Saves, removes or shuffles the cover of an event. */
 export const POST = handle(changeEventCover, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) =>
     body.action === 'shuffle'

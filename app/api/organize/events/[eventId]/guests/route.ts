@@ -7,7 +7,6 @@ import { runActionAs } from '#lib/http/run-action'
 /** The guest list. Organizers get it with email addresses, the event's moderators without. */
 export const GET = handle(listEventGuests, ({ actor, params }) => getGuestList(actor, params.eventId))
 
-/** Adds, approves, seats or removes a guest. */
 export const POST = handle(changeEventGuests, ({ actor, params: { eventId }, body }) =>
   runActionAs(actor, (organizer) =>
     body.action === 'add'

@@ -23,7 +23,6 @@ function runNotesAction(actor: Actor, eventId: string, input: NotesAction): Prom
   return input.action === 'publish' ? publishNotes(actor, eventId, input) : saveNotes(actor, eventId, input)
 }
 
-/** Creates, saves, publishes or unpublishes an event's notes. */
 export const POST = handle(changeNotes, ({ actor, params, body }) =>
   runActionAs(actor, (editor) => runNotesAction(editor, params.eventId, body)),
 )

@@ -3,10 +3,8 @@ import { getEditablePlace, saveVenueFromApi } from '#lib/events/venue'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** The place of an event with directions, door code and photo. */
 export const GET = handle(readPlace, ({ actor, params }) => getEditablePlace(actor, params.eventId))
 
-/** Saves directions, door code and photo. */
 export const POST = handle(changePlace, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) => saveVenueFromApi(organizer, params.eventId, body)),
 )

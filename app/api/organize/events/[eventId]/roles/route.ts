@@ -18,7 +18,6 @@ function runRoleAction(actor: Actor, eventId: string, input: RoleAction): Promis
     : withdrawModeratorInvitation(actor, eventId, input.email)
 }
 
-/** Gives someone a role, takes it back, or withdraws an invitation. */
 export const POST = handle(changeEventRoles, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) => runRoleAction(organizer, params.eventId, body)),
 )

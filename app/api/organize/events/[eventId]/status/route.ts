@@ -15,7 +15,6 @@ function runStatusAction(actor: Actor, eventId: string, input: EventStatusAction
     : restoreEvent(actor, eventId, input)
 }
 
-/** Publishes, unpublishes, cancels, restores or deletes an event. */
 export const POST = handle(changeEventStatus, async ({ actor, params, body }) => {
   const done = await runActionAs(actor, (organizer) => runStatusAction(organizer, params.eventId, body))
   return done.ok ? ok(null) : done

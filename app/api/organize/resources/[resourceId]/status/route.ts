@@ -3,7 +3,6 @@ import { runActionAs } from '#lib/http/run-action'
 import { changeResourceStatus } from '#lib/resources/api'
 import { mergeResource, removeResource } from '#lib/resources/commands-resources'
 
-/** Deletes a resource, or merges it into another one. */
 export const POST = handle(changeResourceStatus, ({ actor, params: { resourceId }, body }) =>
   runActionAs(actor, (organizer) =>
     body.action === 'merge' ? mergeResource(organizer, resourceId, body.into) : removeResource(organizer, resourceId),

@@ -4,7 +4,6 @@ import { getMessageForApi } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
-/** A message to guests, with its rendered email and each recipient's delivery status. */
 export const GET = handle(readMessage, ({ actor, params, query }) => getMessageForApi(actor, params, query.page))
 
 /** Saves a message to guests, sends a test of it, sends it, or cancels its scheduled sending. */
