@@ -3,9 +3,7 @@ import writeExcelFile from 'write-excel-file/node'
 // Excel files are offered besides CSV, because Excel splits CSV rows at the system's list separator, a semicolon in
 // many countries, and turns names like "March 5" into dates. A workbook opens the same everywhere.
 
-/**
- * Removes characters that XML forbids, and escapes text such as `_x000D_`, which Excel would read as a character code.
- */
+/** Removes what XML forbids, and escapes text such as `_x000D_`, which Excel would read as a character code. */
 function escapeCellText(text: string): string {
   const valid = text.replace(/[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, '')
   return valid.replace(/_(?=x[0-9A-Fa-f]{4}_)/g, '_x005F_')

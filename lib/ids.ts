@@ -7,9 +7,7 @@ export function newId(): string {
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`
 }
 
-/**
- * Whether the text is a UUID in its canonical form. Check this before querying a uuid column, which rejects other text.
- */
+/** Accepts only canonical UUIDs. Check this before querying a uuid column, which rejects other text. */
 export function isId(text: string): boolean {
   return /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i.test(text)
 }
@@ -17,10 +15,7 @@ export function isId(text: string): boolean {
 /** Digits and capitals that neither look nor sound alike: Crockford's base 32 without 0 and 1. */
 export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
-/**
- * A code of six characters that is easy to read aloud or to copy from a screen. 29 bits are enough for a URL, but not for a
- * secret.
- */
+/** Six characters that are easy to read aloud or copy. Their 29 bits are enough for a URL, but not for a secret. */
 export function newShortCode(): string {
   // Skips bytes from 240 (8 times the alphabet's 30) up, which would make some characters more likely than others.
   const unbiased: number[] = []

@@ -31,7 +31,6 @@ export async function markNextGuestsThanked(
     RETURNING r."id" AS "rsvpId", due."email"`
 }
 
-/** How many guests would get the thank-you email. */
 export async function countUnthankedGuests(eventId: string): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`SELECT count(*)::int AS count FROM ${unthanked(eventId)}`
   return rows[0]?.count ?? 0
@@ -44,7 +43,6 @@ export const waitingForNotes = Prisma.sql`(SELECT count(DISTINCT q."email")::int
 /** SQL for whether the email with the notes of the event `e` is scheduled or going out. */
 export const notesAreQueued = Prisma.sql`EXISTS (SELECT FROM graphile_worker.jobs j WHERE j."key" = 'thanks:' || e."id")`
 
-/** Counts who still waits for an event's notes email; null if there is no such event. */
 export async function readNotesEmailBacklog(eventId: string): Promise<PendingThanks | null> {
   const [row] = await db().$queryRaw<Omit<PendingThanks, 'guests'>[]>`
     SELECT ${waitingForNotes} AS "asked", ${notesAreQueued} AS "isQueued" FROM "Event" e WHERE e."id" = ${eventId}::uuid`
@@ -64,12 +62,10 @@ export async function markGuestUnthanked(tx: Tx, rsvpId: string): Promise<void> 
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }
 
-/** An RSVP with its person and event, for feedback. */
 export async function findGuest(tx: Tx, rsvpId: string) {
   return tx.rsvp.findUnique({ where: { id: rsvpId }, include: { person: true, event: true } })
 }
 
-/** Saves a guest’s rating of the event. */
 export async function saveRating(tx: Tx, rsvpId: string, rating: number): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { rating } })
 }

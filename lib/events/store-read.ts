@@ -48,7 +48,6 @@ type PageRow = ViewRow & {
   regular: boolean
 }
 
-/** SQL: the RSVP deadline of event `e`; null if it has none. */
 const rsvpsUntil = Prisma.sql`e."startsAt" - make_interval(hours => e."rsvpHours")`
 
 const settingColumns = Prisma.raw(publicSettings.map((name) => `e."${name}"`).join(', '))
@@ -153,7 +152,6 @@ export async function readMeetingLink(
   })
 }
 
-/** In SQL: the event `e` is upcoming or running. */
 export const isUpcoming: Prisma.Sql = Prisma.sql`(e."overAt" > clock_timestamp())`
 
 type EventFilter = { ahead: boolean | null; drafts: boolean; among?: ReadonlySet<string> | undefined }
@@ -186,7 +184,6 @@ export async function listTitlesStartingWith(beginning: string, tx: Tx = db()): 
   return (await tx.event.findMany({ where, select: { title: true } })).map(({ title }) => title)
 }
 
-/** The total number of events that match a filter of `listEvents`, for pagination. */
 export async function countEvents(filter: EventFilter): Promise<number> {
   const [count] = await db().$queryRaw<{ total: number }[]>`
     SELECT count(*)::int AS "total" FROM "Event" e WHERE ${eventFilterToSql(filter)}`
@@ -256,7 +253,7 @@ export async function readEventById(id: string): Promise<EventPageView | null> {
   return row ? toEventPageView(row) : null
 }
 
-/** The next published event, or the one that is running; null if there is none. */
+/** The next published event, or the one that is running. */
 export async function readNextEvent(personId: string | null): Promise<EventPageView | null> {
   const [row] = await db().$queryRaw<PageRow[]>`
     ${prepared} SELECT ${pageColumns(personId)} WHERE e."status" = 'published' AND ${isUpcoming}
@@ -308,7 +305,6 @@ export async function readEventStats(eventId: string): Promise<EventStats> {
   return stats ?? { parties: [], came: null, boardIsClosed: false }
 }
 
-/** An event’s moderators, sorted by name. */
 export async function listModerators(eventId: string): Promise<{ id: string; name: string }[]> {
   return db().person.findMany({
     where: { moderates: { some: { eventId } } },

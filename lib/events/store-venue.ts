@@ -1,7 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Venue } from './schema-venue.ts'
 
-/** A place's directions and door code; null if none were saved. */
 export async function readVenue(place: string): Promise<Venue | null> {
   return db().venue.findUnique({ where: { place }, select: { directions: true, doorCode: true, revision: true } })
 }

@@ -10,10 +10,7 @@ import type { EventMode, SeatMode } from './schema.ts'
 import type { EventSettings } from './schema-settings.ts'
 import { isSlugFree } from './store-slugs.ts'
 
-/**
- * Locks an event until commit, then reads its seats, its waitlist and the database’s time. Null if there is no such
- * event.
- */
+/** Locks the event until commit, then reads its seats, its waitlist and the database’s time. */
 export async function lockSeats(tx: Tx, eventId: string): Promise<Seats | null> {
   const [event] = await tx.$queryRaw<Event[]>`SELECT * FROM "Event" WHERE "id" = ${eventId}::uuid FOR NO KEY UPDATE`
   return event ? querySeatsAndWaitlist(tx, event) : null
@@ -28,9 +25,7 @@ export async function readSeats(tx: Tx, eventId: string): Promise<Seats | null> 
 /** An event's seats at the database's time `now`. `queueEnd` is a `queuedAt` time after everyone on the waitlist. */
 export type Seats = { event: Event; plan: SeatPlan; now: Date; queueEnd: Date }
 
-/**
- * The result of the query for an event's seats. `walkIns` counts people who came without an RSVP, who take seats too.
- */
+/** `walkIns` counts people who came without an RSVP. They take seats too. */
 type SeatRows = {
   now: Date
   walkIns: number
@@ -85,12 +80,10 @@ function seatOccupancyOf(event: Event, { going, waiting, walkIns }: SeatRows): S
   return { status, startsAt, overAt, pools, queue, unapproved: waiting.length - approved.length }
 }
 
-/** A person’s RSVP to an event; null if there is none. */
 export async function findRsvp(tx: Tx, eventId: string, personId: string): Promise<Rsvp | null> {
   return tx.rsvp.findUnique({ where: { eventId_personId: { eventId, personId } } })
 }
 
-/** The RSVPs of these people to an event. */
 export async function findRsvps(tx: Tx, eventId: string, personIds: string[]): Promise<Rsvp[]> {
   return tx.rsvp.findMany({ where: { eventId, personId: { in: personIds } } })
 }
@@ -111,7 +104,6 @@ export type NewRsvp = {
   now: Date
 }
 
-/** Creates RSVPs in one statement. */
 export async function createRsvps(tx: Tx, rsvps: readonly NewRsvp[]): Promise<void> {
   const data = rsvps.map(({ now, queuedAt = now, answers = [], ...row }) => ({
     ...row,
@@ -149,14 +141,10 @@ export async function createEvent(tx: Tx, event: NewEvent): Promise<boolean> {
   return (await isSlugFree(tx, event.slug, event.id)) && createEvents(tx, [event])
 }
 
-/**
- * An event to insert with its final status, such as `published`, rather than as a draft. Inserting triggers no webhook.
- */
+/** An event to insert with its final status, rather than as a draft. Inserting triggers no webhook. */
 export type CompleteEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
 
-/**
- * Creates events in one statement. Returns false if a slug or id is taken. The caller must check `FormerSlug` itself.
- */
+/** Returns false if a slug or id is taken. The caller must check `FormerSlug` itself. */
 export async function createEvents(tx: Tx, events: readonly CompleteEvent[]): Promise<boolean> {
   const data = events.map((event) => ({ ...event, summaryTree: json(event.summaryTree) }))
   return (await tx.event.createMany({ data, skipDuplicates: true })).count === events.length
@@ -194,15 +182,11 @@ export async function findEventBySlug(slug: string): Promise<Event | null> {
   return (await db().formerSlug.findUnique({ where: { slug }, select: { event: true } }))?.event ?? null
 }
 
-/** The event with this id; null if there is none. */
 export async function findEvent(id: string): Promise<Event | null> {
   return db().event.findUnique({ where: { id } })
 }
 
-/**
- * An RSVP with its person, and its event as this guest attends it, for emails. An online event has no place, even if its row
- * still holds one.
- */
+/** The event is as this guest attends it: an online event has no place, even if its row still holds one. */
 export async function findRsvpForMail(id: string, to: string) {
   const where = { id, person: { email: to } }
   const rsvp = await db().rsvp.findUnique({ where, include: { person: true, event: true } })
@@ -211,7 +195,6 @@ export async function findRsvpForMail(id: string, to: string) {
   return { ...rsvp, event: { ...event, place: event.mode === 'online' ? null : event.place } }
 }
 
-/** A person’s RSVP to an event, with the person; null if there is none. */
 export async function findRsvpWithPerson(eventId: string, personId: string) {
   return db().rsvp.findUnique({ where: { eventId_personId: { eventId, personId } }, include: { person: true } })
 }

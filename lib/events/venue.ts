@@ -20,10 +20,7 @@ import type { EventAccess, PlaceInput, Venue, VenueInput } from './schema-venue.
 import { findEvent } from './store.ts'
 import { readVenue, saveVenueRow } from './store-venue.ts'
 
-/**
- * Saves the directions, door code and photo of an event's place. They apply to all events at that place.
- * @param upload - a new photo; empty to keep the current one
- */
+/** The details apply to all events at this place. An empty `upload` keeps the current photo. */
 export async function saveVenue(
   actor: Actor,
   input: VenueInput,
@@ -53,9 +50,7 @@ export async function saveVenue(
   })
 }
 
-/**
- * Saves the details of an event's place, for the API. An unchanged photo keeps its alt text unless a new one is sent.
- */
+/** An unchanged photo keeps its alt text unless a new one is sent. */
 export async function saveVenueFromApi(
   actor: Actor,
   id: string,
@@ -67,7 +62,6 @@ export async function saveVenueFromApi(
   return saveVenue(actor, { ...place, id, alt: place.alt ?? photo?.alt }, upload)
 }
 
-/** A change to a place's photo: a new picture, its removal, or only new alt text. */
 type PhotoChange = { picture: NewPicture | 'none' | 'same'; alt: string }
 
 async function preparePhotoChange(
@@ -104,7 +98,6 @@ export async function getVenue(actor: Actor, place: string): Promise<Venue | nul
 /** An event's place as the API returns it. Unknown details are blank. */
 export type EditablePlace = Venue & { place: string | null; photo: PictureView | null }
 
-/** The place of an event with directions, door code and photo, for the API. */
 export async function getEditablePlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const event = isId(eventId) ? await findEvent(eventId) : null
@@ -119,10 +112,7 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
   return actor.kind === 'member' ? readMeetingLinkAndDoorCode(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 
-/**
- * How to join online, and the door code, for a seated guest identified by an RSVP link. `joinUrl` is their personal
- * link.
- */
+/** Only for a guest with a seat. `joinUrl` is their personal link. */
 export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readMeetingLinkAndDoorCode(link.event.id, link.personId)

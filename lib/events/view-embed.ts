@@ -49,10 +49,7 @@ function renderEventListItem(event: EventView, { hourCycle }: Site, siteUrl: str
 <small>${escapeHtml(time)}<bdi>${escapeHtml(formatShortPlace(event))}</bdi></small></div></a></li>`
 }
 
-/**
- * The HTML of `/embed`, which lists upcoming events in an iframe. Its links open in a new tab, since no other page may
- * be framed. `theme` is "dark" or "auto"; any other value means light.
- */
+/** Links open in a new tab, since no other page may be framed. Any `theme` but "dark" or "auto" means light. */
 export function renderEmbedPage(
   site: Site,
   events: readonly EventView[],

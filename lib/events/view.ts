@@ -20,12 +20,10 @@ export type EventsPage = { events: EventView[]; page: number; pages: number; tot
 /** The position of an event in the API’s list, after which the next page starts. */
 export type EventCursor = { startsAt: string; id: string }
 
-/** A cursor as text, for the `next` field of the API. */
 export function formatCursor({ startsAt, id }: { startsAt: Date; id: string }): string {
   return `${startsAt.toISOString()}_${id}`
 }
 
-/** The viewer's own RSVP. */
 export type MyRsvp = {
   state: RsvpState
   /** The position on the waitlist, from 1; null if the viewer isn't on it. */
@@ -41,23 +39,19 @@ export type MyRsvp = {
   offeredUntil: string | null
 }
 
-/** An event on its own page, with the viewer’s RSVP. */
 export type EventPageView = EventView & {
   summary: string
   summaryTree: Root
   /** Null unless the event is canceled. */
   cancelReason: string | null
   mine: MyRsvp | null
-  /** The questions for guests. */
   questions: Question[]
-  /** Whether the deadline for RSVPs has passed. */
   rsvpsClosed: boolean
   moderates: boolean
   /** The event's series, and whether the viewer is one of its regulars. Null for a single event. */
   series: { id: string; regular: boolean } | null
 }
 
-/** Whether the event is over. */
 export function isPast(event: { overAt: string }, now: Date): boolean {
   return new Date(event.overAt) <= now
 }
@@ -73,7 +67,6 @@ export function modeLabel(mode: EventMode): string {
   return mode === 'in-person' ? 'in person' : mode === 'online' ? 'online' : 'in person and online'
 }
 
-/** The labels of the two ways to attend an event with separate seats. */
 export const modeNames: Readonly<Record<SeatMode, string>> = { 'in-person': 'In person', online: 'Online' }
 
 /** The start of an event's description as plain text, for search engines and link previews. */
@@ -98,10 +91,7 @@ export function formatShortPlace({ mode, place }: { mode: EventMode; place: stri
   return mode === 'online' || !place ? 'Online' : `${place}, or online`
 }
 
-/**
- * An event's place as text, with a note that the meeting link comes by email, but never the link itself. If `going` is
- * true, the note is worded for a guest with a seat, who may already have the link.
- */
+/** Notes that the meeting link comes by email, but never shows it. `going` words the note for a guest with a seat. */
 export function placeLabel(
   event: { mode: EventMode; place: string | null; status: string },
   past: boolean,
@@ -115,7 +105,6 @@ export function placeLabel(
   return `${event.mode === 'online' ? 'Online' : `${place}, or online`}. ${link}`
 }
 
-/** Removes the fields that the API does not show. */
 export function toEventView(event: EventPageView): EventView {
   const {
     summary: _summary,

@@ -79,7 +79,6 @@ export async function getSubscribersCsv(actor: Actor): Promise<Result<string>> {
   return all.ok ? ok(subscribersCsv(all.value)) : all
 }
 
-/** The event of a board; null if there is none. */
 async function readEventOfBoard(
   tx: Tx,
   boardId: string,

@@ -3,7 +3,6 @@ import type { ManagedGuest } from '#lib/events/guests/view'
 import { type Answer, answerTo, hasWording, type Question } from '#lib/events/rules-questions'
 import { spreadsheetTime } from './rules-csv.ts'
 
-/** The spreadsheet label of each RSVP state. */
 export const rsvpStateLabels: Record<RsvpState, string> = {
   going: 'going',
   offered: 'offered',
@@ -94,7 +93,6 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
 /** Which columns to export. `short` omits redundant ones, for human readers; other programs rely on `all`. */
 export type GuestColumns = 'all' | 'short'
 
-/** The rows and columns of an exported guest list. */
 export function guestTable(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
   const rows = guestRows(list)
   const questions = [...questionColumns(list).keys()]

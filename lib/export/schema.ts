@@ -44,10 +44,8 @@ export const boardCopy = z
 export type BoardCopy = z.infer<typeof boardCopy>
 export type TopicCopy = BoardCopy['topics'][number]
 
-/** The media type of a workbook for Excel. */
 export const excelType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
-/** The format of an exported guest list. */
 export const guestsExportQuery = z.object({
   format: z.enum(['csv', 'xlsx'], 'Choose csv or xlsx.').default('csv'),
   columns: z.enum(['all', 'short'], 'Choose all or short.').default('all'),

@@ -17,10 +17,7 @@ const alertAfterMs = 5 * minute
 /** A problem counts as over once no server has seen it for this many ms. Each server can check only its own disk. */
 const recoveryMs = 15 * minute
 
-/**
- * Runs the health checks, and emails the organizers once about each lasting problem. Postpones that while email is
- * down.
- */
+/** Emails the organizers once about each lasting problem. Postpones that while email is down. */
 export async function alertOrganizers(now: Date): Promise<void> {
   const { facts } = await readHealthMeasurements(longHealthTimeoutMs, now)
   if (facts.database !== 'up') return

@@ -8,9 +8,7 @@ import { lowDiskThreshold } from './rules.ts'
 import { acquireBackupLease, releaseBackupLease } from './store.ts'
 
 const minute = 60_000
-/**
- * How long a worker's claim on the backup lasts, in ms. If it was killed, another worker takes over after this time.
- */
+/** How long a worker's claim on the backup lasts. If the worker was killed, another takes over after this time. */
 const claimMs = 60 * minute
 const retryMs = 5 * minute
 

@@ -31,10 +31,7 @@ function updateDatabasePoolMetrics({ pool: connections, poolWaiting }: Meters): 
   }
 }
 
-/**
- * Sets the health, job and email metrics from the database, because the worker may be another process. Omits job and
- * email counts while the database is down.
- */
+/** Reads the database, since the worker may be another process. Omits job and email counts during an outage. */
 async function updateHealthJobAndMailMetrics(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all
   const health = await runHealthChecks()

@@ -1,10 +1,7 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery'
 import { formatCount } from '#lib/wording'
 
-/**
- * The health checks, most urgent first. The health API, the metrics, the To do list and the alert email all use this
- * list.
- */
+/** Most urgent first. The health API, the metrics, the To do list and the alert email all use this list. */
 export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup'] as const
 export type CheckName = (typeof checkNames)[number]
 
@@ -140,7 +137,6 @@ function findMailOutage({ mailFailures: refusals, now }: HealthFacts): MailFailu
 
 const isBroadcastServerFailure = ({ setting }: MailFailureGroup) => setting === 'MAIL_BROADCAST_URL'
 
-/** Whether a worker runs and the main mail server works. */
 export function canEmailOrganizers(facts: HealthFacts): boolean {
   const outage = findMailOutage(facts)
   return facts.jobs?.worker === 'up' && (!outage || isBroadcastServerFailure(outage))

@@ -19,7 +19,6 @@ export type QueueRow = {
   sinceLastLock: number | null
 }
 
-/** Counts the live workers and the due jobs. Returns one row. */
 export function readQueueStats(): Promise<QueueRow[]> {
   // Every live worker, in any process, holds an advisory lock (lib/jobs/liveness.ts).
   return db().$queryRaw<QueueRow[]>`
@@ -63,10 +62,7 @@ export async function acquireBackupLease(now: Date, until: Date, latest: Date): 
   return claimed === 1
 }
 
-/**
- * Releases the claim that lasts until `until`, after a failed or aborted backup. Does nothing if `npm run backup` has
- * run since.
- */
+/** For a failed or aborted backup. Does nothing if `npm run backup` has run since the lease was taken. */
 export async function releaseBackupLease(until: Date, data: { dueAt: Date; error?: string }): Promise<void> {
   await db().backupState.updateMany({ where: { dueAt: until }, data })
 }
@@ -80,10 +76,7 @@ export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Da
   await tx.siteProblem.deleteMany({ where: { seenAt: { lt: goneSince } } })
 }
 
-/**
- * Marks a problem as reported to the organizers if it was found no later than `foundBy`. Returns true only the first
- * time.
- */
+/** Marks the problem only if it was found no later than `foundBy`. Returns true only the first time. */
 export async function markProblemReported(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
   const where = { name, toldAt: null, foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1

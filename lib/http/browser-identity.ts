@@ -7,10 +7,7 @@ export type Browser = { hash: string; cookie: string | null }
 const name = 'browser'
 const hashOf = (value: string) => createHash('sha256').update(value).digest('base64url')
 
-/**
- * Identifies the browser by its cookie, or creates a new identity. Form drafts and sign-in codes only work in the same
- * browser.
- */
+/** Creates a new identity if there is no cookie. Form drafts and sign-in codes only work in the same browser. */
 export function identifyBrowser(header: string | null): Browser {
   const known = readCookie(header, name)
   if (known && /^[\w-]{20,64}$/.test(known)) return { hash: hashOf(known), cookie: null }
@@ -18,7 +15,6 @@ export function identifyBrowser(header: string | null): Browser {
   return { hash: hashOf(value), cookie: setCookie(name, value, 365 * 86_400) }
 }
 
-/** The hash of the browser's identity cookie. Null if it has none. */
 export function browserHashOf(header: string | null): string | null {
   const browser = identifyBrowser(header)
   return browser.cookie === null ? browser.hash : null

@@ -32,7 +32,6 @@ if (!shared.__quorumRequests) {
 }
 const requests = shared.__quorumRequests
 
-/** Runs `work` with `context` as the current request. */
 export function withContext<T>(context: RequestContext, work: () => T): T {
   return requests.run(context, work)
 }
@@ -44,7 +43,6 @@ export function requireRequestContext(): RequestContext {
   return context
 }
 
-/** The current request; undefined outside of one. */
 export function findRequestContext(): RequestContext | undefined {
   return requests.getStore()
 }
@@ -55,7 +53,6 @@ export function setStatus(code: number): void {
   if (!response.headersSent) response.statusCode = code
 }
 
-/** Sets a response header of the page being rendered. */
 export function setHeader(name: string, value: string): void {
   const { response } = requireRequestContext()
   if (!response.headersSent) response.setHeader(name, value)

@@ -13,7 +13,6 @@ export function setCookie(name: string, value: string, maxAge: number): string {
   return `${cookieName(name)}=${encodeURIComponent(value)}; ${flags}`
 }
 
-/** Reads one of our cookies from a Cookie header; null if absent. */
 export function readCookie(header: string | null, name: string): string | null {
   const wanted = `${cookieName(name)}=`
   for (const part of (header ?? '').split(';')) {

@@ -3,7 +3,6 @@
 import type { LookupAddress } from 'node:dns'
 import { lookup, Resolver } from 'node:dns/promises'
 
-/** Resolves a host name to its IP addresses. */
 export type Resolve = (name: string) => Promise<LookupAddress[]>
 
 /** How long the IPv6 answer may take after the IPv4 answer, in ms. Some name servers never send it. */
@@ -44,10 +43,7 @@ export async function resolveHost(
 
 const running = new Map<string, Promise<LookupAddress[]>>()
 
-/**
- * Resolves a host in the operator's own network with the system resolver. Concurrent callers share one lookup and one
- * thread.
- */
+/** Uses the system resolver, for hosts in the operator's network. Concurrent callers share one lookup and thread. */
 export function resolveInternalHost(name: string): Promise<LookupAddress[]> {
   const found = running.get(name) ?? lookup(name, { all: true }).finally(() => running.delete(name))
   running.set(name, found)

@@ -5,7 +5,6 @@ import { outageRetrySeconds } from './status.ts'
 /** A feed that programs poll, such as a calendar. `own` marks a personal feed, which shared caches must not store. */
 export type Feed = { type: string; text: string; own?: true }
 
-/** Whether the client already has the version with this ETag. */
 export function clientHasEtag(request: Request, etag: string): boolean {
   return matchesEtag(request.headers.get('if-none-match'), etag)
 }

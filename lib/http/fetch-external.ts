@@ -7,9 +7,7 @@ import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError }
 const [maxRedirects, maxHeaderSize] = [20, 262_144]
 const redirectStatuses = new Set([301, 302, 303, 307, 308])
 
-/** The limits of a request to another site. */
 export type FetchLimits = {
-  /** Which IP addresses are allowed. */
   allows: (address: string) => boolean
   resolve: Resolve
   /** The timeout for the whole request, including redirects, in ms. */
@@ -59,17 +57,11 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
   }
 }
 
-/**
- * Percent-encodes non-ASCII bytes, as browsers do. Servers put raw UTF-8 into Location, and Node reads headers as
- * Latin-1.
- */
+/** Encodes as browsers do, because servers put raw UTF-8 into Location and Node reads headers as Latin-1. */
 const escapeNonAsciiBytes = (header: string) =>
   header.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/**
- * A cookie jar for one chain of redirects, because some sites redirect until they get their cookie back. `scope` is a
- * host or ".domain".
- */
+/** Kept for one redirect chain, as some sites redirect until they get their cookie. `scope` is a host or ".domain". */
 type Cookies = Map<string, { scope: string; pair: string }>
 
 const matchesHost = (scope: string, host: string) =>

@@ -45,7 +45,6 @@ export function resourcePolicy(path: string): 'same-origin' | 'cross-origin' {
   return embeddablePictures.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
 }
 
-/** Security headers of every response. */
 export function securityHeaders(https: boolean): [string, string][] {
   return [
     ['X-Content-Type-Options', 'nosniff'],

@@ -25,7 +25,6 @@ export function markInternal(request: IncomingMessage, address: string): void {
   Object.assign(request.headers, internalHeaders(address))
 }
 
-/** The secret header for a request that this process sends to itself. */
 export function internalHeaders(address: string): Record<string, string> {
   return { [header]: `${key}${address}` }
 }

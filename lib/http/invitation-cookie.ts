@@ -1,14 +1,12 @@
 import { cookieName, readCookie, setCookie } from './cookies.ts'
 
-// After “Save my seat”, the browser stores the invitation's token in a cookie. It grants no more than the link in the
-// email does.
+// After “Save my seat”, a cookie stores the invitation's token. It grants no more than the link in the email does.
 
 /** The Set-Cookie line that remembers an invitation, until a week after its event. */
 export function makeInvitationCookie(event: { id: string; endsAt: Date }, token: string): string {
   return setCookie(`seat-${event.id}`, token, (event.endsAt.getTime() - Date.now()) / 1000 + 7 * 86_400)
 }
 
-/** The Set-Cookie line that deletes an event's seat cookie. */
 export function expiredInvitationCookie(eventId: string): string {
   return setCookie(`seat-${eventId}`, '', 0)
 }
@@ -18,7 +16,6 @@ export function readInvitationCookie(header: string | null, eventId: string): st
   return readCookie(header, `seat-${eventId}`)
 }
 
-/** Whether a Cookie header has the seat cookie (a remembered invitation token) of any event. */
 export function hasInvitationCookie(header: string | null): boolean {
   return header?.includes(cookieName('seat-')) ?? false
 }

@@ -77,10 +77,7 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
   return fail('limited', 'too-many', message, { retryAfter: Math.max(1, Math.ceil(msBeforeNext / 1000)) })
 }
 
-/**
- * Counts a request against its IP address's limit. Each limit hashes the address differently, so that an anonymous
- * report cannot be matched to a person who joined a board.
- */
+/** Each limit hashes the address differently, so an anonymous report can't be matched to someone who joined a board. */
 function consumeRateLimitByIp(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
   return consumeRateLimit(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
@@ -94,20 +91,15 @@ function consumeRateLimitById(limit: Limit, id: string): Promise<Result<null>> {
   )
 }
 
-/** Limits forms that send email, per client address. */
 export function limitEmailRequests(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('mail', address)
 }
 
-/** Limits joining boards, per client address. */
 export function limitBoardJoins(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('join', address)
 }
 
-/**
- * Limits guests on one board per client address, so that no address can fill a board. Returns a function that releases
- * the place if the guest does not join after all.
- */
+/** Keeps one IP address from filling a board. Returns a function that frees the place if the guest doesn't join. */
 export async function limitGuestsPerNetwork(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
   const key = counterKeyOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
   const free = async () => {
@@ -130,37 +122,30 @@ export async function limitJoinCodeAttempts(boardId: string, address: string): P
   return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
 }
 
-/** Counts a wrong join code for this board and IP address. */
 export async function countWrongJoinCode(boardId: string, address: string): Promise<void> {
   await limiters().of.codes.penalty(wrongCodesKeyOf(boardId, address))
 }
 
-/** Limits reports under the code of conduct, per client address. */
 export function limitConductReports(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('report', address)
 }
 
-/** Limits requests to a sign-in provider, per client address. */
 export function limitProviderSignIns(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('provider', address)
 }
 
-/** Limits stored drafts of refused forms, per client address. */
 export function limitFormDrafts(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('draft', address)
 }
 
-/** Limits server actions, per person. */
 export function limitServerActions(personId: string): Promise<Result<null>> {
   return consumeRateLimitById('act', personId)
 }
 
-/** Limits API requests, per access token. */
 export function limitApiRequestsPerToken(tokenId: string): Promise<Result<null>> {
   return consumeRateLimitById('token', tokenId)
 }
 
-/** Limits file uploads, per person. */
 export function limitUploads(personId: string): Promise<Result<null>> {
   return consumeRateLimitById('upload', personId)
 }
@@ -170,17 +155,14 @@ export function limitDataExports(personId: string): Promise<Result<null>> {
   return consumeRateLimitById('copy', personId)
 }
 
-/** Limits how many pages of other sites we fetch, per person. */
 export function limitExternalFetches(personId: string): Promise<Result<null>> {
   return consumeRateLimitById('fetch', personId)
 }
 
-/** Rate-limits the actions taken through the emailed link of one RSVP. */
 export function limitRsvpLinkActions(rsvpId: string): Promise<Result<null>> {
   return consumeRateLimitById('link', rsvpId)
 }
 
-/** Closes the rate limiters' connections. */
 export async function closeRateLimiters(): Promise<void> {
   await shared.__quorumLimits?.pool.end()
   delete shared.__quorumLimits

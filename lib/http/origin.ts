@@ -14,9 +14,7 @@ export function passesOriginCheck(header: HeaderOf, ownOrigins: readonly string[
   return origin === null
 }
 
-/**
- * The origins that a request to this site may come from: the configured one, or in local mode the request's own host.
- */
+/** The origins that a request may come from: the configured one, or in local mode the request's own host. */
 export function ownOrigins(mode: 'local' | 'production', siteUrl: string, host: string | null): string[] {
   return mode === 'production' ? [siteUrl] : host ? [`http://${host}`] : []
 }

@@ -23,7 +23,6 @@ const refused4 = blockListOf(special4, 'ipv4')
 const refused6 = blockListOf(special6, 'ipv6')
 const public6 = blockListOf(['2000::/3'], 'ipv6')
 
-/** Whether an IP address belongs to the public internet. */
 export function isPublicAddress(address: string): boolean {
   if (isIP(address) === 4) return !refused4.check(address, 'ipv4')
   return isIP(address) === 6 && public6.check(address, 'ipv6') && !refused6.check(address, 'ipv6')
@@ -38,7 +37,6 @@ export function isPrivateHost(hostname: string, allows = isPublicAddress): boole
   return isIP(host) ? !allows(host) : privateName.test(host)
 }
 
-/** The error of a request to an address that is not allowed. */
 export function notPublicError(): Error {
   return Object.assign(new Error('This address is not on the public internet.'), { code: 'NOT_PUBLIC' })
 }

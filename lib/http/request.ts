@@ -1,11 +1,9 @@
 import type { IncomingMessage } from 'node:http'
 
-/** The path of a URL, without its query. */
 export function pathOf(url: string): string {
   return url.split('?')[0] ?? ''
 }
 
-/** Whether a URL's path is /api or below it. */
 export function isApiUrl(url: string): boolean {
   const path = pathOf(url)
   return path === '/api' || path.startsWith('/api/')
@@ -16,7 +14,6 @@ export function isMultipart(request: Pick<IncomingMessage, 'headers'>): boolean 
   return (request.headers['content-type'] ?? '').trimStart().toLowerCase().startsWith('multipart/')
 }
 
-/** A request header as one string; null if absent. */
 export function headerOf(request: Pick<IncomingMessage, 'headers'>, name: string): string | null {
   const value = request.headers[name]
   return typeof value === 'string' ? value : null

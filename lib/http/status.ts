@@ -4,12 +4,9 @@ import { errorBodyFor } from '#lib/http/server/plain-pages'
 import type { RequestContext } from './context.ts'
 import { isApiUrl, isMultipart } from './request.ts'
 
-/** The Retry-After during an outage, in seconds. */
 export const outageRetrySeconds = 5
 
-/**
- * Whether the request has a body or headers from Next's client-side code. Next answers 500 if it cannot decode them.
- */
+/** True for a body or headers from Next's client-side code. Next answers 500 if it cannot decode them. */
 const isInNextFormat = (request: IncomingMessage) =>
   isMultipart(request) ||
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)

@@ -1,15 +1,11 @@
 import { clientHasEtag } from './feed.ts'
 
-/** A stored picture. */
 export type StoredFile = {
   bytes: Uint8Array<ArrayBuffer>
   type: string
   /** The version for the ETag. It changes whenever the content does. */
   version: string
-  /**
-   * How it may be cached: `forever` if the URL's content never changes, `revalidate` if caches must check it before
-   * each use, `private` if only the browser may store it.
-   */
+  /** `forever`: the content never changes. `revalidate`: check before each use. `private`: only browsers store it. */
   caching: 'forever' | 'revalidate' | 'private'
 }
 

@@ -1,6 +1,5 @@
 import type { ServerResponse } from 'node:http'
 
-/** The socket of a streamed response. */
 export type StreamConnection = {
   /** Whether the body can be written: the response's headers are sent, and it has a socket. */
   isOpen(): boolean

@@ -3,7 +3,6 @@ import { type Theme, themes } from './themes.ts'
 
 const name = 'theme'
 
-/** The color theme from a Cookie header; `system` without our cookie. */
 export function themeOf(header: string | null): Theme {
   const known = readCookie(header, name)
   return themes.find((theme) => theme === known) ?? 'system'

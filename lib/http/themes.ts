@@ -4,5 +4,4 @@ import { z } from 'zod'
 export const themes = ['light', 'dark', 'system'] as const
 export type Theme = (typeof themes)[number]
 
-/** The body of the theme form in the footer. */
 export const themeBody = z.object({ theme: z.enum(themes, 'Choose light, dark or system.') })

@@ -14,8 +14,7 @@ export const linkedInPostSize = { width: 1200, height: 627 }
 
 type Font = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
-// The renderer reads woff, not woff2, and only one file per font name. So each subset gets its own name, such as
-// "Heading latin-ext".
+// The renderer reads woff, not woff2, and only one file per font name, so each subset gets its own name.
 const fontFiles: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],
@@ -56,7 +55,6 @@ function enqueueRender<T>(work: () => Promise<T>): Promise<T> | null {
   return result
 }
 
-/** Renders a picture as PNG with the site's fonts. */
 export async function renderPreviewPng(element: ReactElement, size = pictureSize): Promise<ArrayBuffer> {
   fonts ??= readFonts()
   return new ImageResponse(element, { ...size, fonts: await fonts }).arrayBuffer()
@@ -93,7 +91,6 @@ function busyResponse(): Response {
   })
 }
 
-/** The 404 response for a picture that doesn't exist or isn't public. */
 export function pictureNotFound(): Response {
   return new Response('We can’t find that picture.\n', { status: 404, headers: { 'cache-control': 'no-store' } })
 }

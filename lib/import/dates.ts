@@ -56,10 +56,7 @@ const monthNamesIn = (locale: string, month: 'long' | 'short') =>
     at + 1,
   ])
 
-/**
- * Month numbers by name. Short names are English only, since those of other languages include words like "set" and
- * "out".
- */
+/** Month numbers by name. Short names are English only, since other languages have words like "set" and "out". */
 const months = new Map([
   ...['en', 'de', 'fr', 'es', 'pt', 'nl', 'it'].flatMap((locale) => monthNamesIn(locale, 'long')),
   ...monthNamesIn('en', 'short'),
@@ -92,9 +89,7 @@ export function findDateWithoutYear(line: string, year: number): FoundDate | nul
   return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isDate) } : null
 }
 
-/**
- * Finds a month without a day, such as "June 2018" or "2018-06". With `year`, a line that is just "June" counts too.
- */
+/** Finds "June 2018", "2018-06" and the like. With `year`, a line that is just "June" counts too. */
 export function findMonth(line: string, year?: number): FoundDate | null {
   const found = matchDateParts(year ? [...monthForms, ...onlyMonthName] : monthForms, line)
   return found
@@ -121,9 +116,7 @@ export function findDateInPath(path: string): FoundDate | null {
   return year ? (findDate(parts.join('/')) ?? inWords(`${parts.at(-1)} ${year}`)) : null
 }
 
-/**
- * The order of each unambiguous date in a text: true for day first (31/01/2024), false for month first (01/31/2024).
- */
+/** For each unambiguous date: true for day first (31/01/2024), false for month first (01/31/2024). */
 export function detectDayMonthOrders(text: string): boolean[] {
   return [...text.matchAll(new RegExp(yearLastDate, 'g'))].flatMap(([, one, , other]) => {
     const [first = 0, second = 0] = [one, other].map(Number)
@@ -207,9 +200,7 @@ export function eventTimeOf(date: string, text: string, line: number | null, rea
   }
 }
 
-/**
- * Time zone abbreviations that are unambiguous in practice. CST and IST are missing, since each has several meanings.
- */
+/** Only unambiguous time zone abbreviations. CST and IST are missing, since each has several meanings. */
 const abbreviations: readonly [RegExp, string][] = [
   [/^P[SD]?T$/, 'America/Los_Angeles'],
   [/^MDT$/, 'America/Denver'],

@@ -11,10 +11,7 @@ const ignoredFiles = [stagingFolder, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'l
 
 const folderUnusable = (message: string) => fail('conflict', 'folder-unusable', message)
 
-/**
- * Writes files into a new or empty folder, all or none, and returns their number. First removes what an interrupted
- * export left behind.
- */
+/** Writes all files or none into a new or empty folder, and counts them. Cleans up an interrupted export first. */
 export async function saveFolder(
   folder: string,
   write: (save: SaveFile) => Promise<void>,

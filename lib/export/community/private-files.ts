@@ -65,10 +65,7 @@ async function* recordFiles(tx: Tx): AsyncGenerator<ExportFile> {
     }
 }
 
-/**
- * Prepares a row for export: fills in an event's default UID, and strips hidden comments from its Markdown, since an
- * import would publish them.
- */
+/** Fills in an event's default UID, and strips hidden comments from Markdown, since an import would publish them. */
 function toExportRecord({ shown, ...found }: store.RecordRow<ListName>): object {
   const record: Record<string, unknown> = found
   if (record.uid === null) record.uid = `${record.id}@${calendarHost()}`

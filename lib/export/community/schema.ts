@@ -18,10 +18,7 @@ import { emailAddress as email, id, storableText, storableUrl as url } from '#li
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and
 // people are identified by email address. The limits are wider than in forms, since older data must pass too.
 
-/**
- * Identifies an export's format. Raise `version` if an earlier release would misread the files. A new field needs a
- * default, so that older exports stay valid.
- */
+/** Raise `version` if an earlier release would misread the files. New fields need a default, for older exports. */
 export const manifest = { format: 'quorum-export', version: 1 } as const
 export const manifestFile = 'quorum.json'
 
@@ -52,7 +49,6 @@ const settings = mapSettings((name) => {
   return requiredSettings.includes(name) ? stored : stored.default(initial)
 }) as EachSetting<'stored'>
 
-/** What an event and a series have in common. */
 const eventAndSeriesFields = {
   id,
   title: shortText,
@@ -328,7 +324,6 @@ export const listNames = Object.keys(recordSchemas) as ListName[]
 /** The JSON lists that exports of earlier releases lack. */
 export const optionalLists: readonly ListName[] = ['retired-emails']
 
-/** The SQL table behind each JSON list of an export. */
 export const sqlTables = {
   texts: 'SiteText',
   people: 'Person',

@@ -122,10 +122,7 @@ const listQueries: Record<ListName, ListQuery> = {
 /** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
 export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
-/**
- * Reads the records of one exported table in batches, always in the same order.
- * @param came - for boards: the SQL for how many people came to the event `e`
- */
+/** The order is always the same. For boards, `came` is the SQL for how many people came to the event `e`. */
 export function readTableInBatches<Name extends ListName>(
   tx: Tx,
   name: Name,
@@ -147,7 +144,6 @@ export function readTableInBatches<Name extends ListName>(
   return queryInBatches(tx, Prisma.raw(query), tree ? 50 : 500)
 }
 
-/** The site's settings without the logo; null if there are none yet. */
 export async function readSiteRecord(tx: Tx): Promise<Omit<SiteRecord, 'logo'> | null> {
   const columns = Object.keys(siteRecord.omit({ logo: true }).shape).map((field) => `"${field}"`)
   const [site] = await tx.$queryRaw<{ row: Omit<SiteRecord, 'logo'> }[]>`

@@ -5,7 +5,6 @@ import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from
 
 // Each query names its columns, so that a new column never becomes public by accident.
 
-/** Selects either published content or drafts. */
 export type Visibility = 'published' | 'drafts'
 
 const eventColumns = Prisma.sql`e."id", e."slug", e."title", e."status", e."mode", e."date", e."startTime", e."startsAt", e."endsAt",
@@ -49,7 +48,6 @@ export function listPageItems(tx: Tx): Promise<PageItem[]> {
   )
 }
 
-/** The published or draft library pages with their texts, in batches. */
 export function listPages(tx: Tx, shown: Visibility): AsyncGenerator<PageRow[]> {
   const status = shown === 'published' ? Prisma.sql`'published'` : Prisma.sql`'draft'`
   const query = Prisma.sql`

@@ -28,7 +28,6 @@ export async function queryAllRows<Row>(tx: Tx, query: Prisma.Sql): Promise<Row[
   return (await Array.fromAsync(queryInBatches<Row>(tx, query, 500))).flat()
 }
 
-/** One size of a stored picture; null if there is none. */
 export async function readPicture(tx: Tx, id: string, size: 'large' | 'small'): Promise<Uint8Array | null> {
   const [row] = await tx.$queryRaw<{ bytes: Uint8Array }[]>`
     SELECT ${Prisma.raw(size)} AS "bytes" FROM "Picture" WHERE "id" = ${id}::uuid`

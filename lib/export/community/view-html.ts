@@ -23,7 +23,6 @@ export function internalPathOf(link: Element): string | null {
   return (href.startsWith('/') ? href : `/resources/${href.replace(/^\.\//, '')}`).replace(/[?#].*/, '')
 }
 
-/** The pictures in a rendered text. */
 export function picturesOf(node: Root | RootContent): Picture[] {
   if (node.type === 'element' && node.tagName === 'img')
     return [{ id: pictureIdOf(String(node.properties.src)), alt: String(node.properties.alt ?? '') }]

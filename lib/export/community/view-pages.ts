@@ -68,7 +68,6 @@ const linkItem = ({ label, url }: { label: string; url: string | null }): Item =
 
 const itemsPerPage = 250
 
-/** Splits a long list into pages, with links to the next and previous page. */
 function paginate<Row>(
   path: string,
   title: string,
@@ -138,7 +137,6 @@ export function staticLegalPages(texts: SiteTexts): StaticPage[] {
   )
 }
 
-/** The static pages that list all events, grouped by year. */
 export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   return paginate('events', 'Events', events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
@@ -148,7 +146,6 @@ export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   )
 }
 
-/** The static page of an event, including its notes. */
 export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPage {
   const { title, date, timeZone, startTime, came, coverId, notes } = event
   const times = {
@@ -181,7 +178,6 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
   }
 }
 
-/** The static version of a library page. */
 export function staticLibraryPage({ title, description, author, day, tags, ...page }: PageRow): StaticPage {
   return {
     path: pagePath(page),
@@ -238,7 +234,6 @@ export function staticLibraryLists(
   return [...paginate('library', 'Library', items, () => [{ items }]), ...categories.flatMap(({ sheets }) => sheets)]
 }
 
-/** The sections that have something to show. */
 export function nonEmptySections({ sections }: StaticPage): Section[] {
   return sections.filter((section) => {
     if ('text' in section) return section.text.markdown.trim() !== ''

@@ -58,7 +58,6 @@ const rsvpColumns = [
   ...['RSVP’d at (UTC)', 'checked in at (UTC)', 'answers'],
 ]
 
-/** The RSVPs and walk-ins of all events as CSV. */
 export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
   const rows = rsvps.map((rsvp) => ({
     ...rsvp,

@@ -17,15 +17,11 @@ private/  Personal data and drafts. Don't publish this folder.
 To bring the community into another Quorum site, import this folder or its ZIP file there, or only private/.
 `
 
-/** The file name of a logo of this media type. */
 export function logoFileNameOf(type: string): string {
   return `logo.${type.replace('image/', '')}`
 }
 
-/**
- * Streams batches of rows as one file. `write` renders each batch as a complete file, so the repeated header and footer
- * (`end`) are cut off and emitted only once.
- */
+/** `write` renders each batch as a whole file, so the repeated header and footer (`end`) are emitted only once. */
 export async function* streamBatches<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
   write: (rows: Row[]) => string,

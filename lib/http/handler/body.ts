@@ -9,10 +9,7 @@ const unreadableBodyFailure = () =>
 const bodyTooLargeFailure = () =>
   fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
 
-/**
- * Reads a body up to `limit`. Counts the bytes as they arrive, so that a missing or false Content-Length cannot exhaust
- * memory.
- */
+/** Counts the bytes as they arrive, so that a missing or false Content-Length cannot exhaust memory. */
 async function readBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure()
   const chunks: Uint8Array[] = []
@@ -42,7 +39,6 @@ function onDisconnect(error: unknown): { done: false; value: undefined } {
   return { done: false, value: undefined }
 }
 
-/** Whether the body is JSON or a form, by its Content-Type. Null for other types. */
 export function bodyKind(request: Request): 'json' | 'form' | null {
   const type = (request.headers.get('content-type') ?? '').split(';')[0]?.trim().toLowerCase()
   if (type === 'application/json') return 'json'

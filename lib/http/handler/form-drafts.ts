@@ -64,10 +64,7 @@ export async function readDraft(
   return row ? { values: row.values as Draft['values'], failure: parseStoredFailure(row.failure) } : null
 }
 
-/**
- * The draft with this id for a browser without cookies, if the form was also sent without any. The id is random and
- * appears only in the URL of the page that shows the form again.
- */
+/** Only if the form was also sent without cookies. The id is random and appears only in the URL of the form's page. */
 export async function readCookielessDraft(form: string, id: string | string[] | undefined): Promise<Draft | null> {
   if (typeof id !== 'string' || !isId(id)) return null
   const row = await db().formDraft.findFirst({ where: { id, form, expiresAt: { gt: new Date() } } })
@@ -76,10 +73,7 @@ export async function readCookielessDraft(form: string, id: string | string[] | 
   return cookieless ? { values: row.values as Draft['values'], failure } : null
 }
 
-/**
- * Parses a draft's stored failure. It is stored as a string, because jsonb loses the order of the fields. Older rows
- * hold an object.
- */
+/** The failure is stored as a string, because jsonb loses the order of the fields. Older rows hold an object. */
 function parseStoredFailure(stored: unknown): Failure {
   return (typeof stored === 'string' ? JSON.parse(stored) : stored) as Failure
 }

@@ -38,10 +38,7 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
   body: SchemaOutput<B>
 }
 
-/**
- * The result of a form. `to` is where a browser goes next (by a 303, or by a forwarding page for another site), `json`
- * is for programs, and both get the Set-Cookie lines.
- */
+/** `to` is where a browser goes next (by a forwarding page if on another site), and `json` is for programs. */
 export type FormResult = { to: string; status?: number; json?: unknown; cookies?: string[] }
 
 const textValues = (data: unknown): Record<string, string> =>
@@ -51,7 +48,6 @@ const textValues = (data: unknown): Record<string, string> =>
     ),
   )
 
-/** A redirect to `to`, or a JSON response, with these Set-Cookie lines. */
 export function redirectOrJsonResponse(
   status: number,
   cookies: (string | null)[],
@@ -71,10 +67,7 @@ export function redirectOrJsonResponse(
 /** Makes text valid for a JSON column and a URL: no NUL, no lone surrogates, limited length. */
 const truncate = (text: string, limit: number) => text.slice(0, limit).replaceAll('\u0000', '').toWellFormed()
 
-/**
- * Redirects a browser back to a rejected form with `?draft=`, which restores its values and shows the errors. A
- * rate-limited client gets a page that says so and links back.
- */
+/** Adds `?draft=`, which restores the values and shows the errors. A rate-limited client gets a page with a link. */
 export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   spec: FormSpec<P> & { body: B },
   params: SchemaOutput<P>,
@@ -102,10 +95,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   return redirectOrJsonResponse(303, [browser.cookie], back())
 }
 
-/**
- * Wraps a route that takes both plain HTML forms and JSON. Forms get a 303, which leads back to the form if it was
- * rejected. JSON callers get JSON or problem+json. Works without JavaScript.
- */
+/** Wraps a route for HTML forms and JSON. Forms get a 303, back to the form if rejected. Works without JavaScript. */
 export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
   operation: Operation<P, undefined, B>,
   form: FormSpec<P>,

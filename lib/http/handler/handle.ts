@@ -17,10 +17,8 @@ import { problemResponse, problemType, serializeProblemJson } from './problem.ts
 
 type Schema = z.ZodType | undefined
 
-/** The output type of a schema; undefined without one. */
 export type SchemaOutput<S extends Schema> = S extends z.ZodType ? z.output<S> : undefined
 
-/** What a handler gets: the actor, and validated parameters, query and body. */
 export type ApiCall<P extends Schema, Q extends Schema, B extends Schema> = {
   actor: Actor
   request: Request
@@ -47,7 +45,6 @@ export async function checkParams<P extends Schema>(
   return parsed.ok ? parsed : fail('not-found', 'not-found', 'We can’t find that page.')
 }
 
-/** Validates data; without a schema the result is undefined. */
 export function parseIfSchemaGiven<S extends Schema>(schema: S, data: unknown): Result<SchemaOutput<S>> {
   return (schema ? parse(schema, data) : ok(undefined)) as Result<SchemaOutput<S>>
 }

@@ -27,10 +27,7 @@ function toJsonSchema(schema: z.ZodType, io: 'input' | 'output'): Json {
   return json
 }
 
-/**
- * The error codes that any operation of this kind can return, from the request handler, the route wrapper and the
- * schemas.
- */
+/** The errors that the request handler, route wrapper and schemas can return for any operation of this kind. */
 function commonErrorCodesOf({ params, query, body, form, method, byToken }: Operation): Refusals {
   const posts = method === 'POST'
   return {
@@ -56,7 +53,6 @@ function errorCodesOf(operation: Operation): Map<number, string[]> {
 /** The OpenAPI content of the HTML page that a browser gets when its form is rate-limited. */
 const waitPage = { 'text/html': { schema: { type: 'string' } } }
 
-/** The schemas of a response, by media type. */
 function mediaTypesOf(answer: z.ZodType | 'stream' | Files): Files['files'] {
   if (answer === 'stream') return { 'text/event-stream': 'text' }
   return 'files' in answer ? answer.files : { [jsonType]: answer }

@@ -2,15 +2,11 @@ import { type Failure, statusOfKind } from '#lib/result'
 
 export const problemType = 'application/problem+json'
 
-/** The HTTP status code for a failure's kind. */
 export function statusOf(failure: Failure): number {
   return statusOfKind[failure.kind]
 }
 
-/**
- * The body of an `application/problem+json` (RFC 9457). `detail` holds the message for people; `title` repeats it for
- * programs that show only that.
- */
+/** Follows RFC 9457. `detail` holds the message for people; `title` repeats it for programs that show only that. */
 export function serializeProblemJson(
   status: number,
   { code, message, fields }: Pick<Failure, 'code' | 'message' | 'fields'>,

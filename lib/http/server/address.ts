@@ -3,16 +3,12 @@ import { BlockList, isIP, type Socket } from 'node:net'
 
 const stripIpv6Prefix = (address: string) => (address.startsWith('::ffff:') ? address.slice(7) : address)
 
-/** Whether an IP address is a loopback address. */
 export function isLoopback(address: string): boolean {
   const text = stripIpv6Prefix(address)
   return text === '::1' || text.startsWith('127.')
 }
 
-/**
- * Whether the client is this machine: its address is a loopback address, or the same address that the server listens
- * on.
- */
+/** True for a loopback address, and for the address that the server listens on. */
 export function isThisMachine(socket: Pick<Socket, 'remoteAddress' | 'localAddress'>, listens: string): boolean {
   const remote = stripIpv6Prefix(socket.remoteAddress ?? '')
   return isLoopback(remote) || (remote === listens && remote === stripIpv6Prefix(socket.localAddress ?? ''))
@@ -30,10 +26,7 @@ export function trustedProxies(list: readonly string[]): BlockList {
   return trusted
 }
 
-/**
- * The key by which rate limits identify a client: its IPv4 address, or its IPv6 /64 network, because one household or
- * machine has a whole /64.
- */
+/** The IPv4 address, or the IPv6 /64 network, because one household or machine has a whole /64. */
 export function rateLimitKeyOf(address: string): string {
   if (isIP(address) !== 6) return address
   const [head = '', tail = ''] = address.split('::')
@@ -43,16 +36,12 @@ export function rateLimitKeyOf(address: string): string {
   return `${[...left, ...zeros, ...right].slice(0, 4).join(':')}::/64`
 }
 
-/** Whether an address is that of a trusted proxy. */
 export function isTrustedProxy(trusted: BlockList, address: string): boolean {
   const text = stripIpv6Prefix(address)
   return trusted.check(text, isIP(text) === 6 ? 'ipv6' : 'ipv4')
 }
 
-/**
- * The client's address: the socket's or, behind trusted proxies, the rightmost address in X-Forwarded-For that is not a
- * trusted proxy.
- */
+/** The socket's address or, behind trusted proxies, the rightmost one in X-Forwarded-For that isn't a trusted proxy. */
 export function clientAddress(socketAddress: string, headers: IncomingHttpHeaders, trusted: BlockList): string {
   let address = stripIpv6Prefix(socketAddress)
   const given = headers['x-forwarded-for']

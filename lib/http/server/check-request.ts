@@ -14,10 +14,7 @@ export type RequestHead = Pick<IncomingMessage, 'method' | 'headers' | 'httpVers
 const actionLimit = 1024 * 1024
 /** The size limit of a form with a picture, enough for a photo from a phone. next.config.ts has the same limit. */
 export const uploadLimit = 26 * 1024 * 1024
-/**
- * The pages that accept picture uploads: the settings (for the logo), and the forms of events, series, notes and
- * library pages.
- */
+/** The pages that accept pictures: the settings (for the logo), and the forms of events, series, notes and pages. */
 const uploadPaths =
   /^\/organize\/(?:settings|events\/(?:new|[^/]+\/(?:edit|notes))|(?:series|library\/entries)\/[^/]+)$/
 const methods = ['GET', 'HEAD', 'POST', 'OPTIONS']
@@ -39,8 +36,7 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
   const isFile = path.startsWith('/_next/static/') || site.files.has(path)
   if (isFile && method === 'POST') return methodNotAllowed(['GET', 'HEAD', 'OPTIONS'])
   if (method !== 'POST') return pass
-  // Handlers under /api check origin and size themselves (lib/http/handler/handle.ts); pages and server actions are
-  // checked here.
+  // Handlers under /api check origin and size themselves (lib/http/handler/handle.ts).
   return isApiUrl(url) ? checkApiRequest(request, path) : checkActionRequest(request, path, site)
 }
 
@@ -66,9 +62,7 @@ function checkLocalRequest(request: RequestHead, url: string, host: string, meth
   return { status: 403, code: 'proxied', message }
 }
 
-/**
- * The API paths that accept multipart bodies: one-click unsubscribe (RFC 8058), and inbound email from mail providers.
- */
+/** One-click unsubscribe (RFC 8058) and inbound email from mail providers send multipart bodies. */
 const multipartPaths = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$/
 
 /** Refuses server actions under /api: Next would run one even where no route exists. */

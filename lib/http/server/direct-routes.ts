@@ -11,18 +11,13 @@ const shared = globalThis as { __quorumDirectRoutes?: Map<Route, RegExp> }
 shared.__quorumDirectRoutes ??= new Map()
 const routes = shared.__quorumDirectRoutes
 
-/**
- * Registers a POST route to be called without Next. The route must not use Next's APIs, and its responses must be
- * short.
- */
+/** Only for POST routes that don't use Next's APIs and whose responses are short. */
 export function registerRouteBypassingNext(route: Route): void {
   if (route.operation?.method !== 'POST') throw new Error('Only the handler of a POST can be served directly.')
   routes.set(route, new RegExp(`^${route.operation.path.replaceAll(/\{(\w+)\}/g, '(?<$1>\\w[\\w.-]*)')}$`))
 }
 
-/**
- * Wraps a handler so that requests with a short body go straight to a registered route. All others go to the handler.
- */
+/** Requests with a short body go straight to a registered route. All others go to `handler`. */
 export function withDirectRoutes(handler: Handler): Handler {
   return (request, response) => {
     if (request.method === 'POST' && Number(request.headers['content-length']) <= defaultBodyLimit)

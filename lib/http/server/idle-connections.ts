@@ -1,13 +1,9 @@
 import type { Server } from 'node:http'
 import type { Socket } from 'node:net'
 
-/** Closes a server's idle connections. */
 export type IdleConnections = { close(): void }
 
-/**
- * Tracks idle connections, so that they don't delay shutdown. Node's `closeIdleConnections` skips those that never had
- * a request, and browsers open some in advance.
- */
+/** For a quick shutdown. Node's `closeIdleConnections` skips the unused connections that browsers open in advance. */
 export function trackIdleConnections(server: Server): IdleConnections {
   const idle = new Set<Socket>()
   server.on('connection', (socket) => {

@@ -1,7 +1,4 @@
-/**
- * The page shown while the database is unavailable. Needs no React, scripts or data: Next could only send an empty
- * document.
- */
+/** Needs no React, scripts or data, because without the database Next could only send an empty document. */
 export function outagePage(nonce: string, diskFull = false): string {
   return `<!doctype html>
 <html lang="en">

@@ -22,9 +22,7 @@ function cachedPathOf(url: string): { path: string; isPicture: boolean } | null 
   return [...new URLSearchParams(url.slice(path.length)).keys()].every(isTrackingParameter) ? { path, isPicture } : null
 }
 
-/**
- * Everything that a cached page depends on. It is rendered from these values alone, so it can contain nothing personal.
- */
+/** A cached page is rendered from these values alone, so it can contain nothing personal. */
 export type PageKey = { path: string; theme: Theme; loopback: boolean }
 
 /** A page or picture and its headers, with the nonce that they were rendered with. */
@@ -86,9 +84,7 @@ export class PageCache {
     if (!this.#entries.has(name)) this.#store(name, { page: Promise.resolve(null), began: { generation: -1, at: 0 } })
   }
 
-  /**
-   * Stores an entry. The map is ordered by last render, so a full cache evicts the page that was rendered longest ago.
-   */
+  /** The map is ordered by last render, so a full cache evicts the page that was rendered longest ago. */
   #store(name: string, slot: CacheEntry): void {
     this.#entries.delete(name)
     this.#entries.set(name, slot)

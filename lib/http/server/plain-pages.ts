@@ -38,10 +38,7 @@ function htmlResponse(html: string, headers: Headers, status: number): Response 
   return new Response(html, { status, headers })
 }
 
-/**
- * The answer to a rate-limited plain form (429 or 503): what happened, when to try again, and a link back.
- * @param cookie - a Set-Cookie line if the browser is new
- */
+/** Answers a rate-limited plain form (429 or 503). `cookie` is a Set-Cookie line if the browser is new. */
 export function rateLimitPage(failure: Failure, back: string, cookie: string | null): Response {
   const seconds = Math.ceil(failure.retryAfter ?? 60)
   const headers = new Headers({ 'retry-after': String(seconds) })
@@ -52,10 +49,7 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
   return htmlResponse(plainHtml('Give it a minute', body), headers, statusOf(failure))
 }
 
-/**
- * A page that forwards the browser to another site after a form. A redirect would be blocked, because browsers apply
- * the form's `form-action` policy to every redirect that follows it.
- */
+/** A real redirect would be blocked, because browsers apply a form's `form-action` policy to the redirects after it. */
 export function externalRedirectPage(to: string, cookies: readonly string[]): Response {
   const headers = new Headers({ refresh: `0; url=${to}`, 'referrer-policy': 'origin' })
   for (const cookie of cookies) headers.append('set-cookie', cookie)
@@ -65,10 +59,7 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
   return htmlResponse(plainHtml('One moment', body), headers, 200)
 }
 
-/**
- * Whether a browser will show the response as a page: after a form or a followed link. `Accept: text/html` alone is not
- * enough, because some HTTP libraries send it by default.
- */
+/** True after a form or a followed link. `Accept: text/html` isn't enough: some HTTP libraries send it by default. */
 function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean {
   if (!header('accept')?.includes('text/html')) return false
   return method === 'POST' ? !/json/i.test(header('content-type') ?? '') : header('sec-fetch-dest') === 'document'
@@ -93,10 +84,7 @@ ${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
   return plainHtml('Something spilled', body)
 }
 
-/**
- * Turns problem+json into an HTML page for browsers, with the same status and headers. Returns other responses
- * unchanged.
- */
+/** For browsers, turns problem+json into a page with the same status and headers. Other responses are unchanged. */
 export async function withErrorPage(request: Request, answer: Response, sent?: SentForm): Promise<Response> {
   if (answer.headers.get('content-type') !== problemType) return answer
   if (!expectsHtmlPage(request.method, (name) => request.headers.get(name))) return answer
@@ -104,10 +92,7 @@ export async function withErrorPage(request: Request, answer: Response, sent?: S
   return htmlResponse(errorPageHtml(detail, request.method, sent), new Headers(answer.headers), answer.status)
 }
 
-/**
- * The body of an error that doesn't come from a route: a page for browsers, problem+json under /api, and otherwise
- * plain text.
- */
+/** For errors that don't come from a route: a page for browsers, problem+json under /api, and otherwise plain text. */
 export function errorBodyFor(
   request: IncomingMessage,
   { status, code, message }: { status: number; code: string; message: string },

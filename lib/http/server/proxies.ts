@@ -5,15 +5,11 @@ import { isLoopback } from './address.ts'
 
 const forwarded = ['forwarded', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip', 'via']
 
-/** The header that shows that a proxy forwarded the request; undefined if there is none. */
 export function findProxyHeader(headers: IncomingMessage['headers']): string | undefined {
   return forwarded.find((name) => headers[name] !== undefined)
 }
 
-/**
- * Warns once if requests seem to come through a proxy that TRUST_PROXY does not name: all visitors would then share one
- * rate limit.
- */
+/** Warns once about a proxy that TRUST_PROXY does not name, since all visitors would then share one rate limit. */
 export function makeUntrustedProxyWarner(
   { mode, trustProxy }: Pick<Env, 'mode' | 'trustProxy'>,
   trusts: (address: string) => boolean,

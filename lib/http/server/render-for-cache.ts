@@ -9,10 +9,7 @@ import type { PageKey, RenderedPage } from './page-cache.ts'
 const cachedHeaderNames = ['content-type', 'cache-control', 'vary', 'link', 'etag']
 const timeoutMs = 10_000
 
-/**
- * Requests a page from this server as an anonymous visitor with the given theme. Null unless it is a 200 that sets no
- * cookie.
- */
+/** Requests the page from this server as an anonymous visitor. Null unless the answer is a 200 that sets no cookie. */
 export async function renderPageForCache(
   origin: string,
   { path, theme, loopback }: PageKey,

@@ -1,16 +1,12 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
-/** How many pages render at once, and how many may wait. */
 const defaultSize = { atOnce: 8, maxWaiting: 300 }
 /** A request frees its render slot after this many ms even if unfinished, so that a slow one cannot block the queue. */
 const maxSlotMs = 2_000
 
 type RenderRequest = { request: IncomingMessage; response: ServerResponse; begin: () => Promise<void> }
 
-/**
- * Renders a few pages at a time, first come, first served, so that boards stay fast while many people load pages. Skips
- * requests whose client has disconnected.
- */
+/** Renders a few pages at a time, in order, so that boards stay fast under load. Skips clients that disconnected. */
 export class RenderQueue {
   readonly #waiting: RenderRequest[] = []
   readonly #size: typeof defaultSize

@@ -22,10 +22,7 @@ import { closeIfBodyUnread } from './unread-body.ts'
 /** Handles a request that passed the checks. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
-/**
- * The request listener in front of Next: checks each request, then refuses it or passes it on with its context.
- * @param files - the paths of the files in `public/`
- */
+/** Checks each request before Next sees it. `files` are the paths of the files in `public/`. */
 export function makeRequestHandler(
   dev: boolean,
   files: ReadonlySet<string>,

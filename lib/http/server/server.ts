@@ -92,7 +92,6 @@ function createPageCache(origin: string): PageCache {
   return cache
 }
 
-/** Serves static files without Next. */
 function withStaticFiles(handler: Handler, builds: string | undefined): Handler {
   const build = process.env.QUORUM_BUILD
   if (!build || !builds) return handler

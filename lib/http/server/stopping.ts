@@ -6,7 +6,6 @@ export function markStopping(stopping = true): void {
   shared.__quorumStopping = stopping
 }
 
-/** Whether this process is stopping. */
 export function isStopping(): boolean {
   return shared.__quorumStopping === true
 }

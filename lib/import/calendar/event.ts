@@ -11,7 +11,6 @@ export type CalendarEntry = { event: ical.Component; line: number; start: Calend
 
 const dayMs = 86_400_000
 
-/** A property as text; empty if it's missing. */
 export function propertyText(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()
 }
@@ -19,16 +18,12 @@ export function propertyText(event: ical.Component, name: string): string {
 /** Whether an entry's CLASS is set to anything but PUBLIC. RFC 5545 says to treat an unknown class as private. */
 export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(propertyText(event, 'class'))
 
-/**
- * An entry's description as Markdown. Google writes HTML, Meetup Markdown, and others plain text, whose indents and
- * separator lines are dropped.
- */
+/** Converts to Markdown. Google writes HTML, Meetup Markdown, and others plain text (indents and rules are dropped). */
 function descriptionOf(event: ical.Component, line: number, reading: ReaderContext): string {
   const text = propertyText(event, 'description').slice(0, 20_000)
   return fieldToSiteMarkdown(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)
 }
 
-/** Returns a function that builds the entry's event for a given start time. */
 export function makeEventBuilder(
   { event, line, start: first }: CalendarEntry,
   zones: CalendarZones,

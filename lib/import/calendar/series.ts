@@ -9,10 +9,7 @@ import { type CalendarEntry, makeEventBuilder, propertyText } from './event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 
-/**
- * One occurrence of a recurring event. `planned` follows the rule. `actual` is the same event, a modified one, or null
- * if the calendar excludes that date.
- */
+/** `planned` follows the rule. `actual` is the same event, a modified one, or null if the date is excluded. */
 type Occurrence = { planned: PlannedEvent; actual: PlannedEvent | null }
 
 /**

@@ -67,7 +67,6 @@ export class CalendarZones {
   }
 }
 
-/** An instant as date and time in a zone. */
 export function wallTimeOf(instant: number, timeZone: string): { date: string; time: string } {
   const text = Temporal.Instant.fromEpochMilliseconds(instant).toZonedDateTimeISO(timeZone).toPlainDateTime().toString()
   return { date: text.slice(0, 10), time: text.slice(11, 16) }

@@ -4,11 +4,9 @@ import { classifyUrl } from './urls.ts'
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */
 export type CallFinding = { text: string; url?: string | undefined; isSure: boolean }
 
-/** The context that helps to decide whether a sentence has call details. */
 export type CallClues = {
   /** The call links, hosts and passcodes found so far in the same file. The search adds to this set. */
   secrets: Set<string>
-  /** Whether the imported item is known to have a video call. */
   hasCall: boolean
   /** Whether the event has a venue; undefined for other items. Without one, "join us at…" refers to a call. */
   hasPlace?: boolean
@@ -28,10 +26,7 @@ const mentionedPasscode = new RegExp(
   ].join('|'),
   'iu',
 )
-/**
- * Matches a line that is only a label and a passcode. Other lines with such words count as prose, except in
- * invitations.
- */
+/** Only a label and a passcode. Other lines with such words count as prose, except in invitations. */
 const passcodeOnlyLine = new RegExp(
   String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${passcodeWord}\s*[:：=#]`,
   'iu',
@@ -53,10 +48,7 @@ const dateOrAmount =
 const maxLineDistance = 3
 
 type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: CallFinding }
-/**
- * A line of the scanned text. `row` measures distances: it skips empty lines, and jumps ahead at a heading. `isTop`
- * marks the first lines before any heading.
- */
+/** `row` measures distances: it skips empty lines and jumps at a heading. `isTop` marks lines before any heading. */
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
 /** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */

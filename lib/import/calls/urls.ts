@@ -11,10 +11,7 @@ const publicHost =
 const publicPath =
   /^\/$|\/(?:maps?|events?|blog|posts?|articles?|guides?|news|downloads?|docs|wiki|20\d\d\/\d\d)(?:\/|$)|\.(?:html?|php|aspx|pdf|pptx?|md|png|jpe?g|gif|webp|mp4|zip)$/i
 
-/**
- * What a URL leads to. `call`: certainly a video call. `room`: probably one. `public`: a page that anyone may see.
- * `unknown`: anything else.
- */
+/** `call` is certainly a video call, `room` is probably one, and `public` is a page that anyone may see. */
 export type UrlKind = 'call' | 'room' | 'public' | 'unknown'
 
 /** Classifies a URL without looking at its context. For `unknown`, the caller decides from the surrounding text. */

@@ -51,10 +51,7 @@ export async function importCommunity(
   return ok({ verdicts, problems })
 }
 
-/**
- * The export's email addresses whose owners deleted their account or changed address on this site. Ignores a deletion
- * or change that the export also records, since that person signed up again afterwards.
- */
+/** Ignores a deletion or change that the export also records, since that person signed up again afterwards. */
 async function findDeletedOrChangedEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
   const retired = await findDeletedOrChangedAddresses(tx, [...emailsIn(lists)])
@@ -124,10 +121,7 @@ async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPla
   return known.add(importKeyOf.site)
 }
 
-/**
- * Filters the lists to new records. RSVPs, notes and other child records are imported only with a new event or series,
- * so existing ones keep their seats and edits.
- */
+/** RSVPs, notes and other child records come only with a new event or series, so existing seats and edits stay. */
 function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   const ofNewEvents = <Row extends { eventId: string }>(rows: Row[]) =>
     rows.filter(({ eventId: id }) => isNew(importKeyOf.event({ id })))
@@ -158,10 +152,7 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   }
 }
 
-/**
- * Adds people and subscribers without changing existing ones. No one who unsubscribed, bounced or is blocked here gets
- * a subscription.
- */
+/** Changes no existing person or subscriber. No one who unsubscribed, bounced or is blocked here is subscribed. */
 async function writePeople(tx: Tx, lists: Lists): Promise<void> {
   const skipReasons = await readSkipReasons(
     tx,

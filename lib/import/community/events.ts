@@ -66,10 +66,7 @@ function privacySettingsOf(
   return { chathamHouse, notesHidden, checkInsRead: event.checkInsRead ?? !board }
 }
 
-/**
- * Restores the exported privacy settings of events with a board, since prisma/sql/privacy.sql applies the site's
- * defaults to each new event.
- */
+/** For events with a board. Needed because prisma/sql/privacy.sql applies the site's defaults to each new event. */
 async function restorePrivacySettings(tx: Tx, boards: Lists['boards']): Promise<void> {
   for (const setting of ['chathamHouse', 'notesHidden'] as const) {
     const ids = boards.filter((board) => !board[setting]).map(({ eventId }) => eventId)

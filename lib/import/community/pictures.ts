@@ -22,7 +22,6 @@ async function readExportedPicture(file: SourceFile, only?: PictureType): Promis
   })
 }
 
-/** The logo of an export; null if it has none. */
 export async function readLogoFile(file: SourceFile | null): Promise<Result<Picture | null>> {
   return file ? readExportedPicture(file) : ok(null)
 }

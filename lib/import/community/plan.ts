@@ -6,7 +6,6 @@ import { fail, ok, type Result } from '#lib/result'
 import { peopleWarningsOf } from './rules.ts'
 import type { ExportPlan } from './view.ts'
 
-/** Plans the import of the export in the folder `root`, with warnings for the organizer. */
 export async function planImportOfExport(
   source: Source,
   root: string,

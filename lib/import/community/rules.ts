@@ -67,21 +67,16 @@ export function previewRowsOf(
   ]
 }
 
-/** The distinct email addresses of an export's people and subscribers. */
 export function emailsIn({ people, subscribers }: Lists): Set<string> {
   return new Set([...people, ...subscribers].map(({ email }) => email))
 }
 
-/** An export's lists without the records that belong to these email addresses. */
 export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists {
   const stays = (record: object) => !('email' in record && emails.has(String(record.email)))
   return Object.fromEntries(Object.entries(lists).map(([name, records]) => [name, records.filter(stays)])) as Lists
 }
 
-/**
- * The preview's messages about an export's people. `retired` counts those left out because they deleted their account
- * or changed their address here.
- */
+/** `retired` counts the people left out because they deleted their account or changed their address here. */
 export function peopleWarningsOf(lists: Lists, retired: number, file: string): Problem[] {
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
@@ -150,10 +145,7 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
   return null
 }
 
-/**
- * Appends the start of a record's id to its slug if the slug is taken, or is `.` or `..`. Earlier releases could store
- * those two, which no browser can request.
- */
+/** Appends the start of the id to a slug that is taken, or is an old `.` or `..`, which no browser can request. */
 export function withUniqueSlugs<Named extends { id: string; slug: string }>(
   records: readonly Named[],
   taken: ReadonlySet<string>,

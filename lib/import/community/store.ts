@@ -46,7 +46,6 @@ export async function findExistingIds(tx: Tx, { series, events, resources, pages
   return new Set(rows.map(({ id }) => id))
 }
 
-/** The slugs in use in these SQL tables. */
 export async function readSlugs(
   tx: Tx,
   ...tables: ('Event' | 'FormerSlug' | 'Resource' | 'Entry')[]
@@ -56,12 +55,10 @@ export async function readSlugs(
   return new Set(rows.map(({ slug }) => slug))
 }
 
-/** The ids of all series. */
 export async function readSeriesIds(tx: Tx): Promise<Set<string>> {
   return new Set((await tx.series.findMany({ select: { id: true } })).map(({ id }) => id))
 }
 
-/** The short codes of all boards. */
 export async function readJoinCodes(tx: Tx): Promise<Set<string | null>> {
   return new Set((await tx.board.findMany({ select: { joinCode: true } })).map(({ joinCode }) => joinCode))
 }

@@ -16,9 +16,7 @@ export type CommunityPlan = {
   rows: ExportRow[]
   /** The number of distinct email addresses. */
   people: number
-  /**
-   * One key that marks all the export's people as imported, so that a second import restores no one who was deleted.
-   */
+  /** Marks all the export's people as imported, so that a second import restores no one who was deleted. */
   peopleKey: string
   site: SiteRecord | null
   logo: SourceFile | null

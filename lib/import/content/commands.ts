@@ -29,7 +29,6 @@ type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 
 const batchSize = 2000
 
-/** Filters to the items of one kind whose outcome is `new`, that is, which are still to be imported. */
 function newItemsOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: K): Verdict<ItemOf<K>>[] {
   return verdicts.filter(
     (verdict): verdict is Verdict<ItemOf<K>> => verdict.outcome === 'new' && verdict.item.kind === kind,

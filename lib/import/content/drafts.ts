@@ -13,9 +13,7 @@ const privateFolder = /(?:^|\/)(_?(?:drafts?|private|internal|confidential))\//i
 
 const markerWord = '(?:draft|private?|confiden[tc]i[ae]l|internal|entwurf|vertraulich|brouillon|borrador|bozza)'
 
-/**
- * Matches a marker such as "DRAFT", "[Private]" or "Confidential: do not share" in a name, title, tag or first line.
- */
+/** Matches a marker such as "DRAFT", "[Private]" or "Confidential" in a name, title, tag or first line. */
 const privateMarker = new RegExp(
   [
     String.raw`^\W{0,9}(?:(?:status|visibility|access): )?${markerWord}(?:\W{0,9}$|:| \p{Pd} |(?: use)? only\b)`,
@@ -25,13 +23,9 @@ const privateMarker = new RegExp(
   'iu',
 )
 
-/** Whether a bookmark folder's name marks its links as private. */
 export const isPrivateName = (name: string): boolean => /^(?:private?|confidential)$/i.test(name)
 
-/**
- * Returns why a file is private, going by its front matter or first lines; null if it is public. An unknown value
- * counts as private. Deletes the visibility keys from `data`.
- */
+/** Null if the file is public. An unknown value counts as private. Deletes the visibility keys from `data`. */
 export function extractReasonFileIsPrivate(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const findEntry = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
@@ -94,10 +88,7 @@ export function unpublishPrivateItems(
   return leftOut
 }
 
-/**
- * Makes an event a draft if its notes have several email addresses, which are probably those of attendees. A single
- * address is more likely a public contact.
- */
+/** Several email addresses are probably those of attendees. A single one is more likely a public contact. */
 function makeDraftIfNotesListEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)

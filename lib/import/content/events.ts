@@ -18,10 +18,7 @@ import { type NewNotes, readConfidentiality } from '#lib/notes/store'
 import { joinWithAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './write-context.ts'
 
-/**
- * Maps each event in the files to the id it is saved under. `exists` means that the site or an earlier item of this
- * import already has that event, so only the notes are saved.
- */
+/** `exists` means that the site or an earlier item of this import has the event, so only the notes are saved. */
 export type EventTargets = Map<PlannedEvent, { id: string; exists: boolean }>
 
 /**
@@ -115,10 +112,7 @@ function stripEventDetailsExceptNotes(event: PlannedEvent): string {
   return names.length > 0 ? joinWithAnd(names) : ''
 }
 
-/**
- * Creates a series that invites no one, and returns its id.
- * @param leftOut - upcoming dates that were not imported, which the series must not create either
- */
+/** The series invites no one. `leftOut` are upcoming dates that were not imported, which it must not create either. */
 export async function writeSeries(
   { tx, draft }: WriteContext,
   series: PlannedSeries,

@@ -166,7 +166,6 @@ class ItemFitter {
   }
 }
 
-/** Brings an item within the site's limits and lists the changes, or returns why that is impossible. */
 export function fitToSiteLimits(item: Item, now: Date): { item: Item; changes: string[] } | { unfit: string } {
   const fitting = new ItemFitter()
   try {

@@ -28,9 +28,7 @@ const link =
   /(?<!!)\[([^[\]\n]{1,300})\]\(<?(https?:[^\s()<>]+)>?(?: "[^"\n]*")?\)|<?(https?:\/\/[^\s<>()[\]]*[^\s<>()[\].,;:!?*_\\])>?/g
 const serviceNamePattern = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
 
-/**
- * The site texts that tell people how to take part. Other texts, such as the credits, may link to other communities.
- */
+/** The site texts that say how to take part. Others, such as the credits, may link to other communities. */
 const participationFields = /^(?:about|format|call)$/
 
 /** Reports links to a form, board or event page that this site replaces. With `replaces`, also changes them. */

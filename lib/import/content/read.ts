@@ -20,7 +20,6 @@ import {
 } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 
-/** What the format readers need to know about the site. */
 export type SiteContext = { now: Date; timeZone: string }
 
 /** The result of reading all files. `pictures` are those that were embedded in the texts. */
@@ -43,7 +42,6 @@ export function isWithinPath(file: string, path: string): boolean {
   return path === '' || file === path || file.startsWith(path.endsWith('/') ? path : `${path}/`)
 }
 
-/** Reads each file of a source with the reader for its format. */
 export async function readContent(
   source: Source,
   options: ImportOptions,

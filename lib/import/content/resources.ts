@@ -5,15 +5,12 @@ import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
 import { addManySuggestions, deleteSuggestionsNowInLibrary } from '#lib/resources/suggestions'
 
-/** Converts an imported link to the input for adding a resource to the library. */
 export function toResourceInput({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
   const kind = type ?? guessKind(url ?? '', title, description)
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 
-/**
- * Excludes links that would become library suggestions but lack a valid URL, since a suggestion is identified by it.
- */
+/** A link that would become a library suggestion needs a valid URL, since the URL identifies the suggestion. */
 export function excludeInvalidSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)

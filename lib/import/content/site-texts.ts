@@ -27,10 +27,7 @@ export async function skipExistingSiteTexts(
   }
 }
 
-/**
- * Saves site texts and settings as one new revision, so that an open settings form detects the change. The caller must
- * hold the lock on the Site row.
- */
+/** Saves one new revision, so that an open settings form detects the change. The caller must lock the Site row. */
 export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {

@@ -3,7 +3,6 @@ import { UnreadableError } from '#lib/import/files/refusal'
 import type { Item } from '#lib/import/model'
 import type { Result } from '#lib/result'
 
-/** The context that all of an import's write functions share. */
 export type WriteContext = { tx: Tx; now: Date; draft: boolean }
 
 /** Unwraps a result. A refusal aborts the import with an error that names the item's file. */

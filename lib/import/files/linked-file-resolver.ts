@@ -3,10 +3,7 @@ import { posix } from 'node:path'
 /** Extensions to try, since site generators and notes apps omit or change them in links. */
 const extensions = ['', '.md', '.markdown', '.txt', '/README.md', '/index.md']
 
-/**
- * Returns a function that resolves a link to a file: relative to the linking file, to the root, or, as Obsidian does,
- * by the end of its path.
- */
+/** Resolves a link relative to the linking file, to the root, or, as Obsidian does, by the end of its path. */
 export function makeLinkedFileResolver(paths: readonly string[]): (target: string, from: string) => string | null {
   const byEnd = new Map<string, string>()
   for (const path of paths.toSorted((a, b) => b.length - a.length)) {

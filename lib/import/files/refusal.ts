@@ -2,10 +2,8 @@ import type { Problem } from '#lib/import/model'
 import { formatFileAndLine } from '#lib/import/view'
 import { type Failure, fail, type Result } from '#lib/result'
 
-/** A refusal with the file and line that caused it. */
 export type LocatedFailure = Failure & { problem?: Problem }
 
-/** Refuses the whole import because of one problem in its files. */
 export function refuseImportAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
   const message = problem.file ? `${formatFileAndLine(problem)}: ${problem.message}` : problem.message
   const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, message)
@@ -21,7 +19,6 @@ export class UnreadableError extends Error {
   }
 }
 
-/** Runs `work`, and converts a thrown `UnreadableError` into a refusal. */
 export async function catchUnreadable<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await work()

@@ -1,12 +1,8 @@
 import { addressParser } from 'postal-mime'
 
-/** A name and an email address as someone wrote them. */
 export type Mailbox = { name: string; address: string }
 
-/**
- * Parses the email addresses in a line, as email programs write them. Other text is returned as an address, to be
- * reported as invalid.
- */
+/** Parses addresses as email programs write them. Other text is returned as an address, to be reported as invalid. */
 export function readAddresses(line: string): Mailbox[] {
   const text = line
     .replace(/mailto:/gi, '')

@@ -65,10 +65,7 @@ async function readEntriesWithSameUid(
     : [makeEventBuilder(main, zones, reading)(main.start, key)]
 }
 
-/**
- * Splits a calendar into its events, time zones and tasks. Each is parsed separately, so that a damaged one can be
- * reported by line number and skipped.
- */
+/** Each event, time zone and task is parsed separately, so that a damaged one can be reported by line and skipped. */
 function* componentsOf(
   text: string,
   reading: ReaderContext,
@@ -89,9 +86,7 @@ function* componentsOf(
     reading.warn(lines.length, 'The file ends too early. Events after this line are missing.')
 }
 
-/**
- * Matches Apple's location property, which is removed before parsing, since iCloud writes invalid line breaks in it.
- */
+/** Apple's location property is removed before parsing, since iCloud writes invalid line breaks in it. */
 const appleLocation = /^X-APPLE-STRUCTURED-LOCATION.*\n(?:(?![A-Z][A-Z-]+[:;]).*\n)*/gm
 
 function parseComponent(source: string, line: number, reading: ReaderContext): ical.Component | null {

@@ -6,10 +6,7 @@ import { listTooLong, looksLikeEmail, maxBy, maxRowsRead, type Row, unreadableFi
 
 const chunkSize = 64 * 1024
 
-/**
- * Parses text delimited by commas, semicolons, tabs or pipes into rows.
- * @param isKey - recognizes a cell that each row should have, such as an email address, to detect the delimiter
- */
+/** Splits at commas, semicolons, tabs or pipes. To detect which, `isKey` finds a cell that each row should have. */
 export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Result<Row[]>> {
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
   const rows: Row[] = []

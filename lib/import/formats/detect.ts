@@ -9,9 +9,7 @@ import { readMarkdown } from './markdown.ts'
 import { readLinkJson, readOpml } from './opml-and-json-links.ts'
 import { readTrello } from './trello.ts'
 
-/**
- * The items read from a file. `as` is how a text file was interpreted, such as `notes`; the organizer can override it.
- */
+/** `as` is how a text file was interpreted, such as `notes`. The organizer can override it. */
 type ReadResult = { items: Item[]; as?: TextKind }
 
 type Format = {
@@ -46,12 +44,10 @@ const formats: readonly Format[] = [
   { extensions: extensionlessTextFile, read: readMarkdownWithinSizeLimit },
 ]
 
-/** Whether a file's extension is that of a format we can read. */
 export function hasKnownExtension(path: string): boolean {
   return /\.xml$/i.test(path) || formats.some(({ extensions: endings }) => endings?.test(path))
 }
 
-/** The format of a text; undefined if it has none that we read. */
 export function formatOf(path: string, text: string): Format | undefined {
   const beginning = text.slice(0, 2000).trimStart()
   return (

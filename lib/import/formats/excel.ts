@@ -9,7 +9,6 @@ export type Sheet = { name: string; rows: Row[] }
 const maxUnpacked = 120 * 1024 * 1024
 const maxCells = 10_000_000
 
-/** The sheets of an .xlsx file. */
 export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
   try {
     const size = checkWorkbookSize(bytes)
@@ -26,10 +25,7 @@ function asRow(values: readonly unknown[], at: number): Row[] {
   return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
 }
 
-/**
- * Refuses a workbook that is too large. The parser has no limits: it unpacks everything and fills each sheet to its
- * last cell.
- */
+/** Needed because the parser has no limits: it unpacks everything and fills each sheet to its last cell. */
 function checkWorkbookSize(bytes: Buffer): Result<null> {
   let unpacked = 0
   const sheets = unzipSync(bytes, {

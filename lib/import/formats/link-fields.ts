@@ -44,7 +44,6 @@ export function linkFromFields(fields: ReadonlyMap<string, unknown>): Omit<Liste
   }
 }
 
-/** Warns about the fields that `linkFromFields` doesn't read. */
 export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
   const others = [...names].filter((name) => name && !knownFieldNames.has(name))
   if (others.length > 0)

@@ -22,9 +22,7 @@ const sampleSize = 65_536
 /** A CSV table of links. `names` are its lowercase headers, with the detected columns renamed `url` and `title`. */
 type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
 
-/**
- * Detects the columns by their values, since a header can be in any language, or missing. Null if no column has links.
- */
+/** Goes by the values, since a header can be in any language, or missing. Null if no column has links. */
 function detectLinkColumns(all: readonly Row[]): Table | null {
   const first = all.findIndex(({ cells }) => cells.some(isUrl))
   if (first < 0) return null
@@ -71,10 +69,7 @@ export async function isLinkTable(text: string): Promise<boolean> {
   return rows.ok && detectLinkColumns(rows.value)?.isOfPeople === false
 }
 
-/**
- * The links of a CSV text, such as the export of Pocket, Raindrop or Instapaper.
- * @param isChosen - whether the organizer said that it's a list of links
- */
+/** Reads CSV such as a Pocket or Raindrop export. `isChosen` means the organizer said that it's a list of links. */
 export async function readLinkTable(
   text: string,
   { file, warn }: ReaderContext,

@@ -6,7 +6,6 @@ import { findUrls } from '#lib/markdown/urls'
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i
 const inPerson = /\b(?:in[ -]person|live meet|on-?site|offline|irl)\b/i
 
-/** The event mode (online, in person or hybrid) that a title or place names, if any. */
 export function eventModeIn(text: string): EventMode | undefined {
   if (/\bhybrid\b/i.test(text) || (online.test(text) && inPerson.test(text))) return 'hybrid'
   if (online.test(text)) return 'online'

@@ -90,7 +90,6 @@ const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item
   topic: readTechnologyPage,
 }
 
-/** Reads Markdown or plain text as the chosen kind, or else as the guessed kind. */
 export async function readMarkdown(
   text: string,
   reading: ReaderContext,

@@ -153,10 +153,7 @@ const linkLabelOf = (name: string) =>
     .replace(/[_-]/g, ' ')
     .replace(/^./, (letter) => letter.toUpperCase()) || 'Link'
 
-/**
- * Strips the date and time from a title. If only generic words remain, generates a title from the date.
- * @param community - the name to put before a leading number, as in "03 Live Meet"
- */
+/** Strips date and time. A generic title is replaced by one from the date. `community` goes before a leading number. */
 function meetingTitleOf(text: string, date: string, found: FoundDate, community = ''): Title {
   const name = community || 'Meetup'
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
@@ -297,10 +294,7 @@ export function meetingOfSection(
   return { ...event, mode: event.mode ?? eventModeIn(ofAll), links: [...event.links, ...inHeading] }
 }
 
-/**
- * The meeting that a list item or table row describes; null if it has no date.
- * @param year - the year mentioned above it
- */
+/** Reads a list item or table row; null if it has no date. `year` is the year mentioned above it. */
 export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
   const text = trimmedTextOf(item.runs)
   const above = item.under.map(findYear).findLast(Boolean) ?? year

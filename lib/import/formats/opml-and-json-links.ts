@@ -46,10 +46,7 @@ export async function readOpml(text: string, { file, warn }: ReaderContext): Pro
   return resources
 }
 
-/**
- * Reads the links in JSON: objects with a URL, at any depth. The names or keys of a link's parent objects become its
- * tags.
- */
+/** Reads objects with a URL, at any depth. The names or keys of a link's parent objects become its tags. */
 export async function readLinkJson(json: unknown, { file, warn }: ReaderContext): Promise<PlannedResource[]> {
   const resources: PlannedResource[] = []
   const used = new Set<string>()

@@ -15,16 +15,12 @@ export function withoutLeadingDescription(markdown: string, lead: string): strin
   return (/^\s/.test(rest) && rest.trim()) || markdown
 }
 
-/** A page of the library with nothing but a title and a text. */
 export function plannedPageOf(file: string, type: PlannedEntry['type'], title: string, markdown: string): PlannedEntry {
   const blank = { description: '', aliases: [], sources: [], ideas: [], tags: [] }
   return { kind: 'entry', key: '', file, line: null, type, title, markdown, ...blank }
 }
 
-/**
- * Reads an article or study notes as a library page. Links in study notes also become resources, except in an Obsidian
- * vault.
- */
+/** Reads an article or study notes. Links in study notes also become resources, except in an Obsidian vault. */
 export function readPage(document: Document): Item[] {
   const { data, blocks, root, reading } = document
   const { file, inVault } = reading

@@ -21,7 +21,6 @@ const person = String.raw`\p{Lu}[\p{L}.'’-]*(?: \p{Lu}[\p{L}.'’-]*){1,2}`
 const byAuthor = new RegExp(`^(.{3,}) by (${person}(?:(?:,| and| &) ${person})*)$`, 'u')
 const commaAuthor = new RegExp(`^(.{3,}), (${person})$`, 'u')
 
-/** A link as a list or file describes it. */
 export type ListedLink = Origin & {
   title: string
   url?: string | undefined
@@ -57,15 +56,11 @@ function titleOfUrl(url: string): string {
   return words?.replace(/^./, (letter) => letter.toUpperCase()) ?? url.replace(/^https?:\/\/(?:www\.)?|\/$/g, '')
 }
 
-/** The resource kind that a heading such as "Books" names; undefined if none. */
 export function resourceKindOfHeading(heading: string): ResourceKind | undefined {
   return kindPatterns.find(([name]) => name.test(heading))?.[1]
 }
 
-/**
- * Builds a resource from a link, taking the author and year from a title such as "A talk by Ana Lima (2017)". A link
- * with a meaningless title becomes a suggestion.
- */
+/** Takes author and year from a title like "A talk by Ana Lima (2017)". A meaningless title makes it a suggestion. */
 export function resourceOf({ title: written, description = '', tags, ...listed }: ListedLink): PlannedResource {
   const type = listed.type ?? tags.map(resourceKindOfHeading).findLast(Boolean)
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []

@@ -4,18 +4,15 @@ import { fail } from '#lib/result'
 /** A row that is not empty, with the line on which it starts. Its cells are trimmed. */
 export type Row = { line: number; cells: string[] }
 
-/** How many rows at the top are searched for the header. */
 export const headerSearchRows = 30
 
 /** The CSV and Excel parsers stop after this many rows. */
 export const maxRowsRead = maxRows + headerSearchRows
 
-/** The refusal of a list with too many rows. */
 export function listTooLong(): ReturnType<typeof fail> {
   return fail('too-large', 'list-too-large', tooManyRows)
 }
 
-/** The refusal of a file that is damaged or in another format. */
 export function unreadableFile(message: string): ReturnType<typeof fail> {
   return fail('invalid', 'unreadable-file', message)
 }

@@ -11,17 +11,12 @@ import { resourceKindOfHeading } from './resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
 
-/**
- * Whether a text describes one technology: it gives its stage on the adoption curve, or lists presentations about it.
- */
+/** True if the text gives a technology's stage on the adoption curve, or lists presentations about it. */
 export function isTechnologyPage({ body }: Document): boolean {
   return /^[#* ]{0,9}(?:(?:position|place) on the adoption curve|presentations about )/im.test(body)
 }
 
-/**
- * Reads a page about one subject as a library page, a tag with its definition, and resources for its talks and
- * interviews.
- */
+/** Returns a library page, a tag with its definition, and resources for the page's talks and interviews. */
 export function readTechnologyPage(document: Document): Item[] {
   const { file, warn } = document.reading
   const lines = document.blocks.flatMap((block): Line[] =>

@@ -25,10 +25,7 @@ const badge = /shields\.io|badge|travis-ci|creativecommons\.org|licensebuttons/i
 /** Matches the placeholder for an imported picture, which is replaced once the picture is stored. */
 export const picturePlaceholder = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
 
-/**
- * Converts parsed blocks to the site's Markdown dialect. Headings begin at level 2. A link to another file becomes
- * `[[/its/path|words]]`, since that file's title isn't known yet.
- */
+/** Headings begin at level 2. A link to another file becomes `[[/its/path|words]]`, as its title isn't known yet. */
 export function toSiteMarkdown(
   blocks: readonly RootContent[],
   { reading }: { reading: ReaderContext },
@@ -98,7 +95,6 @@ function decodedPathOf(target: string): string {
   }
 }
 
-/** The path of the imported file that a link's target names; null if there is none. */
 export function linkedFileOf(target: string, { reading }: { reading: ReaderContext }): string | null {
   return /^[a-z]+:/i.test(target) ? null : reading.find(decodedPathOf(target))
 }

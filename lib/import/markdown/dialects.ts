@@ -21,9 +21,7 @@ export function mapOutsideCode(markdown: string, change: (text: string, line: nu
 const lineBreaksOf = (text: string) => text.replace(/.+/g, '')
 const templateTag = /\{%[^%]{0,500}%\}|\{\{[<%][^{}]{0,500}[>%]\}\}/g
 
-/**
- * Converts the syntax of site generators, notes apps and plain text to standard Markdown. Line numbers are preserved.
- */
+/** Converts the syntax of site generators, notes apps and plain text. Line numbers are preserved. */
 export function toStandardMarkdown(text: string, reading: ReaderContext): string {
   const fenced = text
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')

@@ -31,18 +31,13 @@ export const htmlStart = /^(?:<\?xml[^>]*>\s*)?(?:<!doctype html|<html[\s>])/i
 export const isHtmlPage = (file: string, text: string): boolean =>
   htmlFile.test(file) || htmlStart.test(text.slice(0, 500).trimStart())
 
-/**
- * Text is parsed in chunks of about this length, since the parser blocks the event loop and can take quadratic time.
- */
+/** Text is parsed in chunks of about this length, as the parser blocks the event loop and can take quadratic time. */
 const chunkLength = 4000
 
 /** Matches the definition of a reference link, but not a line such as "[Ana]: agreed". */
 const linkDefinition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
 
-/**
- * Parses a text of any length, in linear time.
- * @param partOf - maps a heading to the part of a community's site that it names
- */
+/** Takes linear time for a text of any length. `partOf` maps a heading to the part of the site that it names. */
 export async function parseDocument(
   text: string,
   reading: ReaderContext,
@@ -205,7 +200,6 @@ export function blocksIn({ blocks, children }: Section): RootContent[] {
   return [...blocks, ...children.flatMap((child) => [...(child.heading ? [child.heading] : []), ...blocksIn(child)])]
 }
 
-/** A file's name without its folders and extension. */
 export function baseNameOf(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1).replace(/\.[a-z]+$/i, '')
 }

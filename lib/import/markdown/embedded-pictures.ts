@@ -4,9 +4,7 @@ import { mapOutsideCode } from './dialects.ts'
 
 const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi
 
-/**
- * Moves pictures embedded as data URLs, as Google Docs exports them, to `files`, and puts their file names in the text.
- */
+/** Moves data URLs, as Google Docs exports pictures, to `files`, and puts their file names in the text. */
 export function extractEmbeddedPictures(text: string, files: Map<string, SourceFile>): string {
   if (!text.includes(';base64,')) return text
   return mapOutsideCode(text, (part) =>

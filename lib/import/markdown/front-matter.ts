@@ -74,7 +74,6 @@ export function popFrontMatterField(
 const technicalKey =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/
 
-/** The unused front matter as a Markdown list, without technical keys. */
 export function unusedFrontMatterList(data: FrontMatter): string {
   return [...data]
     .filter(([key]) => !technicalKey.test(key))

@@ -35,8 +35,7 @@ export function removeHiddenContent(text: string, isHtml: boolean): { shown: str
       if (closer.test(text)) end = closer.lastIndex
       else neverClosed.add(closer)
     }
-    // An unclosed comment that starts a line hides the rest of the file, as in editors. An opener in the middle of a
-    // line is more likely plain text.
+    // As in editors, an unclosed comment that starts a line hides the rest. Mid-line, it is more likely plain text.
     if (end === null && !/(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, index - 40), index))) continue
     end ??= text.length
     const [before, breaks] = [text.slice(from, index), text.slice(index, end).replace(/[^\n]+/g, '')]

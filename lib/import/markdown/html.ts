@@ -35,8 +35,7 @@ export function blocksOfHtml(html: string): RootContent[] | null {
 /** Converts the inline HTML in a paragraph to Markdown nodes. The parser gives each tag as a separate node. */
 export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] {
   const tags = nodes.flatMap((node) => (node.type === 'html' ? node.value : [])).join('')
-  // Treat a tag that is never closed as text, as in "the <table> element", unless it has attributes or needs no end
-  // tag.
+  // An unclosed tag is text, as in "the <table> element", unless it has attributes or needs no end tag.
   const isTag = (node: RootContent) => {
     const name = node.type === 'html' && leadingTagOf(node.value)
     return (
@@ -81,7 +80,6 @@ export function flattenToInline(nodes: readonly RootContent[]): RootContent[] {
   })
 }
 
-/** Whether a node is a block rather than inline content. */
 export const isBlock = (node: RootContent | undefined): boolean =>
   /^(?:paragraph|heading|list|listItem|blockquote|code|table\w*|thematicBreak)$/.test(node?.type ?? '')
 
@@ -116,9 +114,7 @@ function isTooNested(html: string): boolean {
 const elementsIn = ({ children }: Element): Element[] =>
   children.flatMap((child) => (child.type === 'element' ? [child, ...elementsIn(child)] : []))
 
-/**
- * Rewrites the HTML elements that the conversion to Markdown would drop or garble, such as videos and layout tables.
- */
+/** Rewrites elements that the conversion to Markdown would drop or garble, such as videos and layout tables. */
 function normalizeHtmlTree(parent: Root | Element, summaries: Set<number | undefined>): void {
   parent.children = parent.children.flatMap((node): ElementContent[] => {
     if (node.type !== 'element') return node.type === 'text' ? [node] : []
