@@ -38,12 +38,10 @@ export type Failure = {
 
 export type Result<T> = { ok: true; value: T } | { ok: false; failure: Failure }
 
-/** A success. */
 export function ok<T>(value: T): { ok: true; value: T } {
   return { ok: true, value }
 }
 
-/** A refusal with a message for the user and a stable code for programs. */
 export function fail(
   kind: FailureKind,
   code: string,
@@ -53,7 +51,6 @@ export function fail(
   return { ok: false, failure: { kind, code, message, ...extra } }
 }
 
-/** The refusal for a visitor who tries something that only members can do. */
 export function signInFirst(): { ok: false; failure: Failure } {
   return fail('unauthenticated', 'sign-in-first', 'Sign in first.')
 }

@@ -1,10 +1,7 @@
 import { slugify } from 'transliteration'
 import { z } from 'zod'
 
-/**
- * Lowercase ASCII letters and digits, joined by single hyphens: "Zürich Café 2.0" becomes `zurich-cafe-2-0`. Safe in URLs,
- * headers and file names. Empty if the text has neither letters nor digits.
- */
+/** Returns ASCII that is safe in URLs, headers and file names. Empty if the text has neither letters nor digits. */
 export function slugFrom(text: string, max: number): string {
   // Lowercases first, because `slugify` drops some capitals, such as ẞ.
   const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’]/g, '')
@@ -20,14 +17,12 @@ export function eventSlugOf({ date, title }: { date: string; title: string }): s
 /** The slug of a library page or resource. */
 export const librarySlugOf = (title: string): string => slugFrom(title, 80) || 'entry'
 
-/** The slug of a topic within its notes. */
 export const topicSlugOf = (title: string): string => slugFrom(title, 60) || 'topic'
 
 /** The slug to try at this attempt, from 1: `tea`, `tea-2`, `tea-3`. */
 export const numberedSlug = (wanted: string, attempt: number): string =>
   attempt === 1 ? wanted : `${wanted}-${attempt}`
 
-/** Returns a function that makes slugs unique: it returns the wanted slug or, if that is taken, adds a number. */
 export function uniqueSlugMaker(isTaken: (slug: string) => boolean): (wanted: string) => string {
   const given = new Set<string>()
   // The last number tried for each slug. Resuming there keeps many equal titles from taking quadratic time.
@@ -43,15 +38,11 @@ export function uniqueSlugMaker(isTaken: (slug: string) => boolean): (wanted: st
   }
 }
 
-/**
- * The schema of a slug in a request or an export: any single path segment. It is this lenient because earlier releases
- * also stored periods, `_`, `~` and letters of any script.
- */
+/** Allows any single path segment, since earlier releases also stored periods, `_`, `~` and letters of any script. */
 export const storedSlug = z
   .string()
   .min(1)
   .max(200)
   .refine((slug) => !/[\s/\\?#%\p{Cc}\p{Cs}]/u.test(slug), 'It can’t be part of a web address.')
 
-/** The parameters of a route with `[slug]`. */
 export const slugParams = z.object({ slug: storedSlug })

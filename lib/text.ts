@@ -77,7 +77,6 @@ function invalidCharacterError(what: string, refused: RegExp): (issue: { input?:
 
 const isStorable = (text: string, refused: RegExp): boolean => text.isWellFormed() && !has(refused, text)
 
-/** Whether a text contains a visible character. */
 export function hasVisibleText(text: string): boolean {
   return has(visible, text)
 }
@@ -111,10 +110,7 @@ export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 /** The schema of the revision number that an edit is based on, within the range of a PostgreSQL integer. */
 export const revisionNumber = z.coerce.number('The revision is missing.').int().min(0).max(2_147_483_647)
 
-/**
- * The schema of a title or name: one line, not empty. Rejects invisible characters, so that equal-looking names are
- * equal.
- */
+/** A title or name: one line, not empty. Rejects invisible characters, so that equal-looking names are equal. */
 export function label(what: string, max: number): z.ZodString {
   return z
     .string(`${what} is missing.`)
@@ -130,10 +126,7 @@ export function label(what: string, max: number): z.ZodString {
     )
 }
 
-/**
- * The schema of free text, of one or more lines. Removes invisible characters, which usually come from pasted text, and
- * converts the line breaks of word processors and PDFs.
- */
+/** Free text. Removes invisible characters, usually pasted, and converts line breaks of word processors and PDFs. */
 export function prose(what: string, max: number, lines: 'one' | 'many' = 'many'): z.ZodString {
   const refused = lines === 'one' ? control : controlExceptWhitespace
   return z
@@ -187,9 +180,7 @@ export const webAddress = z
   // Lowercases the scheme, because phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
 
-/**
- * The schema of any text that PostgreSQL can store, left unchanged. For data that was saved before, as in an export.
- */
+/** Any text that PostgreSQL can store, left unchanged. For data that was saved before, as in an export. */
 export function storableText(max: number): z.ZodString {
   return z
     .string()
@@ -203,7 +194,6 @@ export const storableUrl = storableText(longestUrl).regex(
   'It must start with https:// or http://.',
 )
 
-/** How many tags something can have, and how long each can be. */
 export const tagLimits = { count: 10, length: 40 }
 
 /** Tags separated by commas, without duplicates. */

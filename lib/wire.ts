@@ -46,7 +46,6 @@ import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { checkLinks } from '#lib/resources/link-check'
 import { sendWebhook } from '#lib/site/webhooks/commands'
 
-/** The templates of all kinds of email. */
 export const mailTemplates: MailTemplates = {
   ...peopleMails,
   ...reportMails,

@@ -40,10 +40,7 @@ const places = {
   'Australia/Brisbane': 'Gold Coast',
 }
 
-/**
- * Places and everyday names by time zone, beyond the four largest cities that @vvo/tzdb knows of each. Forms suggest these
- * zones first, in this order.
- */
+/** Place names beyond each zone's four largest cities in @vvo/tzdb. Forms suggest these zones first, in order. */
 export const zonePlaces: ReadonlyMap<string, string[]> = new Map(
   Object.entries(places).map(([zone, names]) => [zone, names.split(/,\s+/)]),
 )

@@ -17,12 +17,10 @@ export async function getSessions(actor: Actor): Promise<SessionView[]> {
   }))
 }
 
-/** Whether members can find the actor by name in the search. */
 export async function getOwnSearchVisibility(actor: Actor): Promise<boolean> {
   return actor.kind === 'member' && (await isPersonVisibleInSearch(db(), actor.id))
 }
 
-/** The actor's email change that is not confirmed yet. */
 export async function getPendingAddressChange(actor: Actor): Promise<PendingAddressChange | null> {
   const change = actor.kind === 'member' ? await findOpenAddressChange(actor.id) : null
   if (!change) return null
@@ -38,7 +36,6 @@ export type AddressChangeView = {
   oldEmail: string | null
 }
 
-/** The state of the email change that a link belongs to. Null for an invalid link. */
 export async function getAddressChange(_actor: Actor, token: string): Promise<AddressChangeView | null> {
   const link = await findAddressChangeByToken(db(), token)
   if (!link) return null
@@ -51,7 +48,6 @@ export async function getAddressChange(_actor: Actor, token: string): Promise<Ad
   return { ...shown, state: taken ? 'taken' : 'open' }
 }
 
-/** A person's latest email change that has neither ended nor expired, or null. */
 async function findOpenAddressChange(personId: string): Promise<AddressChange | null> {
   return db().addressChange.findFirst({
     where: { personId, endedAt: null, expiresAt: { gt: new Date() } },

@@ -35,7 +35,6 @@ export async function getSignInRequest(
     : null
 }
 
-/** A page of members and subscribers, for organizers. */
 export async function getPeople(
   actor: Actor,
   query: PeopleQuery = { search: '', show: 'everybody', page: 1 },
@@ -51,9 +50,7 @@ export async function getPersonDetails(actor: Actor, id: string): Promise<Result
   return person ? ok(person) : noSuchPerson()
 }
 
-/**
- * The sample person that local mode's one-click sign-in uses for this role. Null if there is none, or in production.
- */
+/** The sample person for local mode's one-click sign-in. Null in production. */
 export async function getSamplePersonForSignIn(role: 'organizer' | 'member'): Promise<{ name: string } | null> {
   if (env().mode !== 'local') return null
   const person = await findFirstPersonByRole(role)

@@ -16,12 +16,10 @@ export type AddressChangeState = {
   endedAt: Date | null
 }
 
-/** Whether the change can still be confirmed. */
 export function isEmailChangePending(change: AddressChangeState, now: Date): boolean {
   return change.endedAt === null && now < change.expiresAt
 }
 
-/** Whether both email addresses have confirmed. */
 export function isConfirmedByBothAddresses(
   change: Pick<AddressChangeState, 'oldConfirmedAt' | 'newConfirmedAt'>,
 ): boolean {
@@ -38,7 +36,6 @@ export function emailChangeTokenScope(
     : { purpose: 'address-to', subject: change.newEmail, generation: 0 }
 }
 
-/** The error for a change that was refused or canceled, or has expired. */
 export function emailChangeEndedError(): ReturnType<typeof fail> {
   return fail('conflict', 'address-change-ended', 'This link no longer works. You can start over in Settings.')
 }

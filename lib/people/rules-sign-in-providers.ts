@@ -5,7 +5,6 @@ import { personName } from './schema.ts'
 /** A person's profile from a provider, not validated yet. */
 export type ProviderProfile = { email?: unknown; email_verified?: unknown; name?: unknown }
 
-/** The refusal if a provider cannot be reached. */
 export function providerUnreachableError(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-down', `We couldn’t reach ${provider}. Try again, or use your email.`)
 }
@@ -21,12 +20,10 @@ export function providerSignInExpiredError(provider: string): ReturnType<typeof 
   return fail('conflict', 'provider-expired', message)
 }
 
-/** The refusal if the provider's response is unusable. */
 export function providerBadResponseError(provider: string): ReturnType<typeof fail> {
   return fail('conflict', 'provider-failed', `Signing in with ${provider} didn’t work. Try again, or use your email.`)
 }
 
-/** The error when the browser comes back from the sign-in provider without our cookies. */
 export function cookiesNeededError(): ReturnType<typeof fail> {
   const message =
     'Signing in needs cookies, and your browser didn’t keep ours. Allow cookies for this site, then try again.'

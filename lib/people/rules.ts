@@ -7,22 +7,18 @@ export const signInTries = 5
 
 export type SignInState = { endedAt: Date | null; expiresAt: Date; tries: number }
 
-/** The refusal for a person who is blocked. */
 export function personBlockedError(): ReturnType<typeof fail> {
   return fail('forbidden', 'removed', 'This email address has been blocked from this site.')
 }
 
-/** The refusal for an unknown person. */
 export function noSuchPerson(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-person', 'We can’t find that person.')
 }
 
-/** Whether a sign-in request is still usable: not ended, not expired, and with tries left. */
 export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
   return request.endedAt === null && now < request.expiresAt && request.tries < signInTries
 }
 
-/** The refusal for a sign-in request that was used, has expired or had too many wrong codes. */
 export function signInRequestEndedError(): { ok: false; failure: { kind: 'conflict'; code: string; message: string } } {
   return {
     ok: false,
@@ -30,7 +26,6 @@ export function signInRequestEndedError(): { ok: false; failure: { kind: 'confli
   }
 }
 
-/** The refusal for someone new who has not given a name. */
 export function nameRequiredError(): ReturnType<typeof fail> {
   const message = 'You’re new here. What name should others see?'
   return fail('invalid', 'name-needed', message, { fields: { name: [message] } })
@@ -46,7 +41,6 @@ export function checkRoleChange(
   return ok(null)
 }
 
-/** The values signed into the token of a sign-in link. */
 export function signInTokenScope(request: { email: string }): TokenScope {
   return { purpose: 'sign-in', subject: request.email, generation: 0 }
 }

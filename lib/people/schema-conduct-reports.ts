@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { emailAddress, hasVisibleText, id, optional, prose, revisionNumber } from '#lib/text'
 
-/** A report under the code of conduct. */
 export const reportBody = z.object({
   what: prose('What happened', 4000).refine(hasVisibleText, 'Tell us what happened.'),
   place: optional(prose('Where and when', 300, 'one')),

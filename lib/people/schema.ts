@@ -33,13 +33,10 @@ export const signInCodeBody = z.object({
   name: newPersonName,
 })
 
-/** The form on the page of a sign-in link. */
 export const signInLinkBody = z.object({ token: linkToken, name: newPersonName })
 
-/** The sign-in provider in a URL. */
 export const providerParams = z.object({ provider: z.enum(['github', 'google', 'oidc']) })
 
-/** The form behind a sign-in provider's button. */
 export const providerBody = z.object({ to: returnPath })
 
 const callbackParameter = z.string().max(4_000).optional().catch(undefined)
@@ -66,7 +63,6 @@ export const nameBody = z.object({ personId: id, name: z.enum(['hidden', 'shown'
 
 export const addressBody = z.object({ email: emailAddress })
 
-/** The buttons on the page of an email-change link. */
 export const addressActionBody = z.object({
   token: linkToken,
   action: z.enum(['confirm', 'refuse'], 'Use one of the buttons.'),

@@ -72,12 +72,10 @@ export async function readPersonDetails(id: string): Promise<ManagedPerson | nul
   return db().person.findUnique({ where: { id }, select: columns })
 }
 
-/** Replaces a person’s tags. */
 export async function saveTags(tx: Tx, personId: string, tags: string[]): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { tags } })
 }
 
-/** The email addresses of all organizers. */
 export async function listOrganizerEmails(tx: Tx): Promise<string[]> {
   const where = { role: 'organizer', removedAt: null } as const
   const rows = await tx.person.findMany({ where, select: { email: true }, orderBy: { id: 'asc' } })

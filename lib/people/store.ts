@@ -7,7 +7,7 @@ import { notify } from '#lib/realtime/port'
 
 type LockedPerson = { person: Person; isNew: boolean }
 
-/** The person with this email address, locked until commit. Creates them if there is none. */
+/** The lock lasts until commit. */
 export async function lockOrCreatePersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
   return (await lockOrCreatePeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
 }
@@ -75,13 +75,11 @@ export async function savePerson(
   if (before?.name) await enqueueJob(tx, 'person-renamed', { personId }, { key: `person-renamed:${personId}` })
 }
 
-/** Whether members can find this person by name in the search. */
 export async function isPersonVisibleInSearch(tx: Tx, personId: string): Promise<boolean> {
   const person = await tx.person.findUnique({ where: { id: personId }, select: { findable: true } })
   return person?.findable === true
 }
 
-/** Sets whether members can find this person in the search. */
 export async function setPersonVisibleInSearch(tx: Tx, personId: string, findable: boolean): Promise<void> {
   await tx.person.updateMany({ where: { id: personId }, data: { findable } })
 }
@@ -100,19 +98,16 @@ export async function createSession(tx: Tx, personId: string, userAgent: string,
 
 export type NewSession = { id: string; personId: string; userAgent: string; bySignIn: boolean }
 
-/** Creates several sessions in one statement. */
 export async function createSessions(tx: Tx, sessions: readonly NewSession[], now: Date): Promise<void> {
   const expiresAt = new Date(now.getTime() + sessionSeconds * 1000)
   const data = sessions.map((one) => ({ ...one, userAgent: one.userAgent.slice(0, 200), seenAt: now, expiresAt }))
   if (data.length > 0) await tx.session.createMany({ data })
 }
 
-/** Deletes one session of a person, or all of them. */
 export async function deleteSessions(tx: Tx, personId: string, sessionId?: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, ...(sessionId !== undefined && { id: sessionId }) } })
 }
 
-/** Deletes all sessions of a person but one. */
 export async function deleteOtherSessions(tx: Tx, personId: string, sessionId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, id: { not: sessionId } } })
 }
@@ -129,7 +124,6 @@ export async function listSessions(
   })
 }
 
-/** Creates a sign-in request and returns its id. */
 export async function createSignInRequest(
   tx: Tx,
   row: { email: string; browser: string; returnTo: string | null; expiresAt: Date },
@@ -151,7 +145,6 @@ export async function findLatestSignInRequestId(
   return found?.id ?? null
 }
 
-/** Ends this browser's open sign-in requests for the email address, apart from the one with the id `except`. */
 export async function endSignInRequests(
   tx: Tx,
   { email, browser, now, except }: SignInRequestKey & { except: string },
@@ -171,7 +164,6 @@ export async function findSignInRequest(id: string): Promise<SignInRequest | nul
   return db().signInRequest.findUnique({ where: { id } })
 }
 
-/** Increments a sign-in request's count of wrong codes. */
 export async function recordWrongCode(tx: Tx, id: string): Promise<void> {
   await tx.signInRequest.update({ where: { id }, data: { tries: { increment: 1 } } })
 }
@@ -204,15 +196,11 @@ export async function setPersonRole(tx: Tx, personId: string, role: 'member' | '
   if (role === 'organizer') await deleteRsvpLinkSessions(tx, personId)
 }
 
-/**
- * Ends a person's sessions that came from an RSVP link. Such a link can be forwarded, so it must not give organizer
- * rights.
- */
+/** An RSVP link can be forwarded, so a session that came from one must not give organizer rights. */
 async function deleteRsvpLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }
 
-/** Sets whether a person's name is hidden. */
 export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolean): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { nameHidden } })
 }

@@ -1,7 +1,6 @@
 export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'removed'] as const
 export type PeopleFilter = (typeof peopleFilters)[number]
 
-/** A person as organizers see them. */
 export type ManagedPerson = {
   id: string
   name: string

@@ -17,10 +17,7 @@ const systemPatterns: readonly [RegExp, string][] = [
   [/Linux|X11/, 'Linux'],
 ]
 
-/**
- * Names the browser and system of a User-Agent header, such as "Firefox on Windows". The order of the lists matters:
- * Edge also calls itself Chrome, and Chrome calls itself Safari.
- */
+/** Returns a label like "Firefox on Windows". Order matters: Edge claims to be Chrome, which claims to be Safari. */
 export function deviceOf(userAgent: string): string {
   const find = (list: readonly [RegExp, string][]) => list.find(([sign]) => sign.test(userAgent))?.[1]
   const [program, system] = [find(browserPatterns), find(systemPatterns)]
@@ -31,5 +28,4 @@ export function deviceOf(userAgent: string): string {
 /** A session in the account settings. `current` is true for the session that made this request. */
 export type SessionView = { id: string; device: string; createdAt: Date; seenAt: Date; current: boolean }
 
-/** An email change that is not confirmed yet. */
 export type PendingAddressChange = { newEmail: string; oldAgreed: boolean; newAgreed: boolean; expiresAt: Date }

@@ -9,9 +9,8 @@ import { retentionRules } from './rules-retention.ts'
 const batchSize = 5_000
 
 /**
- * The hourly job that deletes expired data and unused pictures. If one retention rule fails, the others still run; the
- * job then fails and is retried. Idempotent.
- * @throws the first error, after all rules have run
+ * Runs hourly, and deletes unused pictures too. Idempotent. If one retention rule fails, the others still run; the job
+ * then throws the first error and is retried.
  */
 export async function purgeExpiredData(): Promise<void> {
   const errors: unknown[] = []
@@ -25,7 +24,6 @@ async function deleteAllExpired(rule: RetentionRule): Promise<void> {
     gone = await transaction((tx) => deleteExpiredRowBatch(tx, rule, batchSize))
 }
 
-/** Deletes up to `most` expired rows. Returns how many. */
 export async function deleteExpiredRowBatch(tx: Tx, rule: RetentionRule, most: number): Promise<number> {
   const { table, since, only = 'true', seconds } = rule
   return tx.$executeRaw`

@@ -14,10 +14,7 @@ export type OwnData = Record<string, unknown> & { about: string; profile: object
 
 type Payload = { reason?: string; note?: string; message?: string; source?: string; parts?: { payload: Payload }[] }
 
-/**
- * The fields of an email's payload that an organizer wrote. An email about a series repeats its note for each date, so
- * the first one is used.
- */
+/** An email about a series repeats its note for each date, so the first one is used. */
 function organizerTextsIn({ reason, note, message, source, parts = [] }: Payload) {
   return { reason, message, source, note: note ?? parts.find(({ payload }) => payload.note)?.payload.note }
 }
@@ -107,10 +104,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
   })
 }
 
-/**
- * What the "delete account" page shows: whether the sign-in is recent, and whether the person is the last organizer or
- * the site's contact. The deletion itself checks the first two again.
- */
+/** For the "delete account" page. The deletion itself checks `recent` and `lastOrganizer` again. */
 export async function getAccountDeletionEligibility(
   actor: Actor,
 ): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {

@@ -1,13 +1,7 @@
-/**
- * Data that is stored about a person until they are deleted. The privacy page shows `what`. A test compares `columns` with
- * the database, so that no new column is forgotten here.
- */
+/** The privacy page shows `what`. A test compares `columns` with the database, so that no new column is forgotten. */
 export type StoredData = { what: string; columns: readonly string[] }
 
-/**
- * The data stored until deletion, in the privacy page's order. A column is `Table.column`, or `Table.*` for a whole SQL
- * table.
- */
+/** In the privacy page's order. A column is `Table.column`, or `Table.*` for a whole SQL table. */
 export const storedUntilDeletion: readonly StoredData[] = [
   {
     what: 'Your email address, your name, and your time zone if you chose one.',

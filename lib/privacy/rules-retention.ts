@@ -1,10 +1,7 @@
 import { notesRequestWaitDays } from '#lib/notes/api-requests'
 import { importRequestDays } from '#lib/people/subscriptions/rules'
 
-/**
- * How long one kind of data is kept. The privacy page shows these rules and the hourly cleanup applies them, so the two
- * always agree.
- */
+/** The privacy page shows these rules and the hourly cleanup applies them, so the two always agree. */
 export type RetentionRule = {
   what: string
   why: string
@@ -202,9 +199,7 @@ export const retentionRules: readonly RetentionRule[] = [
   },
 ]
 
-/**
- * How many backups to keep of each kind: daily ones, those made on the command line, and those made before migrations.
- */
+/** Counted separately for daily backups, those made on the command line, and those made before migrations. */
 export const keptBackups = 14
 
 const units: readonly [number, string][] = [

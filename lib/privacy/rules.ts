@@ -11,7 +11,6 @@ export function isRecentSignIn(signedInAt: Date, now: Date): boolean {
   return now.getTime() - signedInAt.getTime() < recentSignInMinutes * 60_000
 }
 
-/** The refusal for a session that is too old to delete the account. */
 export function recentSignInRequiredError(): ReturnType<typeof fail> {
   return fail(
     'forbidden',
@@ -29,9 +28,7 @@ type Topic = {
   board: { stage: Stage; topicsHidden: boolean }
 }
 
-/**
- * Returns a function that gives a topic's title for a person's data export. A hidden title is shown only to its author.
- */
+/** For a person's data export. A hidden title is shown only to its author. */
 export function createExportTopicTitleGetter(personId: string): (topic: Topic) => string {
   return ({ title, status, hidden, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title

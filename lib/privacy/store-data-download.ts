@@ -2,7 +2,6 @@ import type { Tx } from '#lib/db/client'
 
 const event = { select: { title: true, date: true, slug: true } } as const
 
-/** A person's row with their sessions, RSVPs, roles and other related rows; null if there is no such person. */
 export async function readPerson(tx: Tx, personId: string) {
   return tx.person.findUnique({
     where: { id: personId },
@@ -32,10 +31,7 @@ export async function readPerson(tx: Tx, personId: string) {
   })
 }
 
-/**
- * The requests, emails, reports and offers stored under any of a person's email addresses. The subscription is read
- * only for the current address.
- */
+/** Reads the rows stored under any of a person's addresses, but the subscription only for the current one. */
 export async function readRowsByEmail(tx: Tx, current: string, addresses: readonly string[]) {
   const email = { in: [...addresses] }
   const byTime = { orderBy: { createdAt: 'asc' } } as const
@@ -107,7 +103,6 @@ export async function readRowsByEmail(tx: Tx, current: string, addresses: readon
   return { requests, signIns, invitations, mails, reports, offers, subscriptionRequests, subscription, undeliverable }
 }
 
-/** A person's requests to be emailed an event's notes, under any of their email addresses. */
 export async function readNotesRequests(tx: Tx, addresses: readonly string[]) {
   return tx.notesRequest.findMany({
     where: { email: { in: [...addresses] } },
@@ -117,7 +112,6 @@ export async function readNotesRequests(tx: Tx, addresses: readonly string[]) {
   })
 }
 
-/** A person's activity on boards, one entry per board. */
 export async function readBoardParticipations(tx: Tx, personId: string) {
   const author = { select: { personId: true } } as const
   const board = { select: { stage: true, topicsHidden: true } } as const
@@ -158,7 +152,6 @@ export async function readEventsById(tx: Tx, ids: readonly string[]) {
   return new Map(rows.map(({ id, ...meeting }) => [id, meeting]))
 }
 
-/** The audit entries of a person's own actions as an organizer. */
 export async function readAuditEntriesBy(tx: Tx, personId: string) {
   return tx.auditEntry.findMany({
     where: { actorId: personId },

@@ -1,10 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 
-/**
- * The person, locked until commit. The lock also blocks inserts that refer to them, so that no new data appears in the meantime.
- * Null if there is none.
- */
+/** Locks the person until commit. This also blocks inserts that refer to them, so that no new data appears. */
 export async function lockForDeletion(tx: Tx, personId: string): Promise<Person | null> {
   await tx.$queryRaw`SELECT "id" FROM "Person" WHERE "id" = ${personId}::uuid FOR UPDATE`
   return tx.person.findUnique({ where: { id: personId } })
@@ -31,10 +28,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.delete({ where: { id } })
 }
 
-/**
- * Deletes the person's row, with sessions, RSVPs, roles and address changes, and all other rows with one of their addresses.
- * `afterDeletion` (rules-after-deletion.ts) lists what stays.
- */
+/** Also deletes all rows with one of their addresses. `afterDeletion` (rules-after-deletion.ts) lists what stays. */
 export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await addressesOf(tx, id, email)
   await tx.localMail.deleteMany({ where: { recipient: { in: addresses } } })
@@ -76,7 +70,6 @@ export async function addressesOf(tx: Tx, personId: string, email: string): Prom
   return [...new Set([email, ...rows.map((row) => row.email)])]
 }
 
-/** The number of active organizers. */
 export async function countOrganizers(tx: Tx): Promise<number> {
   return tx.person.count({ where: { role: 'organizer', removedAt: null } })
 }

@@ -3,15 +3,11 @@ import { newClient } from '#lib/db/connection'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 
-/** How long `caughtUp` waits for the database, in ms. */
 const pingTimeoutMs = 1_000
 
 type Subscriber = { onNotification: (payload: string) => void; onGap: () => void }
 
-/**
- * This process's only LISTEN connection. It reconnects automatically, and tells its subscribers that they may have missed
- * notifications.
- */
+/** This process's only LISTEN connection. It reconnects, and tells subscribers they may have missed notifications. */
 class Listener {
   readonly #subscribers = new Map<string, Set<Subscriber>>()
   #client: pg.Client | null = null
@@ -114,7 +110,6 @@ class Listener {
 
 const shared = globalThis as { __quorumListener?: Listener }
 
-/** This process's listener, created on first use. */
 export function listener(): Listener {
   shared.__quorumListener ??= new Listener()
   return shared.__quorumListener

@@ -26,15 +26,11 @@ export function listen(channel: Channel, onNotification: (payload: string) => vo
   return listener().add(channel, { onNotification, onGap })
 }
 
-/**
- * Resolves to true once this process has been notified of all commits so far. False if the LISTEN connection is down or
- * slow.
- */
+/** True once this process has been notified of all commits so far. False if the LISTEN connection is down or slow. */
 export function hasReceivedAllNotifications(): Promise<boolean> {
   return listener().caughtUp()
 }
 
-/** Closes this process's LISTEN connection. */
 export async function stopListening(): Promise<void> {
   await listener().stop()
 }

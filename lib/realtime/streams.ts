@@ -16,7 +16,6 @@ export function closeStreams(): void {
   for (const close of [...streams]) close('restart')
 }
 
-/** The number of open streams in this process. */
 export function countOpenStreams(): number {
   return streams.size
 }

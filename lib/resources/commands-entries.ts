@@ -55,9 +55,7 @@ export async function createEntry(
   })
 }
 
-/**
- * A library page to store. `slug` gets a numeric suffix if it is taken. The page is a draft if `publishedAt` is null.
- */
+/** `slug` gets a numeric suffix if it is taken. The page is a draft if `publishedAt` is null. */
 type EntryToStore = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
 /** Creates or replaces a library page, for imports. A page that was ever published keeps its slug. */
@@ -90,10 +88,7 @@ async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null)
   return slug
 }
 
-/**
- * Updates a library page and stores the old and new text as versions. Returns its slug, or null if its revision has
- * changed since `before`.
- */
+/** Stores the old and new text as versions. Returns the slug, or null if the revision has changed since `before`. */
 async function updateLibraryPageWithHistory(
   tx: Tx,
   before: EntryForEditor & { updatedAt: Date },
@@ -108,10 +103,7 @@ async function updateLibraryPageWithHistory(
   return names.slug ?? before.slug
 }
 
-/**
- * A library page's new slug and former titles after a title change. A page that was never published gets a new slug and
- * no former titles, so that its earlier titles stay private.
- */
+/** A page that was never published gets a new slug and no former titles, so that its earlier titles stay private. */
 async function slugAndTitlesAfterRename(
   tx: Tx,
   before: EntryForEditor,

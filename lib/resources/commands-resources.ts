@@ -14,7 +14,6 @@ import type { ResourceFields, SavedResource } from './view.ts'
 
 export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
 
-/** Converts a resource's form input to its database columns. */
 export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   ...rest,
   url: url ?? null,
@@ -22,9 +21,7 @@ export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   year: year ?? null,
 })
 
-/**
- * Checks that no resource other than `ownId` has this URL. Locks the library until commit, so that the URL stays free.
- */
+/** Ignores the resource `ownId`. Locks the library until commit, so that the URL stays free. */
 export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
   await store.lockLibrary(tx)
   const found = await findResourceByUrl(tx, url)
@@ -116,16 +113,13 @@ export async function removeResource(actor: Actor, id: string): Promise<Result<n
 
 const maxTags = 10
 
-/** Appends the items of `more` that `own` lacks, ignoring case, up to `most` items in total. */
 function unionIgnoringCase(own: readonly string[], more: readonly string[], most: number): string[] {
   const known = new Set(own.map((word) => word.toLowerCase()))
   const added = more.filter((word) => !known.has(word.toLowerCase()) && known.add(word.toLowerCase()))
   return [...own, ...added.slice(0, Math.max(0, most - own.length))]
 }
 
-/**
- * The fields of a merged resource: the values of `into`, with gaps filled by `from`, and the tags and names of both.
- */
+/** Keeps the values of `into`, fills gaps from `from`, and combines the tags and names of both. */
 function mergeResourceFields(from: SavedResource, into: SavedResource): ResourceFields {
   const names = unionIgnoringCase([into.title, ...into.otherNames], [from.title, ...from.otherNames], 1 + maxOtherNames)
   return {

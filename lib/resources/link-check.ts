@@ -23,7 +23,6 @@ const retrySettings = { pauseMs: 30_000, timeoutMs: 15_000 }
 const enqueueCheck = (tx: Tx, runAt?: Date) =>
   enqueueJob(tx, 'check-links', {}, { key: 'check-links', ...(runAt && { runAt }) })
 
-/** Starts a background check of the URLs of all resources. */
 export async function startLinkCheck(actor: Actor): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   return transaction(async (tx) => {
@@ -74,7 +73,6 @@ export async function getDeadLinkReport(actor: Actor, requestedPage = 1): Promis
   return ok({ ...counts, page, pages, links: await listDeadLinks(db(), (page - 1) * perPage, perPage) })
 }
 
-/** Marks the URLs of all resources as not checked. */
 async function markAllLinksUnchecked(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "LinkCheck" ("resourceId", "url")
@@ -82,7 +80,6 @@ async function markAllLinksUnchecked(tx: Tx): Promise<void> {
     ON CONFLICT ("resourceId") DO UPDATE SET "url" = excluded."url", "checkedAt" = NULL, "problem" = NULL`
 }
 
-/** Drops the URLs that are not checked yet. Returns false if there are none. */
 async function cancelPendingLinkChecks(tx: Tx): Promise<boolean> {
   return (await tx.linkCheck.deleteMany({ where: { checkedAt: null } })).count > 0
 }
@@ -97,9 +94,7 @@ async function listUncheckedLinks(tx: Tx, limit: number): Promise<UncheckedLink[
     ORDER BY "again", "resourceId" LIMIT ${limit}`
 }
 
-/**
- * Saves the result for a URL, unless the check was stopped. A result that isn't `final` leaves the URL to be retried.
- */
+/** Saves nothing if the check was stopped. A result that isn't `final` leaves the URL to be retried. */
 async function saveLinkCheckResult(
   tx: Tx,
   { resourceId, url }: UncheckedLink,

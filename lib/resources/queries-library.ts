@@ -23,10 +23,7 @@ const perPage = 24
 const tagsOffered = 24
 const duplicatesShown = 5
 
-/**
- * One page of the library's list of resources and library pages. Only organizers get drafts.
- * @param ids - the ids of the items that match the search text, if there is one
- */
+/** One page of resources and library pages. Only organizers get drafts. `ids` are the search's matches, if any. */
 export async function getLibrary(
   actor: Actor,
   filters: LibraryFilters = {},
@@ -55,7 +52,6 @@ export async function getLibrary(
 const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[]) =>
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
-/** The options for the library's filters: the most used tags, and all years. */
 export async function getLibraryFilterOptions(_actor: Actor): Promise<LibraryChoices> {
   const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listYears(db())])
   return { tags, years }
@@ -88,7 +84,6 @@ export async function getResources(
   return { resources: items.map(withoutPage), total: sumOf(counts, which.kinds) }
 }
 
-/** A resource in the API's format. */
 export async function getResourceById(_actor: Actor, id: string): Promise<Result<ApiResource>> {
   if (!isId(id)) return noSuchResource()
   const [item] = await store.listLibraryItems(db(), { ids: [id], kinds: resourceKindOrder }, 'title', {
@@ -98,7 +93,6 @@ export async function getResourceById(_actor: Actor, id: string): Promise<Result
   return item ? ok(withoutPage(item)) : noSuchResource()
 }
 
-/** The resource with this URL or a variant of it. Null if there is none. */
 export async function getResourceByUrl(_actor: Actor, url: string): Promise<{ slug: string; title: string } | null> {
   return findResourceByUrl(db(), url)
 }
@@ -115,9 +109,7 @@ export async function getPossibleDuplicates(
     : noSuchResource()
 }
 
-/**
- * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. For organizers only.
- */
+/** Leaves out URLs that are in the library, dismissed, suggested or in published notes. For organizers only. */
 export async function getUrlsUnknownToLibrary(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   return mayEditLibrary(actor) ? ok(await listUrlsUnknownToLibrary(db(), urls)) : libraryEditRefusal()
 }

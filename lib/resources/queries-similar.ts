@@ -3,7 +3,6 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
-/** Resources and published library pages whose title is similar to these words. */
 export async function getSimilarInLibrary(_actor: Actor, words: string, limit: number): Promise<LibraryHit[]> {
   return findLibraryItemsBySimilarTitle(db(), words, limit)
 }

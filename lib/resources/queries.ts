@@ -17,7 +17,6 @@ export async function listEntries(actor: Actor): Promise<EntryItem[]> {
   return entries.listEntries(db(), mayEditLibrary(actor))
 }
 
-/** A library page by its slug; null if there is none that the actor may read. */
 export async function getEntry(actor: Actor, slug: string): Promise<EntryView | null> {
   if (!storedSlug.safeParse(slug).success) return null
   const found = await entries.readEntry(db(), { slug })
@@ -37,7 +36,6 @@ export async function getEntryForEditor(actor: Actor, id: string): Promise<Resul
   return entry ? ok(entry) : fail('not-found', 'no-such-entry', 'We can’t find that page.')
 }
 
-/** A resource for editing. */
 export async function getResourceForEditor(actor: Actor, id: string): Promise<Result<SavedResource>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const resource = isId(id) ? await store.readResource(db(), id) : null

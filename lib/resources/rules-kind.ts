@@ -15,9 +15,7 @@ const kindNouns: readonly [RegExp, ResourceKind][] = [
   [/^ask hn$/, 'discussion'],
 ]
 
-/**
- * Nouns that identify a tool. They count only in a description: a title with one is usually an article about a tool.
- */
+/** These count only in a description: a title with one of them is usually an article about a tool. */
 const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
 
 /** The opening noun phrase of a text, up to the first preposition. Empty if it is a clause, like "Writing a book". */
@@ -45,7 +43,6 @@ const urlPatterns: readonly [RegExp, ResourceKind][] = [
   [/^[^/]+\/(?:about\/?|index\.html?)?$/, 'site'],
 ]
 
-/** Guesses a resource's kind from its title and description, or else from its URL. */
 export function guessKind(url: string, title = '', description = ''): ResourceKind {
   const heads = [title, description].map(openingPhraseOf)
   const named = heads.map((head) => kindNouns.find(([noun]) => noun.test(head))?.[1]).find(Boolean)

@@ -25,7 +25,6 @@ export type UrlLookup =
 /** A web page's metadata. Missing values are empty strings. */
 export type PageMetadata = { title: string; author: string; year: string }
 
-/** Reads title, author and year from the start of an HTML page. */
 export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageMetadata {
   const { title, meta } = parseHtmlTitleAndMetaTags(decodeHtmlBytes(bytes, contentType))
   const first = (...names: string[]) => names.flatMap((name) => meta.get(name) ?? [])[0]
@@ -85,7 +84,6 @@ function formatAuthors(authors: readonly string[]): string {
   return authors.join(authors.some((author) => author.includes(',')) ? '; ' : ', ')
 }
 
-/** Cleans and truncates a text, so that a one-line form field of this length accepts it. */
 function cleanAndTruncateForField(text: string, most: number): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
   const short = line.length > most ? `${line.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…` : line

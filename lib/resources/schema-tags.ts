@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { optional, prose, revisionNumber, webAddress } from '#lib/text'
 import { type CurveStage, stageOrder } from './view-tags.ts'
 
-/** The form that edits a tag's definition and its stage on the adoption curve. */
 export const tagBody = z.object({
   definition: prose('The definition', 4000).default(''),
   source: optional(webAddress),

@@ -55,7 +55,6 @@ export const entryBody = z.object({
 })
 export type EntryInput = z.output<typeof entryBody>
 
-/** Which button submitted the library page editor's form. */
 export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catch('draft')
 
 export const maxOtherNames = 10
@@ -90,6 +89,5 @@ export const urlBody = z.object({
   url: z.preprocess(normalizeUrlInput, webAddress.max(500, 'That web address is too long.')),
 })
 
-/** The form with which a member suggests a resource. */
 export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(urlBody.shape)
 export type SuggestionInput = z.output<typeof suggestionBody>

@@ -45,10 +45,7 @@ export async function findResources(tx: Tx, items: readonly NewResource[]): Prom
   return (await matchExistingResources(tx, items)).map(({ known }) => known)
 }
 
-/**
- * Adds the resources that aren't in the library yet, without duplicates. Existing ones are unchanged. Returns one
- * result per item, in input order.
- */
+/** Skips duplicates and leaves existing resources unchanged. Returns one result per item, in input order. */
 export async function addManyResources(
   tx: Tx,
   items: readonly NewResource[],

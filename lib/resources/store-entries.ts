@@ -42,7 +42,6 @@ export async function listEntries(tx: Tx, drafts: boolean): Promise<EntryItem[]>
   return rows.map(toItem)
 }
 
-/** A library page by its slug or id; null if there is none. */
 export async function readEntry(
   tx: Tx,
   which: { slug: string } | { id: string },
@@ -143,7 +142,6 @@ export async function updateEntry(tx: Tx, id: string, revision: number, change: 
   return saved.count === 1
 }
 
-/** The next newer and next older published library page, relative to the one with this date and slug. */
 export async function readAdjacentEntries(
   tx: Tx,
   { day, slug }: { day: string; slug: string },

@@ -39,9 +39,8 @@ const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
 /**
- * A range of resources and library pages, sorted together. When sorting by latest mention, a page's own date counts as
- * a mention, so that a new page is near the top.
- * @param kinds - undefined for all kinds
+ * Sorting by latest mention counts a page's own date as a mention, so that a new page is near the top. Without `kinds`,
+ * all kinds are listed.
  */
 export async function listLibraryItems(
   tx: Tx,
@@ -70,7 +69,6 @@ export async function listLibraryItems(
   )
 }
 
-/** The number of items of each kind. */
 export async function countLibraryItemsByKind(tx: Tx, which: Selection): Promise<ReadonlyMap<string, number>> {
   const rows = await tx.$queryRaw<{ kind: string; count: number }[]>`
     SELECT "kind", count(*)::int FROM ${resources(which)} GROUP BY "kind"
@@ -78,9 +76,7 @@ export async function countLibraryItemsByKind(tx: Tx, which: Selection): Promise
   return new Map(rows.map(({ kind, count }) => [kind, count]))
 }
 
-/**
- * The years in which items were published, latest first. Does one index lookup per year instead of reading all rows.
- */
+/** The years of publication, latest first. Does one index lookup per year instead of reading all rows. */
 export async function listYears(tx: Tx): Promise<number[]> {
   const rows = await tx.$queryRaw<{ year: number }[]>`
     WITH RECURSIVE years("year") AS (

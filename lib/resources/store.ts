@@ -14,7 +14,6 @@ export async function addResources(tx: Tx, resources: readonly Omit<ManagedResou
   return added.count
 }
 
-/** The resource with this id; null if there is none. */
 export async function readResource(tx: Tx, id: string): Promise<SavedResource | null> {
   const row = await tx.resource.findUnique({
     where: { id },
@@ -42,7 +41,6 @@ export async function updateResource(tx: Tx, id: string, revision: number, data:
   return (await tx.resource.updateMany({ where, data: { ...data, revision: { increment: 1 } } })).count === 1
 }
 
-/** Deletes a resource. Returns false if there is none with this id. */
 export async function removeResource(tx: Tx, id: string): Promise<boolean> {
   return (await tx.resource.deleteMany({ where: { id } })).count === 1
 }
@@ -52,10 +50,7 @@ export async function recordDismissedUrl(tx: Tx, url: string): Promise<boolean> 
   return (await tx.declinedAddress.createMany({ data: [{ url }], skipDuplicates: true })).count === 1
 }
 
-/**
- * Returns the URLs that aren't already in the library, dismissed, suggested or in published notes. Of several variants
- * of one URL, it returns the first.
- */
+/** Leaves out URLs in the library or published notes, dismissed or suggested ones, and later variants of a URL. */
 export async function listUrlsUnknownToLibrary(tx: Tx, urls: readonly string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ url: string }[]>`
     SELECT DISTINCT ON (given."key") given."url"
@@ -68,10 +63,7 @@ export async function listUrlsUnknownToLibrary(tx: Tx, urls: readonly string[]):
   return rows.map(({ url }) => url)
 }
 
-/**
- * Possible duplicates of a resource: those with the same URL, then those with a title similar to `words`. Needs its own
- * transaction, because it changes planner settings.
- */
+/** Same URL first, then titles similar to `words`. Needs its own transaction, since it changes planner settings. */
 export async function listPossibleDuplicates(
   tx: Tx,
   id: string,

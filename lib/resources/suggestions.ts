@@ -55,10 +55,7 @@ const shown = 30
 const byMembers = { personId: { not: null } }
 const byImports = { personId: null }
 
-/**
- * Looks up a URL in the library and in suggestions, or else fetches its page to prefill the form. If the fetch fails,
- * the form starts empty.
- */
+/** Checks the library and suggestions, or else fetches the page to prefill the form, which stays empty on failure. */
 export async function lookUpUrlForSuggestionForm(
   actor: Actor,
   typed: string,
@@ -99,10 +96,7 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
   return mayEditLibrary(actor) ? countSuggestions(db()) : 0
 }
 
-/**
- * The oldest suggestions from members and from imports, and the latest new links in published notes. Only for
- * organizers.
- */
+/** The oldest suggestions from members and imports, and the latest new links in published notes. Organizers only. */
 export async function getSuggestions(actor: Actor): Promise<
   Result<{
     waiting: number
@@ -141,7 +135,6 @@ async function listSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput, limit
   return rows.map(({ person, kind, ...row }) => ({ ...row, kind: resourceKindOf(kind), by: person?.name ?? null }))
 }
 
-/** The number of waiting suggestions. */
 async function countSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput = {}): Promise<number> {
   return tx.suggestion.count({ where })
 }
@@ -169,7 +162,6 @@ export async function addManySuggestions(tx: Tx, items: readonly NewResource[]):
        SELECT coalesce(url_key("url"), '') FROM (SELECT "url" FROM "DeclinedAddress" UNION SELECT "url" FROM "Suggestion") known)`
 }
 
-/** Deletes imported suggestions whose URL is now in the library. */
 export async function deleteSuggestionsNowInLibrary(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM "Suggestion" s WHERE "personId" IS NULL AND EXISTS (SELECT FROM "Resource" WHERE "urlKey" = url_key(s."url"))`

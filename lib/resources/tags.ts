@@ -53,7 +53,6 @@ export async function getCommonTags(_actor: Actor, limit: number): Promise<{ nam
   return listCommonTags(db(), limit)
 }
 
-/** The content of a tag's page: related discussions, and library items grouped by kind. */
 export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
   const shelfOf = async ({ kinds, ...section }: (typeof sections)[number]) => {
     const items = await listLibraryItems(db(), { tag: tag.key, kinds }, 'recent', { offset: 0, limit: itemsShown + 1 })
@@ -66,7 +65,6 @@ export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> 
   return { tag, discussions, shelves: shelves.filter(({ items }) => items.length > 0) }
 }
 
-/** All tags that have a stage on the adoption curve, and one page of all tags. */
 export async function getTags(
   _actor: Actor,
   requestedPage = 1,
@@ -84,7 +82,6 @@ const withStage = <Row extends { stage: string | null }>({ stage, ...row }: Row)
   stage: parseAdoptionStage(stage),
 })
 
-/** A tag by any of its spellings; null if there is none. */
 async function readTag(tx: Tx, name: string): Promise<TagView | null> {
   const [row] = await tx.$queryRaw<TagView[]>`
     SELECT "key", "name", "stage", "uses", "definition", "source", "revision" FROM "Tag" WHERE "key" = tag_key(${name})`

@@ -40,7 +40,6 @@ export type EntryView = EntryItem & {
   updatedAt: string
 }
 
-/** A library page in the editor. */
 export type EntryForEditor = EntryItem & {
   markdown: string
   tree: Root
@@ -50,7 +49,6 @@ export type EntryForEditor = EntryItem & {
   revision: number
 }
 
-/** Whether a text is one of the keys of `entryKinds`. */
 export function isEntryKind(text: string): text is EntryKind {
   return Object.hasOwn(entryKinds, text)
 }
@@ -67,7 +65,6 @@ export function countWords(tree: Root): number {
   return (text.match(dense)?.length ?? 0) / 2 + (text.replace(dense, ' ').match(/\S+/g)?.length ?? 0)
 }
 
-/** The reading time in minutes, at 220 words a minute. */
 export function minutesToRead(words: number): number {
   return Math.max(1, Math.round(words / 220))
 }
@@ -75,7 +72,6 @@ export function minutesToRead(words: number): number {
 /** Headings for the table of contents. `parts` are the third-level headings below a second-level one. */
 export type TableOfContentsItems = { id: string; text: string; parts: { id: string; text: string }[] }[]
 
-/** Builds the table of contents from the h2 and h3 headings that have an id. */
 export function tableOfContentsOf(tree: Root): TableOfContentsItems {
   const contents: TableOfContentsItems = []
   for (const node of tree.children) {

@@ -27,10 +27,7 @@ export type LibraryFilters = {
   page?: number | undefined
 }
 
-/**
- * A resource or library page in a list. `meetingCount` is the number of events' notes that link to it, and
- * `mentionCount` also includes library pages that do.
- */
+/** `meetingCount` counts the events' notes that link to the item; `mentionCount` also counts library pages. */
 export type LibraryItem = {
   id: string
   slug: string
@@ -47,9 +44,7 @@ export type LibraryItem = {
   lastMentionDay: string | null
 } & ({ kind: ResourceKind; page: null } | { kind: 'page'; page: { kind: EntryKind; words: number; draft: boolean } })
 
-/**
- * One page of the library. `found` counts all matches. `kinds` counts the matches per kind, ignoring the kind filter.
- */
+/** One page of the library. `found` counts all matches; `kinds` counts them per kind, ignoring the kind filter. */
 export type Library = {
   items: LibraryItem[]
   found: number
@@ -58,20 +53,16 @@ export type Library = {
   pages: number
 }
 
-/** The options for the library's tag and year filters. */
 export type LibraryChoices = { tags: { key: string; name: string; uses: number }[]; years: number[] }
 
-/** The path of an item's public page. */
 export function itemPath({ kind, slug }: LibraryItem): string {
   return kind === 'page' ? paths.entry(slug) : paths.resource(slug)
 }
 
-/** The label of an item's kind, such as "Paper" or "Study notes". */
 export function itemKindName(item: LibraryItem): string {
   return item.page ? entryKinds[item.page.kind] : resourceKinds[item.kind].one
 }
 
-/** Whether any filter or search text is set. */
 export function isFiltered({ kind, tag, year, discussed, q }: LibraryFilters): boolean {
   return Boolean(kind || tag || year || discussed || q)
 }

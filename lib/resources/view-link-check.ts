@@ -37,9 +37,7 @@ export function classifyLinkProblem(outcome: number | string): LinkProblem | nul
 
 export type DeadLink = { id: string; title: string; url: string; problem: LinkProblem }
 
-/**
- * The results of the latest link check. `total` is 0 if none has run. It is still running while `checked` < `total`.
- */
+/** `total` is 0 if no link check has run. The latest check is still running while `checked` < `total`. */
 export type LinkReport = {
   total: number
   checked: number

@@ -13,7 +13,6 @@ export type CurveStage = keyof typeof curveStages
 
 export const stageOrder = Object.keys(curveStages) as CurveStage[]
 
-/** Parses a stored stage. Null if it is missing or unknown. */
 export function parseAdoptionStage(text: string | null): CurveStage | null {
   return stageOrder.find((stage) => stage === text) ?? null
 }

@@ -18,7 +18,6 @@ export type ResourceKind = keyof typeof resourceKinds
 
 export const resourceKindOrder = Object.keys(resourceKinds) as ResourceKind[]
 
-/** Whether a text is one of the keys of `resourceKinds`. */
 export function isResourceKind(text: string): text is ResourceKind {
   return Object.hasOwn(resourceKinds, text)
 }
@@ -28,9 +27,7 @@ export function resourceKindOf(text: string): ResourceKind {
   return isResourceKind(text) ? text : 'site'
 }
 
-/**
- * A book, video, tool or the like. `url` is null if unknown. `line` is a one-sentence description, and may be empty.
- */
+/** A book, video, tool or the like. `url` is null if unknown. `line` is a one-sentence description, or empty. */
 export type ResourceView = {
   slug: string
   title: string

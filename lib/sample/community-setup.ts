@@ -30,10 +30,7 @@ export type Welcome = {
   name: string
 }
 
-/**
- * Returns the data for the setup form, or a refusal if the actor may not set up a community here.
- * @param local - whether this is local mode on the site’s own machine, where anyone can sign in as the organizer
- */
+/** `local` is true in local mode on the site’s own machine, where anyone can sign in as the organizer. */
 export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
   const { stage = 'empty', name = '' } = (await readSite(tx)) ?? {}
   if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: backupService().folder, name: '' })

@@ -12,7 +12,6 @@ export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
   return true
 }
 
-/** Renders the default or sample site texts that ship with Quorum. */
 export function renderTexts(texts: Record<SiteTextKey, string>): SiteTexts {
   return Object.fromEntries(
     siteTextKeys.map((key) => [key, renderMarkdownOrThrow(unwrapLines(texts[key]))]),

@@ -101,7 +101,6 @@ async function createSampleSeries(tx: Tx, soonest: Date): Promise<Series> {
   })
 }
 
-/** Adds the sample's topics and a few early votes, as regular board commands. */
 function addSampleTopicsAndVotes(batch: CommandBatch, members: readonly Member[]): void {
   const ids = topics.map((topic, at) => {
     const member = members[at % members.length]

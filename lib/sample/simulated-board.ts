@@ -7,7 +7,6 @@ import { CommandBatch } from '#lib/board/write/command-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
-/** A sample person on a board. */
 export type Member = { id: string; name: string; moderates?: boolean }
 
 /** Sends a regular board command as a sample person, and returns its id. Throws if the board refuses it. */

@@ -21,7 +21,6 @@ export async function lockSite(tx: Tx): Promise<void> {
   await tx.$queryRaw`SELECT "id" FROM "Site" FOR UPDATE`
 }
 
-/** Whether a published event is upcoming or in progress. */
 export async function hasUpcomingEvent(tx: Tx, now: Date): Promise<boolean> {
   return (await tx.event.count({ where: { status: 'published', overAt: { gt: now } } })) > 0
 }
@@ -40,7 +39,6 @@ export async function listUpcomingSeriesEvents(tx: Tx, seriesId: string, now: Da
   })
 }
 
-/** Turns a newly created event of an online series into an in-person event at `place`. */
 export async function makeEventInPerson(tx: Tx, id: string, place: string): Promise<void> {
   const data = { mode: 'in-person', place, joinUrl: null, ownFields: ['mode', 'place'] }
   await tx.event.update({ where: { id }, data })

@@ -25,10 +25,7 @@ async function parseSearchAndResolveDates(text: string, now: Date): Promise<Resu
   return ok(resolveTimeExpressions(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))
 }
 
-/**
- * Whether to look for partial matches: if nothing matched exactly, or if a sentence-like search had only a few exact
- * matches, because a long text may contain all of its words by chance.
- */
+/** True without exact matches, or with only a few for a sentence, whose words a long text may contain by chance. */
 function needsPartialMatches(query: Query, found: number): boolean {
   if (found === 0) return hasWords(query)
   return found < 5 && query.isSentence && query.terms.length > 2 && query.phrases === ''
@@ -75,10 +72,7 @@ export async function findSearchWithoutFilters(actor: Actor, text: string): Prom
 /** The ids of a list's items that match a search. `problem` says what is wrong with the search. */
 export type Filter = { ids: ReadonlySet<string>; similar: boolean; problem: string | null }
 
-/**
- * Filters a list by a search. Returns the ids of matching items of these kinds that the actor may see, or of the
- * closest partial matches if there are none. Null for an empty search, which shows everything.
- */
+/** Only items the actor may see. Falls back to partial matches. Null for an empty search, which shows everything. */
 export async function filterListBySearch(
   actor: Actor,
   text: string,

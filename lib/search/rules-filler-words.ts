@@ -12,9 +12,7 @@ const fillers = new Set(
 
 const speaker = '(?:somebody|someone|we|they|he|she|i|you|people|who|guy|person)'
 
-/**
- * Matches filler phrases such as “someone shared”. Elsewhere their words are still searched for, as in “shared cache”.
- */
+/** Filler phrases such as “someone shared”. Elsewhere their words are still searched for, as in “shared cache”. */
 const phrases = new RegExp(
   `(?<=^| )(?:${[
     `${speaker} (?:had |has |have |once )?(?:shared|linked|posted|showed|suggested|quoted|brought|saw|read|watched|heard|spoke|covered|say|talk|go)`,

@@ -15,7 +15,6 @@ type Kind = {
   numerous?: true
 }
 
-/** The labels, visibility and date source of each kind of searchable item. */
 export const kinds: Readonly<Record<ItemKind, Kind>> = {
   event: { name: 'Event', filter: 'Events', words: ['event', 'meetup', 'meeting'], seenBy: 'everyone', date: 'event' },
   topic: { name: 'Topic', filter: 'Topics', words: ['topic'], seenBy: 'everyone', date: 'event', numerous: true },
@@ -32,7 +31,6 @@ export const kinds: Readonly<Record<ItemKind, Kind>> = {
   person: { name: 'Member', filter: null, words: [], seenBy: 'members', date: null },
 }
 
-/** The kinds of searchable items whose settings satisfy a predicate. */
 export function filterSearchableKinds(test: (kind: Kind) => unknown): ItemKind[] {
   return itemKinds.filter((kind) => test(kinds[kind]))
 }

@@ -18,10 +18,7 @@ import {
   wordsOf,
 } from './rules-words.ts'
 
-/**
- * The size limit of a normalized search word, in bytes. PostgreSQL rejects a word of 2 KB, and `normalizeSearchText` makes some
- * scripts, such as Korean, several times as long.
- */
+/** PostgreSQL rejects a 2 KB word, and `normalizeSearchText` makes scripts such as Korean several times as long. */
 const maxFoldedBytes = 2_000
 
 /** A parsed search. Its strings are input for PostgreSQL's `to_tsquery`; empty ones have no effect. */
@@ -53,7 +50,6 @@ const hintWeight = {
   time: (isSentence: boolean) => (isSentence ? 0.9 : 0.4),
 }
 
-/** Limits a search to these kinds. */
 export function restrictToKinds(query: Query, kinds: readonly string[]): Query {
   const marks = anyWordQuery(kinds.map((kind) => `kind:${kind}`))
   return { ...query, marks: query.marks ? `${query.marks} & ${marks}` : marks }
@@ -137,10 +133,7 @@ const partsOf = (text: string) => [
   ...text.replace(/[“”„]/g, '"').replace(dateFilterInWords, toDateFilter).matchAll(part),
 ]
 
-/**
- * Parses a typed search: words, "a phrase", -without, kind:paper, tag:raft, before:2024, after:2024-05. A phrase
- * without a closing quote extends to the end.
- */
+/** Parses words, "a phrase", -word, kind:paper, tag:raft, before:2024, after:2024-05. A closing quote is optional. */
 export function parseSearchQuery(text: string): Result<Query> {
   if (text.length > maxQueryLength)
     return fail('invalid', 'too-long', `That’s too long to search for. Use up to ${maxQueryLength} characters.`)

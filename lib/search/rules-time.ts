@@ -53,7 +53,6 @@ const phrases = [
   (phrase) => `(?<=^| )(?:(?:back in|early|earlier|late|mid|around|since|during) )?${phrase}(?: ${meeting})?(?= |$)`,
 )
 
-/** Extracts the time expressions from folded text, and returns the remaining text too. */
 export function extractTimeExpressions(text: string): { times: TimeExpression[]; rest: string } {
   const times: TimeExpression[] = []
   let rest = text

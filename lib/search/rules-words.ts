@@ -2,9 +2,7 @@
 
 import { isCommonWord } from './rules.ts'
 
-/**
- * Metadata tokens of the search index (`marks`), such as `kind:paper`, and the score of an item that has one (`worth`).
- */
+/** Metadata tokens of the search index (`marks`), such as `kind:paper`, and the score for having one (`worth`). */
 export type Hint = { marks: readonly string[]; worth: number }
 
 /** One search term. An item matches if it has the word in any form, or a metadata token from `hints` (`kind:paper`). */
@@ -20,9 +18,7 @@ export type Term = {
   hints: readonly Hint[]
   /** Date tokens that raise the score but don't count as a match, such as the month before the one that was typed. */
   near: Hint | null
-  /**
-   * For highlighting: `spelled` has the word in all spellings, and `needle` is text to highlight wherever it occurs.
-   */
+  /** For highlighting: `spelled` has all spellings of the word, and `needle` is highlighted wherever it occurs. */
   spelled: readonly string[]
   needle: string | null
   /** The word to check for typos. */
@@ -31,7 +27,6 @@ export type Term = {
   initials: string | null
 }
 
-/** A term that matches nothing. */
 export const emptyTerm: Term = {
   ...{ typed: '', whole: '', start: '', pairs: '' },
   ...{ hints: [], near: null, spelled: [], needle: null, plain: null, initials: null },
@@ -39,9 +34,7 @@ export const emptyTerm: Term = {
 
 const letters: Readonly<Record<string, string>> = { ø: 'o', ł: 'l', đ: 'd', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe' }
 
-/**
- * Converts text to lower case without accents and punctuation, as the SQL function `search_fold` does for the index.
- */
+/** Lowercases text and drops accents and punctuation, as the SQL function `search_fold` does for the index. */
 export function normalizeSearchText(text: string): string {
   return text
     .toWellFormed()
@@ -55,7 +48,6 @@ export function normalizeSearchText(text: string): string {
     .trim()
 }
 
-/** The words of a text in lower case, without accents and punctuation. */
 export function wordsOf(text: string): string[] {
   return normalizeSearchText(text).split(' ').filter(Boolean)
 }
@@ -79,9 +71,7 @@ export function separateUnspacedScripts(text: string): { runs: string[]; rest: s
 
 const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 
-/**
- * Splits unspaced text, such as Japanese, into words. Drops particles, and appends lone characters to the last word.
- */
+/** For scripts such as Japanese. Drops particles, and appends lone characters to the last word. */
 export function splitUnspacedWords(run: string): string[] {
   const words = ['']
   for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
@@ -92,9 +82,7 @@ export function splitUnspacedWords(run: string): string[] {
   return found.length > 0 ? found : [run]
 }
 
-/**
- * The search term for unspaced text, such as Japanese. It matches anywhere, since the index has all character pairs.
- */
+/** For scripts such as Japanese. The term matches anywhere, since the index has all character pairs. */
 export function unspacedTextTerm(run: string): Term {
   const characters = [...run]
   const pairs = characters.slice(1).map((character, at) => `'${characters[at]}${character}'`)
@@ -115,7 +103,6 @@ const names: readonly [RegExp, string][] = [
 const typedWord =
   /c\+\+|[a-z]#(?![\p{L}\p{N}])|\.net(?![\p{L}\p{N}])|[\p{L}\p{M}\p{N}]+(?:[-./_'’][\p{L}\p{M}\p{N}]+(?![\p{L}\p{N}#+])){0,2}/giu
 
-/** The words of a search, in order. */
 export function parseSearchWords(text: string): Word[] {
   const plain = text.replace(/\b[a-z]+n['’]t\b|['’](?:s|re|ve|d|ll|m)\b/gi, '')
   return (plain.match(typedWord) ?? []).flatMap((typed) => {
@@ -147,10 +134,7 @@ function spellingsOf(word: string): string[] {
   return [...new Set([word, ...others, ...same])]
 }
 
-/**
- * The term for a word. It matches by stem and, from three letters on, as a prefix. `vue.js` matches both of its parts,
- * or `vuejs`.
- */
+/** Matches by stem and, from three letters on, as a prefix. `vue.js` matches both of its parts, or `vuejs`. */
 export function searchTermOfWord({ key, typed, isName }: Word): Term {
   const parts = key.split('_')
   const keywords = parts.filter((part) => !isCommonWord(part))
@@ -174,9 +158,7 @@ export function searchTermOfWord({ key, typed, isName }: Word): Term {
   }
 }
 
-/**
- * The index tokens that match a term as an acronym: of a title, then of a phrase in a text. Empty if it can’t be one.
- */
+/** The tokens for an acronym of a title, then of a phrase in a text. Empty if the term can’t be an acronym. */
 export function acronymTokensOf({ typed, plain }: Term): string[] {
   // Drops the plural s of “RPCs”.
   const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain
@@ -189,7 +171,6 @@ export function withAcronymTokens(term: Term, marks: readonly string[]): Term {
   return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }
 }
 
-/** Replaces a mistyped term with one that matches any of these corrections. */
 export function withTypoCorrections(term: Term, words: readonly string[]): Term {
   return { ...term, whole: anyWordQuery(words), start: anyWordQuery(words), spelled: words, plain: null }
 }
@@ -199,10 +180,7 @@ const maxCorrectedLength = 20
 
 const alphabet = [...'abcdefghijklmnopqrstuvwxyz']
 
-/**
- * All words that differ from this one by one typo: a letter added, missing, wrong, or swapped with the next. None for
- * words of up to three letters, since too many others are that close.
- */
+/** All words one typo away. None for words of up to three letters, since too many others are that close. */
 export function typoCandidates(word: string): string[] {
   if (word.length < 4 || word.length > maxCorrectedLength) return []
   const letters = [...word]

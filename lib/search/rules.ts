@@ -16,9 +16,7 @@ export function isCommonWord(word: string): boolean {
 /** The longest search, in characters. */
 export const maxQueryLength = 300
 
-/**
- * The length limit, in characters, of the input for finding similar titles. Longer than any title, to allow pasting.
- */
+/** In characters. Longer than any title, to allow pasting. */
 export const maxSimilarityInputLength = 300
 
 /** The search terms in a typed text: lower-case words without stop words. Null if fewer than three letters remain. */
@@ -45,12 +43,9 @@ function trigramsOf(words: readonly string[]): Set<string> {
 
 const similarityOf = (same: number, one: number, other: number): number => same / (one + other - same || 1)
 
-/**
- * The minimum trigram similarity for two titles to count as one topic. "Event sourcing" and "Event flows" score less.
- */
+/** A trigram similarity. For comparison, "Event sourcing" and "Event flows" score less. */
 const minSameTopicSimilarity = 0.6
 
-/** Whether two titles are about the same topic, in nearly the same words. */
 export function isSameTopic(one: string, other: string): boolean {
   const [a, b] = [trigramsOf(significantTitleWordsOf(one)), trigramsOf(significantTitleWordsOf(other))]
   return similarityOf([...a].filter((trigram) => b.has(trigram)).length, a.size, b.size) >= minSameTopicSimilarity

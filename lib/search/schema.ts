@@ -9,7 +9,6 @@ const excerpt = z
   .array(z.strictObject({ text: z.string(), match: z.boolean().describe('Whether this part is a searched word.') }))
   .describe('Plain text, split into parts.')
 
-/** A page of search results. */
 export const searchAnswer = z.strictObject({
   results: z
     .array(

@@ -51,7 +51,6 @@ async function countItemsPerSearchTerm(
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
 }
 
-/** Filters words and tokens to those that occur in the search index. */
 async function keepTokensInSearchIndex(tx: Tx, words: readonly string[]): Promise<string[]> {
   if (words.length === 0) return []
   const rows = await tx.$queryRaw<{ word: string }[]>`
@@ -90,18 +89,12 @@ async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[])
   return terms.map((term, at) => ({ ...term, ...asked.terms[at], isGuess: guesses.has(term) }))
 }
 
-/**
- * A term's weight in the score. Rare words count more than common ones. Typo corrections count less, since they may be
- * wrong: someone who typed “slow” may not mean “show”.
- */
+/** Rare words count more. Typo corrections count less, as they may be wrong: “slow” may not mean “show”. */
 function searchTermWeightOf({ count, isGuess }: CountedTerm): number {
   return isGuess ? 0.8 : 1 + 0.25 * Math.log(maxRanked / Math.max(count, 1))
 }
 
-/**
- * Queries that together find the best partial matches. A common word has too many matches to score them all, so the
- * items with all common words, or all but one, are looked up separately.
- */
+/** Common words match too much to score, so the items with all of them, or all but one, are looked up separately. */
 function partialMatchQueries(terms: readonly CountedTerm[]): string[] {
   const rare = terms.filter(({ count }) => count < maxRanked).map(tsqueryOfTerm)
   const common = terms.filter(({ count }) => count >= maxRanked).map((term) => tsqueryOfTerm(asWholeWordTerm(term)))

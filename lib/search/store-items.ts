@@ -14,7 +14,6 @@ export type FoundItems = { items: FoundItem[]; stems: string[]; initials: string
 
 export const nothingFound: FoundItems = { items: [], stems: [], initials: [] }
 
-/** Offset and limit. */
 type PageRange = [skip: number, limit: number]
 
 /**
@@ -23,14 +22,11 @@ type PageRange = [skip: number, limit: number]
  */
 export type CompiledTerm = Term & { words: string; wholeWords: string }
 
-/** Returns a copy of a search term that matches only whole words, not prefixes. */
 export function asWholeWordTerm<T extends CompiledTerm>(term: T): T {
   return { ...term, words: term.wholeWords }
 }
 
-/**
- * The `tsquery` for a term. It matches the term's words, or one of its metadata tokens (`hints`), such as `kind:paper`.
- */
+/** Matches the term's words, or one of its metadata tokens (`hints`), such as `kind:paper`. */
 export function tsqueryOfTerm({ words, hints }: CompiledTerm): string {
   return anyOf([words, ...hints.map(({ marks }) => anyWordQuery(marks))])
 }
@@ -63,7 +59,6 @@ const textArray = (list: readonly Prisma.Sql[]) =>
 const isOfKind = (kinds: readonly ItemKind[]) =>
   Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
 
-/** SQL condition: row `s` of the index matches a query. */
 function matchesQuerySql(query: string): Prisma.Sql {
   return Prisma.sql`s."words" @@ ${query}::tsquery`
 }
@@ -106,23 +101,16 @@ export async function compileQuery(
   }
 }
 
-/**
- * SQL condition: row `s` is a topic that only its author and moderators may read yet (`isSecret` in
- * lib/board/model/state.ts).
- */
+/** Row `s` is a topic that only its author and moderators may read yet (`isSecret` in lib/board/model/state.ts). */
 const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
   SELECT t."boardId", t."id" FROM "Board" b JOIN "Topic" t ON t."boardId" = b."id"
   WHERE b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL))`
 
-/**
- * SQL condition: the searcher may see row `s` of the index. `e` is its event. Topics and notes are visible if their
- * event is.
- */
+/** `s` is a row of the index, and `e` is its event. Topics and notes are visible if their event is. */
 const isVisibleSql = ({ organizer, member }: Searcher) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
   AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(filterSearchableKinds(({ seenBy }) => seenBy !== 'everyone'))}`}`
 
-/** SQL condition: a date is within the limits of the query. */
 const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql`
   ${before === null ? Prisma.sql`true` : Prisma.sql`${date} COLLATE "C" < ${before}`}
   AND ${after === null ? Prisma.sql`true` : Prisma.sql`left(${date}, length(${after})) COLLATE "C" > ${after}`}`
@@ -131,10 +119,7 @@ const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql
 const mentionDayInRangeSql = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{}'
   THEN (SELECT day FROM unnest(s."mentioned") day WHERE ${isWithinDates(query, Prisma.sql`day`)} LIMIT 1) END`
 
-/**
- * SQL: the rows `s` of the index, with their events `e`, that meet a condition and the date filters, and that the
- * searcher may see.
- */
+/** The index rows `s`, with their events `e`, that meet `where` and the date filters, and the searcher may see. */
 function matchingRowsSql(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
   // The `::int = 1` below makes the planner expect few rows from the date filter. Otherwise it would scan the table,
   // expecting to reach the LIMIT early.
@@ -251,10 +236,7 @@ export async function readRankedItems(
   return { items, stems, initials: terms.flatMap(({ initials }) => initials ?? []) }
 }
 
-/**
- * Finds items that match a search. Usually only the last word is incomplete, so the others match as prefixes only if
- * nothing is found otherwise.
- */
+/** Usually only the last word is incomplete, so the others match as prefixes only if nothing is found otherwise. */
 export async function findItems(
   tx: Tx,
   query: Query,
@@ -307,7 +289,6 @@ async function findByCompiledQuery(
   return readRankedItems(tx, compiled, { matches, score }, page)
 }
 
-/** The ids of all items that match a search. */
 export async function listMatchingIds(
   tx: Tx,
   query: Query,

@@ -33,10 +33,8 @@ export async function resetPlannerSettings(tx: Tx): Promise<void> {
 }
 
 /**
- * SQL condition: whether each typed word is part of a person's name or email address, in any order. Ignores case, and
- * accents in names.
- * @param person - the alias of a row of "Person"
- * @param more - more text to look in, in lower case
+ * Each typed word must be part of the name or email address, in any order. Ignores case, and accents in names. `person`
+ * is the alias of a "Person" row, and `more` is further text to search, in lower case.
  */
 export function personMatchesSql(person: Prisma.Sql, typed: string, more = Prisma.sql`''`): Prisma.Sql {
   const words = typed.split(/\s+/).filter(Boolean)
@@ -55,9 +53,7 @@ export function personMatchesSql(person: Prisma.Sql, typed: string, more = Prism
   return words.length > 0 ? Prisma.join(words.map(has), ' AND ') : Prisma.sql`true`
 }
 
-/**
- * SQL condition: whether a person's name is similar to what was typed. The threshold of 0.5 allows two swapped letters.
- */
+/** The threshold of 0.5 allows two swapped letters. */
 export function hasSimilarNameSql(person: Prisma.Sql, typed: string): Prisma.Sql {
   return Prisma.sql`word_similarity(search_fold(${typed}), search_fold(${person}."name")) >= 0.5`
 }
@@ -70,7 +66,6 @@ export function keywordsSql(text: Prisma.Sql): Prisma.Sql {
      WHERE numnode("query") > 0 AND "word" <> ALL(${commonWords}::text[]))`
 }
 
-/** Finds the `words` that are one typo away from a `known` word, and returns the pairs. */
 export function findTypoPairs(words: readonly string[], known: readonly string[]): { typo: string; word: string }[] {
   const all = new Set(known)
   return words.flatMap((typo) =>

@@ -5,7 +5,6 @@ export function kindInQuery(typed: string): string {
   return kindPart.exec(typed)?.[1]?.toLowerCase() ?? ''
 }
 
-/** Replaces the `kind:` filter in a search's text, or removes it if `kind` is empty. */
 export function withKindFilter(typed: string, kind: string): string {
   const rest = typed.replace(kindPart, '').trim()
   return kind ? `${rest} kind:${kind}`.trim() : rest

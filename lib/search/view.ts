@@ -44,7 +44,6 @@ export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: b
   return [...new Set(items.map((item) => replacementOf(item) ?? item))]
 }
 
-/** A row of the index as pages and the API show it. */
 export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn: Matcher): SearchResult {
   const { kind, id, title, eventTitle, label, mentioned, missing } = item
   return {
@@ -84,7 +83,6 @@ function hrefOf({ kind, id, label, title, address, eventSlug }: FoundItem, forOr
   }
 }
 
-/** The part of a text around its first match. */
 function excerptAround(text: string, matchesIn: Matcher): string {
   const first = matchesIn(text)[0]?.index ?? 0
   const space = text.indexOf(' ', first - charsBeforeMatch)
@@ -94,7 +92,6 @@ function excerptAround(text: string, matchesIn: Matcher): string {
   return `${start > 0 ? '… ' : ''}${part.toWellFormed()}${start + part.length < text.length ? ' …' : ''}`
 }
 
-/** Splits a text into matching words and the text between them. */
 export function markMatches(text: string, matchesIn: Matcher): Excerpt {
   const parts: Excerpt = []
   let at = 0

@@ -13,7 +13,6 @@ import { type SiteTextKey, type SiteTexts, siteTextKeys, siteTextKind } from './
 const logoChanged = () => editConflict('changed the logo', 'Reload the page to see it, then try again.')
 const noSite = () => fail('conflict', 'no-site', 'Name the site first, then add a logo.')
 
-/** Renders the Markdown of all site texts. Errors are listed by field. */
 function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> {
   const texts: Partial<SiteTexts> = {}
   const fields: NonNullable<Failure['fields']> = {}

@@ -43,7 +43,6 @@ async function addBackgroundIfLight(open: SharpConstructor, bytes: Buffer): Prom
   return open(withBackground)
 }
 
-/** The logo for a link preview; null if there is none. */
 export async function getPreviewLogo(actor: Actor): Promise<PictureCopy | null> {
   const logo = await getLogo(actor)
   return logo && convertPictureToPngOrJpeg(logo.bytes, 'banner')

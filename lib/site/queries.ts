@@ -8,22 +8,16 @@ import { defaultConduct } from './view-conduct.ts'
 
 export type { SiteView } from './view.ts'
 
-/** The site’s settings, or defaults before there are any. */
 export async function getSite(_actor: Actor): Promise<SiteView> {
   return (await store.readSite(db())) ?? defaultSite
 }
 
-/**
- * Whether the site shows the sample community. Only in local mode: sample data restored in production counts as real.
- */
+/** True only in local mode: sample data restored in production counts as real. */
 export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
-/**
- * The site’s name for link previews, feeds and calendars. Adds "(sample)" for the sample community, because these don't
- * show the notice that pages do.
- */
+/** For link previews, feeds and calendars, which don't show the notice about the sample that pages do. */
 export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
 }
@@ -36,7 +30,6 @@ export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
     : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct, siteTextKind('conduct')) }
 }
 
-/** The logo; null if there is none. */
 export async function getLogo(_actor: Actor): Promise<Awaited<ReturnType<typeof store.readLogo>>> {
   return store.readLogo(db())
 }

@@ -36,10 +36,7 @@ function mixColorUntilLuminance(color: string, other: string, isEnough: (luminan
   return other
 }
 
-/**
- * The shades of an accent color (#rrggbb) for both themes. Contrast depends only on luminance, so the luminance limits
- * below give each text and background pair WCAG AA contrast, whatever the hue.
- */
+/** Takes #rrggbb. Contrast depends only on luminance, so the limits below give WCAG AA contrast for any hue. */
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]

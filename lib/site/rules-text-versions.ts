@@ -61,10 +61,7 @@ function hunksOf(theirs: Edit[], mine: Edit[]): Hunk[] {
 const containsLines = (all: string[], part: string[]) =>
   part.length === 0 || `\n${all.join('\n')}\n`.includes(`\n${part.join('\n')}\n`)
 
-/**
- * Merges two people's edits of the same text, line by line. Where they conflict, both versions are kept, `theirs`
- * first, and `overlaps` is true.
- */
+/** Merges line by line. Where the edits conflict, both versions are kept, `theirs` first, and `overlaps` is true. */
 export function mergeTexts(base: string, theirs: string, mine: string): { text: string; overlaps: boolean } {
   const lines = linesOf(base)
   const parts: string[][] = []

@@ -8,7 +8,6 @@ export function parseTimeboxes(text: string): number[] | null {
   return read.map((match) => Number(match?.[1]) * 60 + Number(match?.[2] ?? 0))
 }
 
-/** Formats timeboxes in seconds as text, such as "5, 3, 1:30". The inverse of `parseTimeboxes`. */
 export function formatTimeboxes(ladder: readonly number[]): string {
   const written = (seconds: number) => {
     const rest = seconds % 60

@@ -51,7 +51,6 @@ export const boardRules = z.strictObject(rules)
 /** The rules of a board. A new board copies those of the site. */
 export type BoardDefaults = z.infer<typeof boardRules>
 
-/** The schema for changing one or more of a board's rules. */
 export const boardRuleChanges = z
   .strictObject({
     votesEach: rules.votesEach.exactOptional(),

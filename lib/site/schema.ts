@@ -7,7 +7,6 @@ import { defaultBoard } from './view.ts'
 
 const maxTopics = 40
 
-/** One topic per line. */
 const topicLines = prose('The topics', 6000).transform((text, context) => {
   const lines = text.split('\n').flatMap((line) => line.trim() || [])
   if (lines.length > maxTopics) context.addIssue({ code: 'custom', message: `List up to ${maxTopics} topics.` })
@@ -36,7 +35,6 @@ export const accent = optional(
     .regex(/^#[\da-f]{6}$/, `Choose a color, like ${defaultAccent}.`),
 )
 
-/** The form of the site’s settings. */
 export const siteSettings = z
   .object({
     revision: revisionNumber,

@@ -18,9 +18,7 @@ const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma
 
 const isUnsaved = { formId: { not: null }, setAside: false }
 
-/**
- * The filter for the versions that a person may read: saved ones and their own autosaves, but no drafts from a board.
- */
+/** A person may read saved versions and their own autosaves, but no drafts from a board. */
 const readableBy = (owner: VersionOwner, authorId: string) => ({
   ...owner,
   fromBoard: false,
@@ -77,7 +75,6 @@ export async function saveVersion(
   await pruneOldTextVersions(tx, { ...owner, formId: null }, maxVersions)
 }
 
-/** Deletes what a form has autosaved. */
 export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resumedId }: OwnAutosaves): Promise<void> {
   const resumed = resumedId ? [{ id: resumedId, formId: { not: null } }] : []
   await tx.textVersion.deleteMany({ where: { authorId, OR: [{ formId }, ...resumed] } })
@@ -125,7 +122,6 @@ export async function listVersions(tx: Tx, owner: VersionOwner, readerId: string
   return (await tx.textVersion.findMany({ where, select: itemColumns, orderBy: latestFirst })).map(toVersionListItem)
 }
 
-/** A version with its text; null if there is none for this reader. */
 export async function readVersion(
   tx: Tx,
   owner: VersionOwner,
@@ -148,7 +144,6 @@ export async function readLatestAutosave(
   return { id: row.id, markdown: row.markdown, revision: row.revision, savedAt: row.savedAt.toISOString() }
 }
 
-/** Whether this text is among the saved versions. */
 export async function hasVersion(tx: Tx, owner: VersionOwner, markdown: string): Promise<boolean> {
   return (await tx.textVersion.count({ where: { ...owner, formId: null, fromBoard: false, markdown } })) > 0
 }

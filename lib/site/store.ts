@@ -46,7 +46,6 @@ const columns = {
   romanVoteSeconds: true,
 } as const
 
-/** The site’s settings; null if there are none yet. */
 export async function readSite(tx: Tx): Promise<SiteView | null> {
   const row = await tx.site.findUnique({ where: { id: siteId }, select: columns })
   if (!row) return null
@@ -61,7 +60,6 @@ export async function readSite(tx: Tx): Promise<SiteView | null> {
   }
 }
 
-/** The site’s longer texts, which may be empty. */
 export async function readSiteTexts(tx: Tx): Promise<SiteTexts> {
   const rows = await tx.siteText.findMany()
   const byKey = new Map(rows.map(({ key, markdown, tree }) => [key, { markdown, tree: tree as unknown as Root }]))
@@ -94,7 +92,6 @@ export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 
   return made.count === 1
 }
 
-/** Creates or replaces one of the site’s longer texts. */
 export async function saveSiteText(tx: Tx, key: SiteTextKey, text: SiteText): Promise<void> {
   const data = { markdown: text.markdown, tree: json(text.tree) }
   await tx.siteText.upsert({ where: { key }, create: { key, ...data }, update: data })
@@ -106,7 +103,6 @@ export async function createSiteTexts(tx: Tx, texts: SiteTexts): Promise<void> {
   await tx.siteText.createMany({ data, skipDuplicates: true })
 }
 
-/** The logo; null if there is none. */
 export async function readLogo(
   tx: Tx,
 ): Promise<{ bytes: Uint8Array<ArrayBuffer>; type: string; version: number } | null> {
@@ -124,10 +120,7 @@ export async function lockLogo(tx: Tx): Promise<number> {
   return row?.logoType ? row.logoVersion : 0
 }
 
-/**
- * Saves or deletes the logo, and increments its version, which is part of its URL so that browsers reload it. Returns
- * false if the site has no settings yet.
- */
+/** Increments the version in the logo's URL, so that browsers reload it. False if the site has no settings yet. */
 export async function saveLogo(
   tx: Tx,
   logo: { bytes: Uint8Array<ArrayBuffer>; type: string } | null,

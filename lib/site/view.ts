@@ -63,7 +63,6 @@ export const defaultBoard: BoardDefaults = {
   romanVoteSeconds: 20,
 }
 
-/** The settings of a site that has none yet. */
 export const defaultSite: SiteView = {
   name: 'Quorum',
   stage: 'empty',

@@ -17,7 +17,6 @@ export async function listRequestedTalkTopics(): Promise<string[]> {
   return [...new Set(rows.flatMap(({ publicTopic }) => publicTopic ?? []))]
 }
 
-/** Publishes the topic of an offer; null withdraws it. */
 export async function setPublicTopic(tx: Tx, id: string, publicTopic: string | null): Promise<void> {
   await tx.offer.update({ where: { id }, data: { publicTopic } })
 }

@@ -5,7 +5,6 @@ import { offerStateOf, storedStates } from './rules-states.ts'
 import type { ListedOffer, OfferMessage, OfferState, OfferView } from './view.ts'
 import type { OfferKind } from './view-forms.ts'
 
-/** Creates an offer and returns its id. */
 export async function createOffer(
   tx: Tx,
   offer: { kind: OfferKind; name: string; email: string; answers: Record<string, string>; confirmedAt: Date | null },
@@ -26,7 +25,6 @@ export async function findOffer(id: string): Promise<Offer | null> {
   return db().offer.findUnique({ where: { id } })
 }
 
-/** Marks an offer as confirmed. */
 export async function confirmOfferRow(tx: Tx, id: string, now: Date): Promise<void> {
   await tx.offer.update({ where: { id }, data: { confirmedAt: now, changedAt: now } })
 }
@@ -41,17 +39,14 @@ export async function countNewOffers(since: Date): Promise<number> {
   return db().offer.count({ where: { state: 'new', confirmedAt: { gte: since } } })
 }
 
-/** Saves the first email to the person who made an offer. */
 export async function saveFirstOfferEmail(tx: Tx, id: string, answer: string, by: string, now: Date): Promise<void> {
   await tx.offer.update({ where: { id }, data: { answer, answeredById: by, answeredAt: now, changedAt: now } })
 }
 
-/** Moves an offer to a state. */
 export async function setOfferState(tx: Tx, id: string, state: OfferState, now: Date): Promise<void> {
   await tx.offer.update({ where: { id }, data: { ...storedStates[state], changedAt: now } })
 }
 
-/** Sets the event that an offer is planned for. */
 export async function setOfferEvent(tx: Tx, id: string, eventId: string | null): Promise<void> {
   await tx.offer.update({ where: { id }, data: { eventId } })
 }
@@ -73,12 +68,10 @@ export async function findOfferMessage(id: string): Promise<(OfferMessageRow & {
   return db().offerMessage.findUnique({ where: { id }, include: { offer: true } })
 }
 
-/** The latest note on an offer. */
 export async function findLatestOfferNote(tx: Tx, offerId: string): Promise<OfferMessageRow | null> {
   return tx.offerMessage.findFirst({ where: { offerId, kind: 'note' }, orderBy: { createdAt: 'desc' } })
 }
 
-/** Deletes a note. Returns false if there was none. */
 export async function deleteNote(tx: Tx, offerId: string, id: string): Promise<boolean> {
   return (await tx.offerMessage.deleteMany({ where: { id, offerId, kind: 'note' } })).count > 0
 }
@@ -89,7 +82,6 @@ export async function listOfferEmailTexts(tx: Tx, { id, answer }: Offer): Promis
   return [...(answer === null ? [] : [answer]), ...later.map(({ text }) => text)]
 }
 
-/** An offer as the list shows it; null if it is not confirmed. */
 function toListedOffer(offer: Offer): ListedOffer | null {
   const { id, kind, name, email, answers, confirmedAt } = offer
   if (!confirmedAt) return null
@@ -103,7 +95,6 @@ export async function listOffersForEvent(eventId: string): Promise<ListedOffer[]
   return rows.flatMap((row) => toListedOffer(row) ?? []).filter(({ state }) => state === 'planned' || state === 'done')
 }
 
-/** A confirmed offer with its event, emails and notes. */
 export async function readOffer(id: string): Promise<OfferView | null> {
   const offer = await db().offer.findUnique({
     where: { id },

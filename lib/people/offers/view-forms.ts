@@ -116,7 +116,6 @@ const offerForms: Record<OfferKind, OfferForm> = {
   },
 }
 
-/** The form for requesting a talk instead of offering one. */
 const talkRequestForm: OfferForm = {
   title: 'Ask for a talk',
   lead: 'Tell us what you’d like to learn. We’ll look for someone who can explain it.',
@@ -138,12 +137,9 @@ const talkRequestForm: OfferForm = {
 /** The kind filters in the organizers' list. `speaker` shows talk offers, and `learn` shows talk requests. */
 export const offerFilters = ['all', 'volunteer', 'speaker', 'learn', 'host'] as const
 
-/**
- * Whether someone offers a talk (`explain`) or requests one (`learn`). An offer without a `side` counts as `explain`.
- */
+/** Someone offers a talk (`explain`) or requests one (`learn`). An offer without a `side` counts as `explain`. */
 export const talkSides = ['explain', 'learn'] as const
 
-/** Whether someone asks for a talk, instead of offering one. */
 export function asksForTalk(kind: string, answers: { side?: unknown }): boolean {
   return kind === 'speaker' && answers.side === 'learn'
 }
@@ -153,7 +149,6 @@ export function offerFormFor(kind: OfferKind, answers: { side?: unknown } = {}):
   return asksForTalk(kind, answers) ? talkRequestForm : offerForms[kind]
 }
 
-/** Whether a text is a kind of offer. */
 export function isOfferKind(text: unknown): text is OfferKind {
   return offerKinds.some((kind) => kind === text)
 }

@@ -11,7 +11,6 @@ export const offerStateNames: Readonly<Record<OfferState, string>> = {
   declined: 'Declined',
 }
 
-/** Whether a value is the state of an offer. */
 export function isOfferState(value: unknown): value is OfferState {
   return offerStates.some((state) => state === value)
 }
@@ -19,7 +18,6 @@ export function isOfferState(value: unknown): value is OfferState {
 /** An email or note. `by` is the name of the organizer who wrote it; null if they have deleted their account. */
 export type OfferMessage = { id: string; text: string; at: Date; by: string | null }
 
-/** An offer in the list. */
 export type ListedOffer = {
   id: string
   kind: OfferKind
@@ -40,7 +38,6 @@ export type OfferView = ListedOffer & {
   notes: OfferMessage[]
 }
 
-/** One side of a match: the offer's id, the person's name and the topic. */
 export type MatchedTalk = { id: string; name: string; topic: string }
 
 /** A talk request matched with a talk offer. `introducedAt` is when organizers emailed both people. */

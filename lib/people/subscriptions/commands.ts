@@ -63,10 +63,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
   })
 }
 
-/**
- * The id in an unsubscribe token, or null if the token is invalid. It identifies a subscription, which may have been
- * deleted, or a past guest, who gets emails without a subscription.
- */
+/** The id of a subscription (perhaps deleted), or of a past guest who gets emails without one. Null if invalid. */
 function idFromUnsubscribeToken(text: string): string | null {
   const token = readToken(text)
   return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null

@@ -23,10 +23,7 @@ export function makeUnsubscribeToken(id: string): string {
   return makeToken(id, unsubscribeExpiry, unsubscribeTokenScope(id))
 }
 
-/**
- * The data for the page that confirms a subscription. `unsubscribe` is an unsubscribe token if the address is
- * subscribed. Null if the link no longer works.
- */
+/** `unsubscribe` is an unsubscribe token if the address is subscribed. Null if the link no longer works. */
 export async function getSubscribePageData(
   _actor: Actor,
   text: string,
@@ -44,7 +41,6 @@ export type UnsubscribeLink =
   | { state: 'ended'; email: string; undo: boolean }
   | { state: 'gone' }
 
-/** The data for the page of an unsubscribe link. Null for an invalid link. */
 export async function getUnsubscribePageData(_actor: Actor, text: string): Promise<UnsubscribeLink | null> {
   const token = readToken(text)
   const now = new Date()
@@ -65,7 +61,6 @@ export async function getUnsubscribePageData(_actor: Actor, text: string): Promi
     : { state: 'ended', email, undo: canUndoUnsubscribe(found, now) }
 }
 
-/** A page of subscribers, for organizers. */
 export async function getSubscribers(actor: Actor, listQuery: SubscribersQuery): Promise<Result<SubscribersPage>> {
   return isOrganizer(actor) ? ok(await store.searchSubscribers(listQuery)) : organizersOnly('see subscribers')
 }
@@ -80,7 +75,6 @@ export async function getUnconfirmedImportedPeople(actor: Actor, search: string)
   return isOrganizer(actor) ? store.listUnconfirmedImportedPeople(search) : { count: 0, emails: [] }
 }
 
-/** The footer sentence that tells a subscriber why they got an email. */
 export async function getSubscriberFooter(subscriptionId: string): Promise<string> {
   const source = await store.findImportSource(subscriptionId)
   return source ? importedListFooter(source) : 'You got this email because you asked to hear about future events.'

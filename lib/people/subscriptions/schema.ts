@@ -2,7 +2,6 @@ import { z } from 'zod'
 import { emailAddress, id, linkToken, pageNumber, searchText } from '#lib/text'
 import { formSources, subscriberFilters } from './view.ts'
 
-/** A request for emails about future events. */
 export const subscribeBody = z.object({
   email: emailAddress,
   source: z
@@ -23,7 +22,6 @@ export const subscriptionSwitch = z.object({ to: z.enum(['on', 'off']) })
 
 export const subscriberIdBody = z.object({ id })
 
-/** An organizer's request to remove a subscriber. */
 export const subscriberActionBody = z.object({ action: z.literal('remove'), id })
 
 /** The query string of the list of subscribers. Invalid values are ignored. */

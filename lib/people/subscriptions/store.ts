@@ -11,7 +11,6 @@ import type {
   UnconfirmedImports,
 } from './view.ts'
 
-/** Creates an unconfirmed subscription request and returns its id. */
 export async function createSubscriptionRequest(
   tx: Tx,
   request: { email: string; source: FormSource | 'api' },
@@ -21,12 +20,10 @@ export async function createSubscriptionRequest(
   return id
 }
 
-/** Reads a subscription request. Null if it was deleted. */
 export async function findSubscriptionRequest(tx: Tx, id: string): Promise<SubscriptionRequest | null> {
   return tx.subscriptionRequest.findUnique({ where: { id } })
 }
 
-/** The proof of consent to a subscription. */
 export type ConsentProof = {
   email: string
   source: SubscriptionSource
@@ -37,10 +34,7 @@ export type ConsentProof = {
   name?: string | null
 }
 
-/**
- * Subscribes an email address. An active subscription keeps its first proof of consent, unless that was only an
- * organizer's statement in an import.
- */
+/** An active subscription keeps its first proof of consent, unless that was an organizer's statement in an import. */
 export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
   const formerIds = (await deleteOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
@@ -53,7 +47,6 @@ export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promi
   })
 }
 
-/** Deletes and returns the opt-outs of these email addresses. */
 async function deleteOptOuts(tx: Tx, emails: string[]): Promise<Omit<OptOut, 'emailHash'>[]> {
   return tx.$queryRaw`
     DELETE FROM "OptOut" WHERE "emailHash" IN (SELECT email_hash(unnest(${emails}::text[]))) RETURNING "endedAt", "formerIds"`
@@ -67,17 +60,14 @@ export async function lockSubscription(tx: Tx, id: string): Promise<Subscription
   return tx.subscription.findFirst({ where: byIdOrFormerId(id) })
 }
 
-/** The subscription with this id or former id. */
 export async function findSubscription(id: string): Promise<Subscription | null> {
   return db().subscription.findFirst({ where: byIdOrFormerId(id) })
 }
 
-/** The id of the active subscription of an email address. */
 export async function findActiveSubscriptionId(tx: Tx, email: string): Promise<string | null> {
   return (await tx.subscription.findUnique({ where: { email, endedAt: null }, select: { id: true } }))?.id ?? null
 }
 
-/** Reactivates a subscription that was ended. */
 export async function restoreSubscription(tx: Tx, id: string): Promise<void> {
   await tx.subscription.update({ where: { id }, data: { endedAt: null } })
 }
@@ -97,7 +87,6 @@ export async function optOutOfEmails(tx: Tx, email: string, now: Date): Promise<
   await endSubscriptionOf(tx, email, now)
 }
 
-/** When an email address unsubscribed; null if it has not. */
 export async function findUnsubscribedAt(tx: Tx, email: string): Promise<Date | null> {
   const [row] = await tx.$queryRaw<{ endedAt: Date | null }[]>`
     SELECT coalesce((SELECT "endedAt" FROM "Subscription" WHERE "email" = ${email} AND NOT "undeliverable"),
@@ -169,10 +158,7 @@ async function countSubscribersWhere(where: Prisma.Sql): Promise<number> {
   return row?.count ?? 0
 }
 
-/**
- * A page of subscribers whose email address or name contains the search text, newest first. A page number beyond the
- * end returns the last page.
- */
+/** Searches email addresses and names, newest first. A page number beyond the end returns the last page. */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersQuery): Promise<SubscribersPage> {
   const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
   const where = search
@@ -206,9 +192,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
   return db().$queryRaw`SELECT * FROM ${subscribers} ORDER BY "confirmedAt" DESC, "id"`
 }
 
-/**
- * Searches the imported people who were asked to subscribe and haven't confirmed. Returns the count and 500 at most.
- */
+/** Searches those who were asked to subscribe. Returns their count and at most 500 email addresses. */
 export async function listUnconfirmedImportedPeople(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r

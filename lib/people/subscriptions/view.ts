@@ -14,7 +14,6 @@ export type Subscriber = {
   id: string
   email: string
   source: SubscriptionSource
-  /** The name of the source that the subscriber was imported from. */
   importedFrom: string | null
   /** The name in the subscriber's account, or else the name from the imported list. */
   name: string | null

@@ -76,7 +76,6 @@ export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<
   return (await store.searchLinkTargetsByTitle(db(), words, 10)).map(suggestionFor)
 }
 
-/** The site’s longer texts, with their `[[links]]` resolved. */
 export async function getSiteTextsWithResolvedLinks(actor: Actor): Promise<SiteTexts> {
   const texts = Object.entries(await getSiteTexts(actor))
   const linked = texts.map(async ([key, text]) => [
@@ -95,7 +94,6 @@ export async function getBacklinks(_actor: Actor, to: BacklinkTarget, page = 1):
   return { items: rows.slice(0, listLimits.backlinks), page, hasOlder: rows.length > listLimits.backlinks }
 }
 
-/** The resources and pages that a topic of published notes links to. */
 export async function getLibraryItemsLinkedByTopic(_actor: Actor, topicId: string): Promise<LibraryLink[]> {
   return listLibraryItemsLinkedByTopic(db(), topicId, listLimits.linked)
 }
@@ -119,7 +117,6 @@ export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: Brok
   return ok({ links: links.slice(0, listLimits.broken), hasMore: links.length > listLimits.broken })
 }
 
-/** The next event at which a topic can be proposed. Null if no upcoming event accepts topics. */
 export async function getNextEventAcceptingTopics(_actor: Actor): Promise<NextBoard | null> {
   return readNextEventAcceptingTopics(db())
 }

@@ -2,7 +2,6 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { Backlink, BrokenLink } from './view.ts'
 
-/** The item whose backlinks are listed. */
 export type BacklinkTarget = { kind: 'resource' | 'page' | 'notes' | 'topic'; id: string }
 
 function mentionsTargetSql({ kind, id }: BacklinkTarget): Prisma.Sql {

@@ -9,10 +9,7 @@ const columns = Prisma.sql`
   CASE WHEN r."id" IS NULL THEN 'page' ELSE 'resource' END AS "kind", coalesce(r."slug", p."slug") AS "slug",
   coalesce(r."title", p."title") AS "title", coalesce(r."kind", p."kind") AS "type", coalesce(r."author", p."author") AS "author"`
 
-/**
- * Items related to a resource: first those mentioned in the same topics, then those that share its tags. A rare tag
- * counts more, and a very common one not at all.
- */
+/** Items in the same topics come first, then those that share tags. Rare tags count more, very common ones never. */
 export async function listRelatedLibraryItems(
   tx: Tx,
   of: { id: string; tags: string[] },

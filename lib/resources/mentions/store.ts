@@ -25,9 +25,7 @@ export async function findResourceByUrl(
   return found ?? null
 }
 
-/**
- * Moves the links to a resource, and its lookup keys ("LibraryKey"), to another one. Call it before deleting `fromId`.
- */
+/** Moves a resource's backlinks and lookup keys ("LibraryKey") to another one. Call it before deleting `fromId`. */
 export async function mergeMentions(tx: Tx, fromId: string, intoId: string): Promise<void> {
   await tx.$executeRaw`SELECT mentions_lock()`
   await tx.linkBinding.updateMany({ where: { targetId: fromId }, data: { targetId: intoId } })
@@ -52,9 +50,7 @@ export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<Link
      ORDER BY m."day" DESC, m."eventId", m."position" LIMIT ${limit}`
 }
 
-/**
- * Resolves `[[link]]` names or paths to the targets saved for the text `source`, or else by name. Omits broken links.
- */
+/** Resolves `[[link]]` names or paths to the targets saved for `source`, or else by name. Omits broken links. */
 export async function findLinkTargets(
   tx: Tx,
   names: readonly string[],
@@ -72,7 +68,6 @@ export async function resolveTreeLinks(tx: Tx, tree: Root, source?: LinkSource, 
   return names.size === 0 ? linked : withLinkTargets(linked, await findLinkTargets(tx, [...names], source), markBroken)
 }
 
-/** The title of the resource at each of these URLs. Omits URLs that are not in the library. */
 export async function findResourceTitles(tx: Tx, urls: readonly string[]): Promise<Map<string, string>> {
   const rows = await tx.$queryRaw<{ given: string; title: string }[]>`
     SELECT given, r."title" FROM unnest(${urls}::text[]) given JOIN "Resource" r ON r."urlKey" = url_key(given)

@@ -30,7 +30,6 @@ export function bareUrlOf(link: Element): string | null {
   return /^https?:/.test(href) && [words, `http://${words}`, `https://${words}`].includes(href) ? href : null
 }
 
-/** Replaces the text of bare URL links with the title given for that URL. */
 export function withLinkTitles(tree: Root, titles: ReadonlyMap<string, string>): Root {
   return replaceLinks(tree, (link) => {
     const value = titles.get(bareUrlOf(link) ?? '')

@@ -26,7 +26,6 @@ export type LinkNotInLibrary = {
   day: string
 }
 
-/** The path of a link target's page. */
 export function pathOf({ kind, slug, topic }: Pick<LinkTarget, 'kind' | 'slug'> & { topic?: string | null }): string {
   if (kind === 'topic') return topic ? paths.topic(slug, topic) : paths.notes(slug)
   return { page: paths.entry, resource: paths.resource, notes: paths.notes, event: paths.event }[kind](slug)
@@ -63,7 +62,6 @@ export type LibraryLink = {
   author: string | null
 }
 
-/** The data for a resource's detail page. */
 export type ResourcePage = SavedResource & { mentions: Backlinks; related: LibraryLink[]; mayEdit: boolean }
 
 /** A `[[link]]` without a target, and the text that contains it. The `id` of a site text is its key. */

@@ -98,7 +98,6 @@ export async function measureLightness(picture: Sharp): Promise<{ lightness: num
   return { lightness: seen > 0 ? light / seen : 0, coverage: seen / 255 / (data.length / 4) }
 }
 
-/** Makes the stored sizes of an uploaded picture. */
 export async function resizePictureForStorage(bytes: Bytes): Promise<Result<NewPicture>> {
   return convertPicture(bytes, 'picture', async ({ open, upright, hasAlpha }) => {
     // Decodes once for both sizes, because decoding is the slowest step.

@@ -33,9 +33,7 @@ const uses = Prisma.sql`
   UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${refersToPicture('t."markdown"')}
   UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${refersToPicture('o."markdown"')}`
 
-/**
- * `isEdited`: the reader needs the picture to edit notes, because it is in the notes of their event or is not used yet.
- */
+/** `isEdited`: the reader needs the picture to edit notes, as it is in their event's notes or is not used yet. */
 type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
 /** A stored file, and who may see it. Null if nothing refers to it, unless it was uploaded in the editor or an event's form. */
@@ -60,21 +58,16 @@ export async function readPicture(
   return row
 }
 
-/**
- * Deletes pictures that nothing refers to anymore. Those uploaded in the last day stay, since an open form may still
- * use them.
- */
+/** Pictures uploaded in the last day stay, since an open form may still use them. */
 export async function deleteUnusedPictures(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM "Picture" p WHERE p."createdAt" < ${new Date(Date.now() - 86_400_000)} AND NOT EXISTS (${uses})`
 }
 
-/** Whether a picture is stored. */
 export async function hasPicture(tx: Tx, id: string): Promise<boolean> {
   return (await tx.picture.count({ where: { id } })) > 0
 }
 
-/** The width and height of these pictures, by id. Leaves out those that are not stored. */
 export async function readPictureSizes(tx: Tx, ids: string[]): Promise<Map<string, { width: number; height: number }>> {
   const rows = await tx.picture.findMany({
     where: { id: { in: ids } },

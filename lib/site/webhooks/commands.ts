@@ -26,9 +26,7 @@ import { maxWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
-/**
- * Adds a webhook. Whether its host name resolves to a public IP address is checked at each delivery: DNS can change.
- */
+/** Whether the host name resolves to a public IP address is checked at each delivery, because DNS can change. */
 export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,
@@ -82,9 +80,7 @@ export async function resendWebhook(actor: Actor, deliveryId: string): Promise<R
   })
 }
 
-/**
- * The job `send-webhook`: one attempt to deliver a message. A failure throws, so that the job is retried with backoff.
- */
+/** The job `send-webhook`: one delivery attempt. A failure throws, so that the job is retried with backoff. */
 export async function sendWebhook(deliveryId: string, { last }: Attempt): Promise<void> {
   if (!(await store.postponeDelivery(deliveryId))) await attemptDelivery(deliveryId, last)
 }

@@ -28,14 +28,10 @@ export function deliveryErrorOf(error: unknown): string {
     : `The request failed${code ? ` (${code})` : ''}.`
 }
 
-/**
- * Discord and Slack send these texts with a 404 for a deleted webhook. Any other 404 may be temporary, as in a deploy.
- */
+/** Discord and Slack send these with a 404 for a deleted webhook. Any other 404 may be temporary, as in a deploy. */
 const deletedWebhookText = /Unknown Webhook|^no_service$/
 
-/**
- * Classifies a webhook's response: `sent` for 2xx, `gone` for 410 or a deleted webhook's 404, and otherwise `failed`.
- */
+/** Returns `sent` for 2xx, `gone` for 410 or a deleted webhook's 404, and otherwise `failed`. */
 export function deliveryOutcomeOf({ status, text }: { status: number; text: string }): {
   outcome: 'sent' | 'gone' | 'failed'
   error: string | null

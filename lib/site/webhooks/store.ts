@@ -13,7 +13,6 @@ export async function listWebhooks(
   })
 }
 
-/** Saves a new webhook. */
 export async function createWebhook(
   tx: Tx,
   webhook: { url: string; kinds: WebhookKind[]; format: WebhookFormat },
@@ -26,7 +25,6 @@ export async function deleteWebhook(tx: Tx, id: string): Promise<boolean> {
   return (await tx.webhook.deleteMany({ where: { id } })).count === 1
 }
 
-/** A message for webhooks. */
 export type Message = { messageId: string; kind: string; body: string }
 
 /** Saves a delivery for each webhook subscribed to the message's kind, and enqueues a job to send it. Idempotent. */
@@ -50,10 +48,7 @@ export async function addDelivery(tx: Tx, webhookId: string, message: Message): 
   return id
 }
 
-/**
- * Counts a delivery attempt and returns the message. Null if it was already sent, has failed for good, or its webhook
- * is gone.
- */
+/** Counts an attempt and returns the message. Null if it was sent, has failed for good, or its webhook is gone. */
 export async function beginDelivery(
   id: string,
 ): Promise<(Message & { webhookId: string; url: string; format: WebhookFormat; tries: number }) | null> {
@@ -68,7 +63,6 @@ export async function beginDelivery(
   return { webhookId, messageId, kind, body, tries, ...webhook }
 }
 
-/** Saves the result of an attempt. */
 export async function saveDeliveryResult(
   id: string,
   result: { sentAt?: Date; failedAt?: Date; lastError: string | null },
@@ -83,7 +77,6 @@ export async function disableWebhook(id: string, lastError: string | null): Prom
   await db().webhookDelivery.updateMany({ where, data: { failedAt: new Date(), lastError } })
 }
 
-/** Enables a stopped webhook again. */
 export async function reenableWebhook(id: string): Promise<void> {
   await db().webhook.updateMany({ where: { id, stoppedAt: { not: null } }, data: { stoppedAt: null } })
 }
@@ -109,7 +102,6 @@ export async function retryDelivery(tx: Tx, id: string): Promise<boolean> {
   return true
 }
 
-/** The latest webhook deliveries, newest first. */
 export async function listDeliveries(limit: number): Promise<DeliveryView[]> {
   const rows = await db().webhookDelivery.findMany({
     include: { webhook: { select: { url: true } } },

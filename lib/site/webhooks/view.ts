@@ -1,4 +1,3 @@
-/** The kinds of messages that a webhook can subscribe to. */
 export const webhookKinds = ['event.published', 'rsvp.changed', 'notes.published', 'event.changed'] as const
 export type WebhookKind = (typeof webhookKinds)[number]
 
@@ -24,7 +23,6 @@ export type WebhookView = {
   stopped: boolean
 }
 
-/** A message to a webhook, for the organizers' delivery log. */
 export type DeliveryView = {
   id: string
   url: string
@@ -43,7 +41,6 @@ const kindLabels: Record<string, string> = {
   'webhook.test': 'Test',
 }
 
-/** The label for a kind of message. */
 export function kindLabel(kind: string): string {
   return Object.hasOwn(kindLabels, kind) ? (kindLabels[kind] ?? kind) : kind
 }
