@@ -2,10 +2,7 @@ import pino, { type Logger } from 'pino'
 
 const shared = globalThis as { __quorumLog?: Logger }
 
-/**
- * The process's log: JSON lines on standard error. Log ids and codes, never email addresses, names or tokens. LOG_LEVEL sets
- * the level (default `info`).
- */
+/** Writes JSON lines to standard error, at LOG_LEVEL. Log ids and codes, never email addresses, names or tokens. */
 export function log(): Logger {
   shared.__quorumLog ??= pino(
     {

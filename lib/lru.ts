@@ -1,7 +1,4 @@
-/**
- * Creates a cache for the `size` most recently used values. It calls `make` only if it lacks the key. It stores neither null
- * nor a rejected promise.
- */
+/** Keeps the `size` most recently used values. It stores neither null nor a rejected promise. */
 export function lruCache<Value>(size: number): (key: string, make: () => Value) => Value {
   const values = new Map<string, Value>()
   return (key, make) => {

@@ -7,7 +7,6 @@ function queryString(given: Record<string, string | number | null | undefined>):
   return text ? `?${text}` : ''
 }
 
-/** The query parameters of the list of offers: state, kind, and the requirements for a room. */
 type OffersQuery = {
   state?: string
   page?: number
@@ -18,7 +17,6 @@ type OffersQuery = {
   done?: string
 }
 
-/** The filters, order and page of a list of the library. */
 type LibraryListQuery = {
   [Name in 'kind' | 'tag' | 'year' | 'sort' | 'q' | 'page']?: string | number | undefined
 } & { discussed?: boolean | undefined }

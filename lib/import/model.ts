@@ -16,13 +16,10 @@ export type Origin = { file: string; line: number | null }
 /** Something that was left out or changed, and why. */
 export type Problem = Origin & {
   message: string
-  /**
-   * `old-link`: the option `replaceLinks` would change a link. `guests-only`: call details are shown only to guests.
-   */
+  /** `old-link`: the option `replaceLinks` would change a link. `guests-only`: only guests see the call details. */
   code?: 'old-link' | 'guests-only'
 }
 
-/** A `Problem` without its file and line. */
 export type Remark = Omit<Problem, keyof Origin>
 
 /** The kinds that a Markdown or plain text file can be read as. */
@@ -57,9 +54,7 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /**
-     * Whether it is from a calendar file. Only other events can match an event of the same day with a different title.
-     */
+    /** Only events that aren't from a calendar file can match an event of the same day with a different title. */
     fromCalendar?: boolean
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
     hasPlaceholderTitle?: boolean | undefined
@@ -67,7 +62,6 @@ export type PlannedEvent = Planned<'event'> &
     notes?: string | undefined
     /** Whether the event's notes are saved as a draft, even if the event is published. */
     notesHeld?: boolean
-    /** Set if the file marks the event as canceled or as a draft. */
     status?: 'cancelled' | 'draft' | undefined
     /** The key of the event's series, and its date according to the recurrence rule, even if it was moved. */
     series?: { key: string; date: string } | undefined
@@ -85,9 +79,7 @@ export type PlannedResource = Planned<'resource'> & {
   year?: number | undefined
   description: string
   tags: string[]
-  /**
-   * With a status, the resource becomes a suggestion and isn't public. `draft` means that its file marks it private.
-   */
+  /** With a status, the resource becomes a non-public suggestion. `draft` means that its file marks it private. */
   status?: 'suggested' | 'draft' | undefined
 }
 
@@ -113,7 +105,6 @@ export type PlannedTag = Planned<'tag'> & {
   stage: CurveStage | null
 }
 
-/** A topic for a board. */
 export type PlannedTopic = Planned<'topic'> & { details: string; votes: number; list: string }
 
 export type Item =
@@ -130,16 +121,12 @@ export type ItemKind = Item['kind']
 /** A preview row for a record in a Quorum export. */
 export type ExportedItem = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
 
-/**
- * The files to import. `name` is that of the folder or archive; null for a single file. `vaults` are the folders that
- * are Obsidian vaults.
- */
+/** `name` is that of the folder or archive; null for a single file. `vaults` are the Obsidian vault folders. */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }
 
 /** An ambiguity that the organizer must resolve, and where it first occurs. */
 export type Question = Problem & { name: 'dates' | 'timeZone' }
 
-/** The context of a format reader: facts about the import, and callbacks for warnings and questions. */
 export type ReaderContext = {
   file: string
   /** The name of the folder or archive that was imported. */

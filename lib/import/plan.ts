@@ -72,10 +72,7 @@ export function readFilesIntoPlan(
 /** Matches the files that identify an archive as a LibreOffice or Apple document. */
 const officeMarkerFile = /^(?:mimetype|Index\/Document\.iwa)$/
 
-/**
- * Whether a file is a list of people: a table that doesn't list links, or plain text that has many email addresses or
- * no file extension.
- */
+/** True for a table that doesn't list links, and for plain text with many email addresses or no file extension. */
 async function isPeopleList(
   { path, read }: SourceFile,
   source: Source,

@@ -22,7 +22,6 @@ export type Comparison = {
   withdrawn?: ReadonlySet<Problem>
 }
 
-/** Builds an import's report from its plan and, if given, from the plan's comparison with the site. */
 export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const planned: readonly Verdict<Item | ExportRow>[] = plan.exported?.verdicts ?? plan.verdicts
   const { entries = plan.people?.entries ?? [], verdicts = planned, boards = [] } = compared

@@ -1,15 +1,12 @@
 const sentenceEnd = /[.!?]["”’»)]?(?= \P{Ll}|$)|[。！？]/gu
 const abbreviation = /(?:^|[\s(])(?:\p{L}\.\p{L}|\p{Lu}|Dr|Mrs?|Ms|Prof|St|No|vs|cf|approx|bzw|ca)\.$/u
 
-/** Whether each bracket and quotation mark in a text is closed. */
 function hasBalancedBracketsAndQuotes(text: string): boolean {
   const count = (marks: RegExp) => text.match(marks)?.length ?? 0
   return count(/\(/g) <= count(/\)/g) && count(/["“”„]/g) % 2 === 0
 }
 
-/**
- * The whole sentences at the start of a text that fit in `most` characters. Empty if it doesn't begin with a sentence.
- */
+/** The whole sentences that fit in `most` characters. Empty if the text doesn't begin with a sentence. */
 export function leadingSentences(text: string, most = 300): string {
   const words = text
     .slice(0, 10 * most)

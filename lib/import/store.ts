@@ -8,7 +8,6 @@ export async function beginImport(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('import', 0)), set_config('quorum.importing', 'on', true)`
 }
 
-/** Filters keys to those that were imported before. */
 export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise<Set<string>> {
   const hashes = keys.map(hashOf)
   const rows = await tx.$queryRaw<
@@ -54,7 +53,6 @@ export function listBoardsAcceptingTopics(
      ORDER BY (e."id" = ${eventId}::uuid) DESC, e."startsAt", e."id" LIMIT 50`
 }
 
-/** The titles of all series and all pages. */
 export async function listSeriesAndPageTitles(tx: Tx) {
   return {
     series: await tx.series.findMany({ select: { title: true, rule: true, startTime: true } }),

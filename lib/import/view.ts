@@ -4,9 +4,7 @@ import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.t
 import type { importReport } from './schema-report.ts'
 
 export const maxRows = 50_000
-/**
- * The upload limit. Even in base64, a file of this size fits the body limit of the reverse proxies in lib/cli/deploy.
- */
+/** Even in base64, an upload of this size fits the body limit of the reverse proxies in lib/cli/deploy. */
 export const maxBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
 export const tooManyBytes =
@@ -108,12 +106,10 @@ export type Progress = { done: number; total: number; reading?: true }
 /** The media type of a response that streams progress: one JSON value per line. */
 export const progressType = 'application/x-ndjson'
 
-/** Formats a count like "1 person" or "1,200 people". */
 export function formatPeopleCount(count: number): string {
   return formatCount(count, 'person', 'people')
 }
 
-/** Formats a count like "1 page" or "1,200 pages". */
 export function formatItemCount(count: number, kind: ItemKind): string {
   return formatCount(count, kindNames[kind].one, kindNames[kind].many)
 }
@@ -123,12 +119,10 @@ export function formatAddedCounts(added: Report['added']): string {
   return joinWithAnd(itemKinds.filter((kind) => added[kind] > 0).map((kind) => formatItemCount(added[kind], kind)))
 }
 
-/** Formats a file and line like "notes.md, line 3". */
 export function formatFileAndLine({ file, line }: Origin): string {
   return line === null ? file : file ? `${file}, line ${line}` : `Line ${line}`
 }
 
-/** Formats a size like "20 MB". */
 export function megabytes(bytes: number): string {
   return `${bytes / 1_000_000} MB`
 }

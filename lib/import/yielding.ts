@@ -2,19 +2,13 @@ import { AsyncLocalStorage } from 'node:async_hooks'
 import { setImmediate as pause } from 'node:timers/promises'
 import { fail, type Result } from '#lib/result'
 
-/**
- * The longest time that an import blocks the event loop. It is short because handling one vote on a live board takes
- * several iterations of the loop.
- */
+/** How long an import may block the event loop. It is short because one live vote takes several turns of the loop. */
 const maxBusyMs = 4
 let busySince = 0
 
 const signals = new AsyncLocalStorage<AbortSignal>()
 
-/**
- * Yields to the event loop if an import has been busy for a while, so that live boards stay responsive. Throws if
- * `runAbortablePreview` has canceled the import.
- */
+/** Keeps live boards responsive during an import. Throws if `runAbortablePreview` has canceled the import. */
 export async function yieldIfBusy(): Promise<void> {
   signals.getStore()?.throwIfAborted()
   if (performance.now() - busySince < maxBusyMs) return

@@ -10,7 +10,6 @@ import type { LivenessLocks } from './liveness.ts'
 export type WorkerRun = {
   /** Resolves when this run has stopped taking jobs, or has had a database error after which it may have. */
   broken: Promise<void>
-  /** Resolves when no worker is fetching a job. */
   fetchesDone(): Promise<void>
   /** Takes no more jobs; resolves when running ones are done. */
   stop(): Promise<void>
@@ -35,10 +34,7 @@ const schedule = [
  */
 const recordMs = 3_000
 
-/**
- * Starts graphile-worker on this pool. Without `completeJobBatchDelay: 0`, version 0.18.0 does not record the last job
- * of a graceful stop, so that job would run again.
- */
+/** Without `completeJobBatchDelay: 0`, graphile-worker 0.18.0 would rerun the last job of a graceful stop. */
 export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
   const events: WorkerEvents = new EventEmitter()
   const ids: string[] = []
@@ -91,10 +87,7 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   }
 }
 
-/**
- * Returns a function that waits until no worker is fetching a job. A fetch that began before shutdown can still lock a
- * job, even one that was just unlocked for the next worker.
- */
+/** A fetch that began before shutdown can still lock a job, even one that was just unlocked for the next worker. */
 function trackJobFetches(events: WorkerEvents): () => Promise<void> {
   let activeFetches = 0
   const waiting: (() => void)[] = []

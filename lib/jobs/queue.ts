@@ -41,7 +41,6 @@ export type Tasks = {
 
 export type TaskName = keyof Tasks
 
-/** How many times a job is attempted, unless its caller sets `maxAttempts`. */
 const defaultMaxAttempts = 12
 
 /** The priority of bulk jobs; all others have 0 and run first. */
@@ -67,10 +66,7 @@ export async function enqueueJob<T extends TaskName>(
       job_key_mode := ${keepsTime ? 'preserve_run_at' : 'replace'}::text)`
 }
 
-/**
- * As `enqueueJob`, for many jobs of one task in a single statement. Replaces waiting jobs with the same keys.
- * @param options.bulk - gives them lower priority than all other jobs
- */
+/** Like `enqueueJob`, in one statement. Replaces waiting jobs with the same keys. `bulk` jobs run after all others. */
 export async function enqueueJobs<T extends TaskName>(
   tx: Tx,
   task: T,

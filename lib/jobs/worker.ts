@@ -8,16 +8,12 @@ import { startGraphileRunner, type WorkerRun } from './graphile-runner.ts'
 import { LivenessLocks, unlockJobsOfDeadWorkers } from './liveness.ts'
 import type { TaskName, Tasks } from './queue.ts'
 
-/** One attempt at a job: its number, and whether it is the last. */
 export type Attempt = { attempt: number; last: boolean }
 
 /** The handler of each task. Handlers must be idempotent, because a job may run twice after a crash. */
 export type Workers = { [T in TaskName]: (payload: Tasks[T], attempt: Attempt) => Promise<void> }
 
-/**
- * A running worker. `stop` waits for running jobs, six seconds by default, then unlocks unfinished ones for the next
- * worker.
- */
+/** `stop` waits for running jobs, six seconds by default, then unlocks unfinished ones for the next worker. */
 export type RunningWorker = { stop(withinMs?: number): Promise<void> }
 
 const stopTimeoutMs = 6_000
@@ -48,10 +44,7 @@ function toGraphileTaskList(workers: Partial<Workers>): TaskList {
   )
 }
 
-/**
- * Starts a worker for these tasks in this process. It reconnects whenever it loses the database. First releases the jobs of dead
- * workers.
- */
+/** First releases the jobs of dead workers. Runs in this process, and reconnects whenever it loses the database. */
 export async function startWorker(workers: Partial<Workers>): Promise<RunningWorker> {
   const { directUrl } = env()
   const locks = new LivenessLocks(directUrl)
@@ -81,10 +74,7 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
   }
 }
 
-/**
- * Keeps one run of graphile-worker active, and starts a new one after a lost connection. Earlier runs finish their
- * jobs.
- */
+/** Starts a new run of graphile-worker after a lost connection. Earlier runs finish their jobs. */
 class Supervisor {
   readonly #open: () => Promise<WorkerRun>
   readonly #runs = new Set<WorkerRun>()

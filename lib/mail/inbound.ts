@@ -13,10 +13,7 @@ export async function recordInboundWebhookCall(tx: Tx, posted: InboundPost): Pro
   else await saveInboundWebhookStatus(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
 }
 
-/**
- * Marks a bounced email as failed, and suppresses its recipient if the address is dead. Anyone can send us a bounce, so
- * it only counts if it has the id of one of our emails. Returns whether it does.
- */
+/** Anyone can send us a bounce, so it only counts if it has the id of one of our emails. Returns whether it does. */
 export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBouncedMailId(tx, bounce.ids)
   if (!mailId) return false
@@ -45,12 +42,10 @@ export async function getInboundStatus(actor: Actor): Promise<InboundStatus | nu
   return { ...status, refused: { at: refusedAt, advice: refusalAdvice[refusal], latest } }
 }
 
-/** What the inbound hook last received; null if nothing yet. */
 async function readInboundWebhookStatus(tx: Tx): Promise<InboundHook | null> {
   return tx.inboundHook.findUnique({ where: { id: 1 } })
 }
 
-/** Records what the inbound hook has just received. */
 async function saveInboundWebhookStatus(tx: Tx, data: Partial<Omit<InboundHook, 'id'>>): Promise<void> {
   await tx.inboundHook.upsert({ where: { id: 1 }, create: { id: 1, ...data }, update: data })
 }

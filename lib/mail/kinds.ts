@@ -23,9 +23,7 @@ type EventChangeDetails = { before?: EventBefore; note?: string }
 /** The roles that a person can have at an event. Must match lib/events/roles/rules.ts. */
 type EventRole = 'moderator' | 'note-taker' | 'host' | 'speaker'
 
-/**
- * The kinds of email, with the data that each template needs. Mostly ids, because emails are rendered when they are sent.
- */
+/** The data that each kind of email needs. It is mostly ids, because emails are rendered when they are sent. */
 export type MailPayloads = {
   'sign-in': { requestId: string }
   'report-filed': { reportId: string }
@@ -57,9 +55,7 @@ export type MailPayloads = {
   }
   /** `switched` means that the guest had a seat of the other kind before, in person or online. */
   'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true }
-  /**
-   * `expired` means that the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them.
-   */
+  /** `expired`: the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them. */
   'rsvp-cancelled': { rsvpId: string; sequence: number | null; byDesk?: true; expired?: true; reason?: string }
   /** Offers a seat to a waitlisted guest. `until` is when the offer expires, as an ISO string. */
   'seat-offered': { rsvpId: string; until: string }
@@ -77,9 +73,7 @@ export type MailPayloads = {
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
-  /**
-   * Reminds people who have a role at an event but no seat. `startsAt` is the start that it states, as an ISO string.
-   */
+  /** For people with a role but no seat. `startsAt` is the start that the email states, as an ISO string. */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
@@ -99,9 +93,7 @@ export type MailPayloads = {
   }
   /** Announces an event to a subscriber. Without `subscriptionId`, it is a test that an organizer requested. */
   'event-announced': { eventId: string; subscriptionId?: string }
-  /**
-   * Tells a person that they moderate an event. `published` is set if the email reports that its draft was published.
-   */
+  /** `published` is set if the email also reports that the event's draft was published. */
   'moderator-chosen': { eventId: string; published?: true }
   'moderator-released': { eventId: string }
   'event-role-assigned': { eventId: string; role: EventRole }
@@ -129,10 +121,7 @@ export type MailKind = keyof MailPayloads
 /** An email of one of these kinds, without its recipient. */
 export type MailPart<Kinds extends MailKind = MailKind> = { [K in Kinds]: { kind: K; payload: MailPayloads[K] } }[Kinds]
 
-/**
- * The kinds of email to people whose data was deleted. Their delivery records are deleted once delivery succeeds or
- * fails.
- */
+/** These go to people whose data was deleted. Their delivery records are deleted once delivery succeeds or fails. */
 export const kindsAfterDeletion: readonly string[] = ['seat-returned', 'farewell'] satisfies MailKind[]
 
 /** A calendar attachment: iCalendar text and its method (RFC 5546). */
@@ -147,9 +136,7 @@ export type RenderedMail = {
   text: string
   html: string
   calendar?: CalendarPart
-  /**
-   * Calendar parts for further events. Each needs its own file, because an invitation has one UID (RFC 5546, 3.2.2).
-   */
+  /** Each further event needs its own file, because an invitation has one UID (RFC 5546, 3.2.2). */
   moreCalendars?: readonly CalendarPart[]
   pictures?: readonly MailPicture[]
   /** The sender's name, unless MAIL_FROM gives one. */

@@ -9,9 +9,7 @@ import type { MailPicture, RenderedMail } from './kinds.ts'
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
 export type MailLink = { label: string; url: string }
 
-/**
- * An event card in an email. `facts` are date and place, one per line. `cover` needs an absolute URL, and is HTML only.
- */
+/** `facts` are the date and place, one per line. `cover` needs an absolute URL, and is shown only in HTML. */
 export type EventCard = {
   title: string
   facts: readonly (string | MailLink)[]
@@ -31,7 +29,6 @@ export type MailBlock =
   /** What someone wrote in Markdown, as its sanitized syntax tree. `siteUrl` completes links to our own pages. */
   | { markdown: Root; siteUrl: string }
   | { link: MailLink }
-  /** A sentence followed by links. */
   | { text: string; links: readonly MailLink[] }
   | { code: string }
   /** Small print. With `asksForReply`, it is omitted if the community has no contact address. */
@@ -81,7 +78,6 @@ const buttonHtml = ({ label, url }: MailLink, { fill, on }: Shades) =>
 const body = 'font-size:16px;line-height:24px;color:#151c2c'
 const small = 'font-size:13px;line-height:20px;color:#5a6276'
 
-/** Wraps rows in a table that fills its container. */
 const fullWidthTable = (rows: string) =>
   `<table ${tableAttributes} width="100%" style="table-layout:fixed">${rows}</table>`
 
@@ -91,10 +87,7 @@ const boxHtml = (name: string, style: string, rows: string, below = 20) =>
 
 const cardWidth = 510
 
-/**
- * A row with the uncropped cover, short enough to keep the button on a phone’s first screen. A narrow cover is centered
- * on gray.
- */
+/** The cover is uncropped, but short enough to keep the button on a phone’s first screen. */
 function renderCoverImageRow({ url, alt, width, height }: PictureView): string {
   const shown = Math.ceil(Math.min(cardWidth, width, (288 * width) / height))
   const fills = shown === cardWidth
@@ -118,10 +111,7 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
   return boxHtml('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
 }
 
-/**
- * The colors of sticky notes in emails: the first pale ones in components/ui/tokens.css. Dark mode changes neither them
- * nor their text.
- */
+/** The first pale colors in components/ui/tokens.css. Dark mode changes neither them nor the text on them. */
 const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 
 const logoImage = (url: string) =>
@@ -212,10 +202,7 @@ const darkStyles = (color: string) =>
 const headHtml = (subject: string, darkColor: string) =>
   `<head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta name="color-scheme" content="light dark"><meta name="supported-color-schemes" content="light dark"><title>${escapeHtml(subject)}</title><style>:root{color-scheme:light dark}${darkStyles(darkColor)}</style><!--[if mso]><style>td,a,h1{font-family:'Segoe UI',Arial,sans-serif!important}</style><![endif]--></head>`
 
-/**
- * Renders an email as HTML and as plain text. Uses tables of a fixed width, since Outlook for Windows supports little else.
- * @param why - why the reader gets this email, as a sentence at its end
- */
+/** Uses fixed-width tables, since Outlook for Windows supports little else. `why` says why the reader gets it. */
 export function renderMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
   const { name, contactEmail, accent = null, mailLogo } = from
   const shades = accentShades(accent)

@@ -6,7 +6,6 @@ import type { MailKind, MailPayloads } from './kinds.ts'
 /** The hourly limits per email address. Each is counted separately. */
 export type MailLimit = 'request' | 'sign-in' | 'sign-in-known' | 'address' | 'report' | 'offer' | 'event-role' | 'test'
 
-/** How many emails an hour each limit allows. */
 export const maxMailsPerHour = 3
 
 /**
@@ -41,10 +40,7 @@ const noneYet = { count: 0, next: null }
 /** An email without an hourly limit. */
 export type UnlimitedMail = { [K in MailKind]: { kind: K; to: string; payload: MailPayloads[K] } }[MailKind]
 
-/**
- * As `enqueueMail`, for many emails in a few statements.
- * @param options.bulk - gives them lower priority, so that sign-in emails do not wait behind thousands of announcements
- */
+/** Like `enqueueMail`. `bulk` lowers the priority, so that sign-in emails do not wait behind announcements. */
 export async function enqueueMails(
   tx: Tx,
   mails: readonly UnlimitedMail[],
@@ -67,16 +63,12 @@ export async function wasMailDropped<K extends MailKind>(
   return (await tx.outgoingMail.count({ where })) > 0
 }
 
-/** How many emails of this kind the address got in the last hour. */
 export async function countMailsInLastHour(tx: Tx, kind: MailKind, to: string): Promise<number> {
   const since = new Date(Date.now() - 3_600_000)
   return tx.outgoingMail.count({ where: { kind, recipient: to, createdAt: { gt: since } } })
 }
 
-/**
- * Counts this hour’s emails to an address, and finds when the limit allows the next one. The advisory lock keeps parallel
- * requests from exceeding the limit. Emails that were dropped as out of date count too.
- */
+/** The lock keeps parallel requests within the hourly limit. Emails that were dropped as out of date count too. */
 async function countMailsTowardLimit(
   tx: Tx,
   to: string,

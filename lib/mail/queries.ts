@@ -56,7 +56,6 @@ export async function getSuppressedAddresses(actor: Actor): Promise<SuppressedRe
   return isOrganizer(actor) ? listSuppressedAddresses() : []
 }
 
-/** The delivery status of an email. */
 export type MailDelivery = {
   id: string
   kind: string
@@ -107,10 +106,7 @@ export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMa
 
 export type RetryingMails = { count: number; reason: string }
 
-/**
- * Counts the emails that await a retry, grouped by failure, largest group first. Compares only the SMTP reply code,
- * because the rest of a response often has an id for each email.
- */
+/** Largest group first. Groups by SMTP reply code, because the rest of a response often has an id for each email. */
 async function countRetryingMails(): Promise<RetryingMails[]> {
   return db().$queryRaw<RetryingMails[]>`
     SELECT count(*)::int AS count, min("lastError") AS reason FROM "OutgoingMail"

@@ -8,7 +8,6 @@ export type Bounce = {
 /** How many characters of a bounce report are read. A report about one recipient has a few hundred. */
 const maxReportLength = 16_384
 
-/** Parses the "Name: value" lines in one block of a bounce report into a map with lower-case names. */
 function parseReportFields(block: string): Map<string, string> {
   return new Map(
     block.split('\n').map((line) => {
@@ -46,15 +45,10 @@ export function redactSmtpResponse(response: string): string {
     .toWellFormed()
 }
 
-/**
- * The statuses of a dead address: unknown mailbox, unknown domain, moved, or a domain without email (RFC 3463, RFC
- * 7505).
- */
+/** Unknown mailbox, unknown domain, moved, or a domain without email (RFC 3463, RFC 7505). */
 const deadStatus = /^5\.1\.(?:1|2|6|10)$/
 
-/**
- * Statuses that rule out a dead address: temporary failures, a bad sender, a full mailbox, size or content, and policy.
- */
+/** These rule out a dead address: temporary failures, a bad sender, a full mailbox, size or content, and policy. */
 const notDeadStatus = /^(?:4\.|5\.(?:1\.[78]$|2\.[23]$|3\.4$|[67]\.))/
 
 const deadWords = [
@@ -64,10 +58,7 @@ const deadWords = [
   /\b(?:no mailbox here|user doesn't have an? \S{1,30} account)\b/i,
 ]
 
-/**
- * Words that rule out a dead address. Servers use the codes and phrases of a dead address also when they refuse the
- * sender.
- */
+/** These rule out a dead address. Servers use a dead address's codes and phrases also when they refuse the sender. */
 const notDeadWords =
   /\b(?:sender|mail from|from address|return[ -]path|spf|dkim|dmarc|spam|b(?:lo|la)ck ?list|blocked|reputation|relay(?:ing| access)|authenticat|quota|rate\b|throttl|too (?:many|large|big))/i
 
@@ -81,9 +72,7 @@ export function isDeadAddress({ status, reason }: Bounce): boolean {
   return statuses.some((one) => deadStatus.test(one)) || deadWords.some((words) => words.test(response))
 }
 
-/**
- * Matches Outlook.com's and Microsoft 365's responses for a dead address, which they also send for their own faults.
- */
+/** Outlook.com and Microsoft 365 send these responses for a dead address, but also for their own faults. */
 const probablyDead = /\b5\.5\.0 .{0,40}mailbox unavailable|\b5\.4\.1 .{0,40}recipient address rejected: access denied/i
 
 /** Whether a server's response is ambiguous, and only means a dead address if it is repeated. */
@@ -93,10 +82,7 @@ export function isProbablyDeadAddress(reason: string): boolean {
 
 export type FailedDelivery = { failedAt: Date; errorResponse: string }
 
-/**
- * Whether the failures since the last delivered email show that an address is dead. That takes two ambiguous bounces at
- * least a day apart, because one outage can bounce several emails.
- */
+/** Takes two ambiguous bounces since the last delivery, at least a day apart, as one outage can cause several. */
 export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   const times = failed
     .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))
@@ -104,10 +90,7 @@ export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   return Math.max(...times) - Math.min(...times) >= 86_400_000
 }
 
-/**
- * The ids in a bounce report's Message-IDs (ours, or a provider's replacements), any of which may identify the bounced
- * email. Skips short ids, which could be guessed.
- */
+/** Any Message-ID in a report, ours or a provider's, may identify the email. Skips short ids, which are guessable. */
 export function bouncedMailIds(text: string): string[] {
   const found = text.matchAll(/<([\w-]{20,100})@[^\s<>]+>/g)
   return [...new Set(Array.from(found, ([, id = '']) => id.toLowerCase()))].slice(0, 20)

@@ -27,7 +27,6 @@ export type DeliveryCause =
   | 'busy'
   | 'unknown'
 
-/** The setting that names a mail server. */
 export type MailSetting = 'MAIL_URL' | 'MAIL_BROADCAST_URL'
 
 /** A failure as `OutgoingMail` stores it. `lastError` is text for people; code never parses it. */
@@ -77,10 +76,7 @@ export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   return command === 'MAIL FROM' || aboutSender.test(response) ? 'sender' : 'unknown'
 }
 
-/**
- * Whether a failure is permanent, so that a retry is useless. An unknown refusal isn't, since it may be a limit or a
- * wrong setting.
- */
+/** An unknown refusal doesn't count as permanent, since it may be a limit or a wrong setting. */
 export function isPermanentFailure(error: DeliveryError): boolean {
   return (
     (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(deliveryFailureCauseOf(error))

@@ -32,7 +32,6 @@ type InboundEmail = {
   bounces: BouncedMail[]
 }
 
-/** A part of an email, with its media type. */
 type Part = { type: string; text: string }
 
 /** How many characters of an email are parsed. What we need is at its start, before the attachments. */
@@ -49,7 +48,6 @@ const limits = {
   attachmentEncoding: 'utf8' as const,
 }
 
-/** Whether a text starts with the header of an email. */
 function isRawEmailMessage(text: string): boolean {
   const [header = ''] = text.slice(0, limits.maxHeadersSize).split(/\n\r?\n/, 1)
   return /^(?:from|received|return-path|content-type):/im.test(header)
@@ -78,10 +76,7 @@ async function readEmail(raw: string, detached: readonly Part[] = []): Promise<I
   }
 }
 
-/**
- * What a mail provider posted: an incoming email, a delivery report on emails that we sent, or something that we can't
- * use.
- */
+/** An incoming email, a delivery report on emails that we sent, or something that we can't use. */
 export type InboundPost =
   | ({ kind: 'email' } & InboundEmail)
   | { kind: 'report'; bounces: BouncedMail[] }
@@ -110,10 +105,7 @@ const headerPairs = z.array(z.tuple([z.string(), z.unknown()])).catch([])
 const headerOf = (pairs: z.infer<typeof headerPairs>) =>
   pairs.flatMap(([name, value]) => (typeof value === 'string' ? `${name}: ${value}\n` : [])).join('')
 
-/**
- * Reads a form from Mailgun or SendGrid. It has either the raw message in a field, or the headers in a field and the
- * parts as files.
- */
+/** Mailgun and SendGrid post either the raw message in a field, or the headers in a field and the parts as files. */
 async function parseMailProviderForm(form: FormData): Promise<InboundPost> {
   const field = (name: string) => new Blob([form.get(name) ?? '']).text()
   const raw = (await field('body-mime')) || (await field('email'))

@@ -1,12 +1,9 @@
 import { fail, ok, type Result } from '#lib/result'
 import type { MailKind } from './kinds.ts'
 
-/**
- * The kinds of email whose links sign someone in or confirm an address. They are never resent; people request new ones.
- */
+/** The links in these emails sign someone in or confirm an address. They are never resent; people request new ones. */
 export const signInKinds: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
 
-/** Whether organizers can send this kind of email again. */
 export function mayResend(kind: string): boolean {
   return !signInKinds.includes(kind)
 }
@@ -25,7 +22,6 @@ export function checkMayResend(mail: MailState): Result<'again' | 'waiting'> {
 /** The delivery status. `dropped` emails were out of date or past a limit. */
 export type DeliveryStatus = 'waiting' | 'retrying' | 'sent' | 'failed' | 'dropped'
 
-/** Derives an email's delivery status from its timestamps and its last error. */
 export function deliveryStatusOf(mail: MailState & { lastError: string | null }): DeliveryStatus {
   if (mail.sentAt) return 'sent'
   if (mail.failedAt) return 'failed'
@@ -36,15 +32,11 @@ export function deliveryStatusOf(mail: MailState & { lastError: string | null })
 /** A DNS record that delivery depends on: its name, an example value, and its purpose. */
 export type SenderRecord = { kind: 'SPF' | 'DKIM' | 'DMARC'; name: string; example: string; why: string }
 
-/** The email address in MAIL_FROM. */
 export function senderAddressOf(mailFrom: string): string {
   return parseNameAndAddress(mailFrom).address
 }
 
-/**
- * Splits "Name <address>". Mail libraries need the parts, since a colon or comma in the name would otherwise make it a group
- * or a list (RFC 5322).
- */
+/** Mail libraries need the parts, or a colon or comma in the name would make it a group or a list (RFC 5322). */
 export function parseNameAndAddress(text: string): { name: string; address: string } {
   const [, before = '', address = text] = /^(.*)<([^<>]+)>\s*$/s.exec(text) ?? []
   const name = before.trim()

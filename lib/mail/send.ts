@@ -25,8 +25,7 @@ import { deliverMail, mailServerFor } from './transport.ts'
  * failure throws, so that the job is retried. After the last attempt, the email appears in the organizers’ list.
  */
 export async function sendQueuedMail(templates: MailTemplates, mailId: string, { last }: Attempt): Promise<void> {
-  // Record the attempt first, so that nothing is sent while the database is read-only. Otherwise each retry would send
-  // it again.
+  // Record the attempt first, or a read-only database would make each retry send the email again.
   const mail = await beginDeliveryAttempt(mailId)
   if (!mail) return
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return recordFinalMailStatus(mail, { dropped: true })

@@ -4,9 +4,7 @@ import type { FailedDelivery } from './rules-bounce.ts'
 import type { MailFailure } from './rules-delivery.ts'
 import { noFailure } from './store.ts'
 
-/**
- * The kinds of email that a person requests. They also go to suppressed addresses, because the mailbox may work again.
- */
+/** Emails that a person requests also go to suppressed addresses, because the mailbox may work again. */
 const requestedKinds = [
   'sign-in',
   'rsvp-request',
@@ -24,10 +22,7 @@ export function isUserRequestedMail(kind: string): boolean {
   return requestedKinds.includes(kind)
 }
 
-/**
- * Stops all email to an email's recipient, and pauses their subscription. Does nothing if their data was deleted.
- * Idempotent.
- */
+/** Stops all email to the recipient and pauses their subscription, unless their data was deleted. Idempotent. */
 export async function suppressRecipient(tx: Tx, mailId: string, reason: string): Promise<void> {
   const email = (await tx.outgoingMail.findUnique({ where: { id: mailId } }))?.recipient
   if (!email) return
@@ -36,10 +31,7 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
 }
 
-/**
- * Unblocks an address, and resumes its subscription if a bounce had paused it. A subscription that the person ended
- * stays ended. Returns whether anything changed.
- */
+/** Resumes a subscription that a bounce paused, but not one that the person ended. True if anything changed. */
 export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean> {
   const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
   const data = { endedAt: null, undeliverable: false }
@@ -58,10 +50,7 @@ export async function listSuppressedAddresses(): Promise<SuppressedRecipient[]> 
      ORDER BY "createdAt" DESC, "email" LIMIT 200`
 }
 
-/**
- * Finds the email that has one of these ids, or null. Also searches the stored SMTP responses, because Amazon SES
- * replaces our Message-ID with the id in its response.
- */
+/** Also searches the stored SMTP responses, because Amazon SES replaces our Message-ID with the id in its response. */
 export async function findBouncedMailId(tx: Tx, ids: readonly string[]): Promise<string | null> {
   if (ids.length === 0) return null
   const own = await tx.outgoingMail.findFirst({ where: { id: { in: ids.filter(isId) } }, select: { id: true } })
@@ -72,7 +61,6 @@ export async function findBouncedMailId(tx: Tx, ids: readonly string[]): Promise
   return rows.length === 1 ? (rows[0]?.id ?? null) : null
 }
 
-/** Marks an email that was sent as failed, after a bounce. */
 export async function markBounced(tx: Tx, id: string, failure: MailFailure): Promise<void> {
   await tx.outgoingMail.updateMany({
     where: { id },
@@ -80,7 +68,6 @@ export async function markBounced(tx: Tx, id: string, failure: MailFailure): Pro
   })
 }
 
-/** The failed emails to the same recipient as this email, since the last one that was delivered. */
 export async function listFailuresSinceLastDelivery(tx: Tx, mailId: string): Promise<FailedDelivery[]> {
   return tx.$queryRaw`
     WITH theirs AS (

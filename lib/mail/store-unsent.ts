@@ -1,10 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
 
-/**
- * The unsent emails of these kinds about an RSVP, since the last sent one, oldest first. The email that replaces them
- * must report their changes too.
- */
+/** The emails since the last sent one, oldest first. The email that replaces them must report their changes too. */
 export async function readUnsentMails(
   tx: Tx,
   { kinds, to, rsvpId }: { kinds: MailKind[]; to: string; rsvpId: string },
@@ -17,10 +14,7 @@ export async function readUnsentMails(
   return rows.slice(rows.findLastIndex(({ sent }) => sent) + 1).map(({ part }) => part)
 }
 
-/**
- * The payloads of emails of one kind that the hourly limit dropped since the last one that was sent, oldest first. A later
- * email has to report these too.
- */
+/** What the hourly limit dropped since the last sent email, oldest first. A later email has to report these too. */
 export async function readRateLimitedPayloads<K extends MailKind>(
   tx: Tx,
   { kind, to }: { kind: K; to: string },

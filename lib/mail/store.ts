@@ -3,7 +3,6 @@ import { type OutgoingMail, Prisma } from '#lib/db/generated/client'
 import { signInKinds } from './rules.ts'
 import type { MailFailure } from './rules-delivery.ts'
 
-/** Clears the columns that describe an email's last failure. */
 export const noFailure = {
   lastError: null,
   errorCause: null,
@@ -12,7 +11,6 @@ export const noFailure = {
   errorResponse: null,
 }
 
-/** The email; null if it was deleted. */
 export async function findMail(id: string): Promise<OutgoingMail | null> {
   return db().outgoingMail.findUnique({ where: { id } })
 }
@@ -49,7 +47,6 @@ const resendable = () => Prisma.sql`
   "failedAt" IS NOT NULL AND "droppedAt" IS NULL AND "kind" <> ALL(${signInKinds}::text[])
   AND "recipient" NOT IN (SELECT "email" FROM "SuppressedAddress")`
 
-/** How many emails `resetFailedMailsForResend` would reopen. */
 export async function countResendableMails(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
     SELECT count(*)::int AS count FROM "OutgoingMail" WHERE ${resendable()}`
@@ -78,7 +75,6 @@ export async function countMails(): Promise<MailCount[]> {
     FROM "OutgoingMail" GROUP BY "kind" ORDER BY count(*) DESC, "kind"`
 }
 
-/** Records the result of an attempt. */
 export async function recordAttemptResult(
   id: string,
   end: { sent: true; response: string | null } | { dropped: true } | { failure: MailFailure; final: boolean },
@@ -99,7 +95,6 @@ export async function recordAttemptResult(
   await db().outgoingMail.updateMany({ where: { id }, data })
 }
 
-/** Deletes an email’s record. Idempotent. */
 export async function deleteMail(id: string): Promise<void> {
   await db().outgoingMail.deleteMany({ where: { id } })
 }
@@ -136,7 +131,6 @@ export async function addToLocalMailbox(mail: {
   await db().localMail.createMany({ data: [mail], skipDuplicates: true })
 }
 
-/** How many emails are in the local mailbox. */
 export async function countLocalMail(): Promise<number> {
   return db().localMail.count()
 }
@@ -155,16 +149,10 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
   }))
 }
 
-/**
- * An upper bound on the emails that wait for a send slot at once. A slot reserved further ahead is ignored, because
- * only a wrong clock can have set it.
- */
+/** At most this many emails wait for a send slot. A slot further ahead comes from a wrong clock and is ignored. */
 const maxReservedSlots = 200
 
-/**
- * Reserves the next time slot for sending an email, and returns how many ms to wait. All processes of the site share
- * one row, so that together they stay within the rate.
- */
+/** Returns how many ms to wait. All processes share one row, so that together they stay within the rate. */
 export async function reserveSendSlot(perSecond: number): Promise<number> {
   const gap = Math.ceil(1_000 / perSecond)
   // The statement reads the clock again at the end, because it may have waited for the row lock.

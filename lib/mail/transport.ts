@@ -10,15 +10,10 @@ const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: T
 /** Timeouts in ms, so that an unresponsive mail server holds up a job only briefly. */
 const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
 
-/**
- * Connection pooling, because opening a connection costs more than sending an email. Microsoft 365 allows three
- * connections.
- */
+/** Opening a connection costs more than sending an email. Microsoft 365 allows three connections. */
 const pooling = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
 
-/**
- * Requires encryption if a password is sent over a network, even if an attacker removes STARTTLS from the server's greeting.
- */
+/** A password sent over a network needs TLS, even if an attacker removes STARTTLS from the server's greeting. */
 function needsTls(url: URL): boolean {
   const loopback = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url.hostname)
   return url.protocol === 'smtp:' && url.password !== '' && !loopback && !url.searchParams.has('ignoreTLS')
@@ -31,10 +26,7 @@ export function transportOptions(mailUrl: string) {
 
 type Pool = keyof typeof shared
 
-/**
- * The mail server for an email, and its setting. Emails to subscribers, recognized by their List-Unsubscribe header,
- * use the broadcast server if there is one.
- */
+/** Emails to subscribers, recognized by their List-Unsubscribe header, use the broadcast server if there is one. */
 export function mailServerFor(mail: RenderedMail): { url: string | null; setting: MailSetting; pool: Pool } {
   const { mailUrl, mailBroadcastUrl } = env()
   return mailBroadcastUrl && mail.headers?.['List-Unsubscribe']
@@ -60,7 +52,6 @@ export function messageId(mailId: string): string {
   return `<${mailId}@${new URL(env().siteUrl).hostname}>`
 }
 
-/** The headers besides sender, recipient and subject. */
 const extraHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generated', ...mail.headers })
 
 /**
@@ -106,8 +97,7 @@ export async function deliverMail(mailId: string, to: string, mail: RenderedMail
     text: mail.text,
     html: mail.html,
     headers: Object.fromEntries(
-      // `prepared` stops nodemailer from folding long headers. Some relays would refold them and break the DKIM
-      // signature.
+      // `prepared` stops nodemailer from folding long headers, which some relays refold, breaking the DKIM signature.
       Object.entries(headers).map(([name, value]) => [name, { prepared: true, value }]),
     ),
     attachments: [

@@ -3,8 +3,7 @@ import type { Element, Root, RootContent } from 'hast'
 import { truncateText } from '#lib/text'
 import { textOf } from './excerpt.ts'
 
-// The most characters to highlight, per code block and per text. Code beyond these limits stays plain, because the
-// highlighter runs several regular expressions at every character.
+// Code beyond this many characters stays plain: the highlighter runs several regular expressions at each one.
 const highlightLimits = { block: 4_000, all: 12_000 }
 const highlightedLanguage =
   /^language-(?:bash|go|golang|js|javascript|json|py|python|rs|rust|sh|sql|ts|typescript|yaml|yml)$/

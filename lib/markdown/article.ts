@@ -22,10 +22,7 @@ const processor = unified()
   .use(linkify, { strict: false })
   .freeze()
 
-/**
- * Parses long-form Markdown into a sanitized tree, when it is saved. Unlike `renderMarkdown`, it starts headings at h2
- * and gives them ids, highlights code (up to a limit), and puts a heading above the footnotes.
- */
+/** Like `renderMarkdown`, but headings start at h2 and get ids, code is highlighted, and footnotes get a heading. */
 export function renderArticle(markdown: string): Result<Rendered> {
   return renderWithProcessor(processor, markdown, 'article')
 }

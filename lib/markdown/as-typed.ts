@@ -110,10 +110,7 @@ function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition>
   return used
 }
 
-/**
- * Turns external pictures into links, because pages load nothing from other sites. Link syntax without a valid URL,
- * such as `handlers[i](event)`, stays text.
- */
+/** External pictures become links, as pages load nothing from other sites. `handlers[i](event)` stays text. */
 function toLinkOrLiteralText(node: Link, context: Context): Md.RootContent[] {
   const target = 'url' in node ? node : context.definitions.get(keyOf(node))
   if (!target || !('url' in target)) return [text(sourceOf(node, context))]

@@ -1,10 +1,7 @@
 import { textOf } from './excerpt.ts'
 import type { Rendered } from './render.ts'
 
-/**
- * Returns the Markdown without hidden comments: `<!-- a comment -->` or `[//]: # (a comment)`. Earlier releases didn't
- * show these, so rendering or exporting the text again must not publish them.
- */
+/** Earlier releases hid `<!-- this -->` and `[//]: # (this)`, so a new rendering or export must not publish them. */
 export function withoutHiddenComments({ markdown, tree }: Rendered): string {
   const shown = tree.children.map(textOf).join('')
   // Count `<!--` to tell whether all comments are visible: one with markup in it doesn't match its source text.

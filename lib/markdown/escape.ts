@@ -5,10 +5,7 @@ export function escapeAllMarkdown(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/[\\`*_{}[\]()<>#+=\-.!|~&:@]/g, '\\$&')
 }
 
-/**
- * Escapes text for a paragraph, heading or list item with as few backslashes as possible, so that people can edit it. Line
- * breaks become spaces.
- */
+/** For a paragraph, heading or list item. Escapes little, so that people can edit it. Line breaks become spaces. */
 export function escapeMarkdown(text: string): string {
   const line = text.replace(/\s+/g, ' ')
   const words = line.trim()
@@ -41,9 +38,7 @@ function blockMarkupIndex(words: string): number {
   return /^(?:>|[+-](?:\s|$)|\[[ x]\]|[-\s]+$|[|:\-\s]+$)/i.test(words) ? 0 : Number.NEGATIVE_INFINITY
 }
 
-/**
- * Whether brackets and parentheses are balanced and nest at most three deep. Unbalanced and deep ones slow down the parser.
- */
+/** Also false if brackets or parentheses nest more than three deep. Unbalanced and deep ones slow down the parser. */
 function isBalanced(text: string): boolean {
   const open: string[] = []
   for (const [char] of text.matchAll(/[()[\]]/g)) {
@@ -54,7 +49,6 @@ function isBalanced(text: string): boolean {
   return open.length === 0
 }
 
-/** Whether the character at this index can be inline markup. */
 function isInlineMarkup(line: string, at: number): boolean {
   const char = line[at] ?? ''
   const [before = '', after = ''] = [line[at - 1], line[at + 1]]

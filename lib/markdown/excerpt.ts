@@ -1,6 +1,5 @@
 import type { ElementContent, Root, RootContent } from 'hast'
 
-/** The text content of a node. */
 export function textOf(node: RootContent | ElementContent): string {
   if (node.type === 'text') return node.value
   return 'children' in node ? node.children.map(textOf).join('') : ''
@@ -14,7 +13,6 @@ export function excerptOf(tree: Root, length = 180): string {
   return cutAtWord(parts.join(' ').replace(/\s+/g, ' ').trim(), length)
 }
 
-/** Truncates a text at a word boundary and adds an ellipsis. */
 export function cutAtWord(text: string, length: number): string {
   return text.length <= length
     ? text

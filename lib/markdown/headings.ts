@@ -6,7 +6,6 @@ import { linksIn, replaceLinks } from './wiki.ts'
 export const isHeading = (node: RootContent): node is Element =>
   node.type === 'element' && /^h[1-6]$/.test(node.tagName)
 
-/** Whether a link points to a `#fragment` of the same text. */
 export const isFragmentLink = ({ properties }: Element): boolean => String(properties.href).startsWith('#')
 
 /** The slug of the heading that a `#fragment` link points to. The fragment can be the heading's text or its slug. */
@@ -15,10 +14,7 @@ function targetSlugOf(link: Element): string {
   return slug(new URLSearchParams(`=${fragment.replace(/[&+]/g, '')}`).get('') ?? '')
 }
 
-/**
- * Makes GitHub-style links such as `#finding-a-room` point to their headings. Our heading ids have a prefix, so that
- * they can't clash with the page's ids. A linked heading without an id gets one.
- */
+/** Points GitHub-style links such as `#finding-a-room` to our prefixed heading ids, adding an id where needed. */
 export function withHeadingLinks(tree: Root): Root {
   const wanted = new Set(linksIn(tree).filter(isFragmentLink).map(targetSlugOf))
   if (wanted.size === 0) return tree

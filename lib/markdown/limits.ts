@@ -2,8 +2,7 @@ import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
 const maxDepth = 24
-// The limit on the Markdown parser's estimated backtracking steps (punctuation characters times searches started). 4
-// million steps take up to 0.4 s.
+// The parser's estimated backtracking steps (punctuation characters times searches). 4 million take up to 0.4 s.
 const maxSteps = 4_000_000
 const maxBrackets = 4_000
 const maxCells = 3_000
@@ -47,20 +46,14 @@ function estimateBlockParseCost(block: string): number {
   )
 }
 
-/**
- * Estimates the parser's steps for URLs. After an unclosed bracket, each word that could begin with "http" or "www"
- * starts a slow search back to that bracket.
- */
+/** After an unclosed bracket, each word that could begin with "http" or "www" starts a slow search back to it. */
 function estimateUrlParseCost(block: string): number {
   if (!/\[(?![^[\]`<]{0,200}\])/.test(block)) return 0
   const words = countOf(block, /(?<![a-z])[hw]/gi)
   return 3 * words * (words + countOf(block, punctuation))
 }
 
-/**
- * Estimates the parser's steps for lazy continuation lines. Each line that continues a quotation, list item or footnote
- * can start a search through the lines before it.
- */
+/** Each line that continues a quotation, list item or footnote can start a search through the lines before it. */
 function estimateLazyContinuationCost(block: string): number {
   if (!/^(?:[ \t>]|\[\^|(?:[*+-]|\d{1,9}[.)])[ \t])/m.test(block)) return 0
   return countOf(block, /\n/g) ** 2
@@ -72,10 +65,7 @@ function hasLongPunctuationRun(markdown: string): boolean {
   return trails.some((trail) => trail.length > maxPunctuationRun)
 }
 
-/**
- * Estimates the parser's steps for underlined (setext) headings, each of which copies all earlier text in its block.
- * Horizontal rules of dashes count too, because they may be underlines.
- */
+/** Each underlined heading copies all earlier text in its block. Rules of dashes count, as they may be underlines. */
 function estimateSetextHeadingCost(markdown: string): number {
   return countOf(markdown, /^[ \t>]*(?:=+|-+)[ \t]*$/gm) * countOf(markdown, punctuation)
 }
@@ -110,9 +100,8 @@ function hasTooMuchNesting(markdown: string): boolean {
 }
 
 /**
- * Whether a tree has more nodes than any ordinary text produces. This is the last check before it is stored. Every
- * table row counts with the header's width, because missing cells are filled in. URLs count by their length, because
- * references repeat them.
+ * The last check before a tree is stored. Every table row counts with the header's width, because missing cells are
+ * filled in. URLs count by their length, because references repeat them.
  */
 export function hasTooManyNodes(tree: TreeNodes | SourceNodes): boolean {
   let nodes = 0

@@ -1,13 +1,9 @@
-/** The schemes that a link may have. */
 export const linkSchemes = ['http', 'https', 'mailto', 'tel', 'sms']
 
 const host = /^(?:[\p{L}\p{N}-]+\.)+\p{L}{2,}(?::\d+)?(?:[/?#]|$)/u
 const fileName = /^[^./]+\.(?:md|html?|pdf|txt|png|jpe?g|gif|svg|webp|docx?|pptx?|xlsx?)(?:[?#]|$)/i
 
-/**
- * Completes a link's target to a URL, since people often omit the scheme. Null if it is not a usable target.
- * @param allowsSlug - whether a bare word is a relative link to a page in the same folder
- */
+/** People often omit the scheme. With `allowsSlug`, a bare word links to a page in the same folder. */
 export function linkTargetToUrl(target: string, allowsSlug: boolean): string | null {
   if (target.startsWith('//')) return `https:${target}`
   if (/^(?:[/#?]|\.\.?\/)/.test(target)) return target
@@ -32,10 +28,8 @@ export function absoluteUrl(href: unknown, siteUrl: string): string | null {
 /** Matches the URL of a stored picture. Texts can embed only these, because pages load nothing from other sites. */
 export const storedPictureUrl = /^\/pictures\/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/
 
-/** Extracts the id from the URL of a stored picture. */
 export const pictureIdOf = (url: string): string => url.slice(url.lastIndexOf('/') + 1)
 
-/** The Markdown that embeds a picture, with its alt text escaped. */
 export function pictureMarkdown({ url, alt }: { url: string; alt: string }): string {
   return `![${alt.replace(/\s/g, ' ').replace(/[\\[\]`*_<&~]/g, '\\$&')}](${url})`
 }

@@ -17,10 +17,7 @@ export type Rendered = { markdown: string; tree: Root }
 
 const maxLength = 40_000
 
-/**
- * The allowed elements and attributes. The sanitizer must not prefix ids (`clobber`): they already have our prefix, and
- * footnote links point to them.
- */
+/** The sanitizer must not prefix ids (`clobber`): they already have our prefix, and footnote links point to them. */
 export const sanitizeSchema: Schema = {
   ...defaultSchema,
   clobber: [],
@@ -44,10 +41,7 @@ const processor = unified()
   .use(linkify, { strict: true })
   .freeze()
 
-/**
- * Parses Markdown into a sanitized tree, when it is saved. Checks length and nesting before parsing, and size afterward.
- * HTML stays text, and pictures from elsewhere become links.
- */
+/** Parses and sanitizes a text when it is saved, within size limits. HTML stays text; outside pictures become links. */
 export function renderMarkdown(markdown: string, kind: TextKind = 'text'): Result<Rendered> {
   return renderWithProcessor(processor, markdown, kind)
 }

@@ -26,7 +26,6 @@ export function findUrls(text: string): FoundUrl[] {
   })
 }
 
-/** Whether the text is one http or https URL and nothing else. */
 export function isWebUrl(text: string): boolean {
   if (!/^https?:\/\/\S+$/i.test(text)) return false
   // Older phones lack URL.canParse.
@@ -52,7 +51,6 @@ function withoutTrailingPunctuation(address: string): string {
   return address.slice(0, end)
 }
 
-/** Removes the tracking parameters from every web address in a text. */
 export function withCleanUrls(text: string): string {
   return findUrls(text).reduceRight(
     (before, { at, typed, url }) => before.slice(0, at) + displayUrl(typed, url) + before.slice(at + typed.length),
@@ -65,5 +63,4 @@ export function displayUrl(typed: string, url: string): string {
   return /^https?:/i.test(typed) ? url : url.replace(/^https?:\/\//, '')
 }
 
-/** The error for a text that needs a web address and has none. */
 export const missingUrlMessage = 'Add the web address, such as https://example.org/paper.'

@@ -40,7 +40,6 @@ function removeLinkTrackingParams({ properties, children: [words] }: Element): v
   words.value = displayUrl(words.value, withoutTrackingParameters(words.value.replace(/^www/i, 'http://$&')))
 }
 
-/** The name inside a `[[link]]`, or null if the element is not such a link. */
 export function wikiNameOf({ properties }: Element): string | null {
   return typeof properties.dataWiki === 'string' ? properties.dataWiki : null
 }
@@ -51,7 +50,6 @@ export function linksIn(node: Root | RootContent): Element[] {
   return 'children' in node ? node.children.flatMap(linksIn) : []
 }
 
-/** Copies a tree, replacing each link with the result of the callback. */
 export function replaceLinks<T extends Root | Element>(node: T, replace: (link: Element) => ElementContent[]): T {
   const children = node.children.flatMap((child): RootContent[] => {
     if (child.type !== 'element') return [child]
@@ -60,9 +58,7 @@ export function replaceLinks<T extends Root | Element>(node: T, replace: (link: 
   return { ...node, children }
 }
 
-/**
- * Adds an event's id to each `[[link]]` URL in its description, so that the link opens the target saved for that event.
- */
+/** With the event's id, a `[[link]]` in its description opens the target that was saved for that event. */
 export function withEventIdInWikiLinks(tree: Root, eventId: string): Root {
   return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)

@@ -41,13 +41,11 @@ function createPrometheusMetrics() {
   }
 }
 
-/** The metrics of this process, with the registry that prints them. */
 export type Meters = ReturnType<typeof createPrometheusMetrics>
 
 // On globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumMeters?: Meters }
 
-/** The metrics of this process. */
 export function meters(): Meters {
   shared.__quorumMeters ??= createPrometheusMetrics()
   return shared.__quorumMeters
@@ -58,7 +56,6 @@ export function collectProcessMetrics(): void {
   collectDefaultMetrics({ register: meters().registry })
 }
 
-/** Counts a board command by its type and outcome, once it has finished. */
 export async function countBoardCommand<T>(type: string, answer: Promise<Result<T>>): Promise<Result<T>> {
   let outcome = 'failed'
   try {

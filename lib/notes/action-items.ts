@@ -47,8 +47,7 @@ async function maySetActionDone(tx: Tx, actor: Actor, meeting: EventWithNotes): 
 
 const maxActions = 50
 
-// A cache of open actions by Markdown text. Every board visit reads the same few notes, and parsing them would cost
-// more than the rest of the page.
+// Every board visit reads the same few notes, and parsing them would cost more than the rest of the page.
 const parsed = lruCache<string[]>(200)
 
 function openActionsIn(markdown: string): string[] {
@@ -77,10 +76,7 @@ export async function getActionsForBoard(_actor: Actor, { startsAt }: { startsAt
 /** Enough for a year of weekly events. */
 const maxNotes = 53
 
-/**
- * The notes from the 12 months before `before` that may contain actions, latest first. Trees are large, so `tree` is
- * only loaded for notes that may contain hidden comments.
- */
+/** Covers 12 months, latest first. Trees are large, so `tree` is only loaded if there may be hidden comments. */
 async function readRecentNotes(
   tx: Tx,
   before: Date,

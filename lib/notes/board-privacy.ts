@@ -7,10 +7,7 @@ import { listSeatedNames } from '#lib/events/guests/store-names'
 import { mayEditNotes } from './policy.ts'
 import { readEventWithNotes } from './store.ts'
 
-/**
- * The data that the notes editor needs to show what is public. Under the Chatham House Rule, the editor warns about any
- * of `names` in the text.
- */
+/** Under the Chatham House Rule, the notes editor warns about any of `names` in the text. */
 export type BoardPrivacyInfo = Privacy & { hasNotes: boolean; eventIsDraft: boolean; names: string[] }
 
 /** The privacy settings of an event's board, and the attendees' names. Null unless the actor may edit the notes. */

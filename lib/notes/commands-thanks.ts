@@ -4,10 +4,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { sendRequestedNotes } from './email-requests.ts'
 
-/**
- * The job `thank-guests`: emails the published notes once to the event's guests and to everyone who requested them.
- * Idempotent, even with two workers.
- */
+/** Emails the published notes once to guests and to everyone who requested them. Idempotent, even with two workers. */
 export async function thankGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // The board may have been reopened since this job was scheduled.

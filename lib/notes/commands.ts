@@ -31,9 +31,7 @@ import type { NotesExtras, NotesStatus } from './view.ts'
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
 
-/**
- * Drafts the notes after a board is closed. If a saved draft lacks items from the board, emails its editors instead.
- */
+/** Runs after a board is closed. If a saved draft lacks items from the board, it emails the editors instead. */
 export async function draftNotesFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
@@ -48,10 +46,7 @@ export async function updateNotesDraft(boardId: string): Promise<void> {
   await transaction((tx) => refreshDraftAndNotify(tx, boardId))
 }
 
-/**
- * Regenerates unedited drafts after a member is renamed. A rename changes only the account, so no board event triggers
- * the regeneration. Idempotent.
- */
+/** Regenerates unedited drafts, since a rename changes only the account and causes no board event. Idempotent. */
 export async function redraftNotesAfterRename(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
   for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } }))
@@ -99,9 +94,7 @@ async function emailNotesReviewRequest(
 const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
-/**
- * Renders the draft notes. If Markdown's limits are exceeded, retries without links and with less text. Never fails.
- */
+/** If Markdown's limits are exceeded, it retries without links and with less text. Never fails. */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of draftStyles) {
     const draft = renderMarkdown(buildNotesDraftMarkdown(topics, style, closing))
@@ -144,7 +137,6 @@ async function regenerateDraft(tx: Tx, eventId: string, startedByEditor: boolean
 
 type EventWithExistingNotes = store.EventWithNotes & { notes: NonNullable<store.EventWithNotes['notes']> }
 
-/** Loads an event with its notes, if any. Fails unless the actor may edit the notes. */
 async function loadEventForEditor(tx: Tx, actor: Actor, eventId: string): Promise<Result<store.EventWithNotes>> {
   const meeting = isId(eventId) ? await store.readEventWithNotes(tx, { id: eventId }) : null
   if (!meeting) return noSuchEvent()
@@ -152,7 +144,6 @@ async function loadEventForEditor(tx: Tx, actor: Actor, eventId: string): Promis
   return allowed.ok ? ok(meeting) : allowed
 }
 
-/** Loads an event with its notes. Fails unless the notes exist and the actor may edit them. */
 export async function loadNotesForEditor(
   tx: Tx,
   actor: Actor,
@@ -194,10 +185,7 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
   return saveNotesAndSetStatus(actor, eventId, input, 'publish')
 }
 
-/**
- * Saves notes and unpublishes them. Without `input`, it only unpublishes them and skips the revision check, so that
- * unpublishing works even when the form’s text can't be saved.
- */
+/** Without `input`, it skips saving and the revision check, so it works even when the form’s text can't be saved. */
 export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
   if (input) return saveNotesAndSetStatus(actor, eventId, input, 'unpublish')
   return transaction(async (tx) => {
@@ -263,9 +251,7 @@ async function saveNotesAndSetStatus(
 
 const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 
-/**
- * Updates the notes and stores the old and new text as versions. False if their revision has changed since `before`.
- */
+/** Stores the old and new text as versions. False if the revision of the notes has changed since `before`. */
 export async function updateNotesWithHistory(
   tx: Tx,
   eventId: string,

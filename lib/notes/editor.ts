@@ -72,10 +72,7 @@ async function storeAutosave(
   })
 }
 
-/**
- * Clears the actor's autosaves after a form was saved or discarded. That form's autosaves are deleted, and those from
- * other tabs move to the version history. Idempotent.
- */
+/** Deletes a saved or discarded form's autosaves, and moves those of other tabs to the version history. Idempotent. */
 export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await loadEditableText(tx, actor, ref)
@@ -116,7 +113,6 @@ export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): P
 /** `owner` is null for a text without versions. `saved` is empty before the first save. */
 type EditableText = { editorId: string; owner: VersionOwner | null; saved: string }
 
-/** Loads the saved text that an editor works on. Fails unless the actor may edit it. */
 async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<EditableText>> {
   if (actor.kind !== 'member')
     return fail('unauthenticated', 'sign-in-first', 'You’re signed out. Sign in again in a new tab.')
@@ -212,7 +208,6 @@ export async function previewText(actor: Actor, ref: TextRef, markdown: string):
   return rendered.ok ? ok(await resolveLinks(actor, rendered.value.tree, { source, markBroken: true })) : rendered
 }
 
-/** Autocomplete suggestions for a `[[link]]`, from the letters typed so far. */
 export async function listLinkSuggestions(
   actor: Actor,
   ref: TextRef,

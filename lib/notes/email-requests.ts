@@ -22,10 +22,7 @@ import { notesRequestScope } from './api-requests.ts'
 import { notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 
-/**
- * Sends an email that asks to confirm a request for an event's notes (rule 4). The rows, email and response are the
- * same for every email address, even over the hourly limit.
- */
+/** Asks for confirmation (rule 4). Rows, email and response are alike for every address, even over the hourly limit. */
 export async function requestNotesByEmail(
   slug: string,
   { email, subscribe = false }: { email: string; subscribe?: boolean | undefined },
@@ -74,7 +71,6 @@ async function findNotesRequestByToken(tx: Tx, text: string, now: Date): Promise
   return token && checkToken(token, notesRequestScope(request), now) === 'good' ? request : null
 }
 
-/** What the page of a confirmation link shows. */
 export type NotesLink = {
   email: string
   subscribe: boolean
@@ -83,7 +79,6 @@ export type NotesLink = {
   published: boolean
 }
 
-/** The data for the page that confirms a request for notes. Null if the link no longer works. */
 export async function getNotesRequestPageData(_actor: Actor, text: string): Promise<NotesLink | null> {
   const request = await findNotesRequestByToken(db(), text, new Date())
   if (!request) return null
@@ -109,7 +104,6 @@ export async function getNextEventSlugAndTime(
   return { slug: next.slug, when: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle) }
 }
 
-/** The emails to someone who asks for an event's notes: the link to confirm, then the notes. */
 export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sent'> = {
   'notes-request': async ({ requestId }) => {
     const request = await findNotesRequest(db(), requestId)
@@ -148,7 +142,6 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
   },
 }
 
-/** Creates an unconfirmed request and returns its id. */
 async function createNotesRequest(
   tx: Tx,
   request: Pick<NotesRequest, 'eventId' | 'email' | 'subscribe'>,
@@ -158,10 +151,8 @@ async function createNotesRequest(
   return id
 }
 
-/** A request with its event. */
 type FoundRequest = NotesRequest & { event: Event }
 
-/** A request for notes, with its event. Null if it was deleted. */
 async function findNotesRequest(tx: Tx, id: string): Promise<FoundRequest | null> {
   return tx.notesRequest.findUnique({ where: { id }, include: { event: true } })
 }
@@ -201,7 +192,6 @@ async function markNotesRequestsUnsent(
   await tx.notesRequest.updateMany({ where: { eventId, email }, data: { sentAt: null } })
 }
 
-/** The id of an event's series; null if it has none. */
 async function findSeriesId(tx: Tx, eventId: string): Promise<string | null> {
   return (await tx.event.findUnique({ where: { id: eventId }, select: { seriesId: true } }))?.seriesId ?? null
 }

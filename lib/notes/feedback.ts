@@ -15,7 +15,6 @@ import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
-/** The data for the feedback page that a thank-you email links to. */
 export type FeedbackLink = {
   title: string
   slug: string
@@ -29,7 +28,6 @@ export type FeedbackLink = {
 
 type Guest = NonNullable<Awaited<ReturnType<typeof findGuest>>>
 
-/** The RSVP of a feedback link; null if the link no longer works. */
 export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): Promise<Guest | null> {
   const token = readToken(text)
   const rsvp = token && (await findGuest(tx, token.id))
@@ -89,10 +87,7 @@ export async function submitFeedback(
   })
 }
 
-/**
- * Ratings by event id, from the board and from the thank-you email's link. Events without ratings are left out. If
- * someone rated in both places, only the rating from the link counts.
- */
+/** From the board and the thank-you email's link, which wins if someone used both. Unrated events are left out. */
 export async function readRatings(eventIds: readonly string[]): Promise<Map<string, Ratings>> {
   const rows = await db().$queryRaw<{ id: string; given: number[] }[]>`
     ${prepared} SELECT "id", array_agg("rating") AS given FROM (
@@ -107,7 +102,6 @@ export async function readRatings(eventIds: readonly string[]): Promise<Map<stri
   return new Map(rows.map(({ id, given }) => [id, ratingsFromCounts(tally(given))]))
 }
 
-/** A person’s rating on the board; null if there is none. */
 export async function findBoardRating(eventId: string, personId: string): Promise<number | null> {
   const where = { boardId: eventId, personId }
   return (await db().participant.findFirst({ where, select: { rating: true } }))?.rating ?? null

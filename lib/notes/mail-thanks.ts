@@ -33,7 +33,6 @@ function truncateNotes(tree: Root): Root {
   return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
 }
 
-/** The email blocks that show the next event's date and this event's notes. */
 export async function notesMailBlocks(
   event: Event,
   { tree, extras }: { tree: Root; extras: NotesExtras },

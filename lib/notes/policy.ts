@@ -9,7 +9,6 @@ export function mayEditNotes(actor: Actor, { event, moderatorIds }: Moderated): 
   return isOrganizer(actor) || (actor.kind === 'member' && moderatorIds.includes(actor.id))
 }
 
-/** Only organizers publish and unpublish notes. */
 export function mayPublishNotes(actor: Actor): boolean {
   return isOrganizer(actor)
 }

@@ -13,7 +13,6 @@ const findNoteTakerRole = (tx: Tx, eventId: string, personId: string) =>
 const refuse = (message: string) => fail('forbidden', 'not-your-notes', message)
 const notAnEditor = () => refuse('Only organizers and this event’s moderators and note-takers write its notes.')
 
-/** Whether the actor has the role of note-taker at an event. */
 export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolean> {
   return actor.kind === 'member' && (await findNoteTakerRole(db(), eventId, actor.id)) !== null
 }

@@ -8,7 +8,6 @@ import type { PictureView } from '#lib/site/pictures/rules'
 
 // Excerpts of published notes for event pages. Drafts are never included, not even for organizers.
 
-/** The first takeaways and the first photo of an event's notes. */
 export type Highlights = {
   slug: string
   title: string
@@ -36,10 +35,7 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
   return readHighlights(Prisma.sql`${eventId}::uuid`)
 }
 
-/**
- * The highlights of the previous event in the same series, or else of the site's previous event. Null if its notes are
- * unpublished: older events are not used instead, because the page says "last time".
- */
+/** Prefers the same series. Null if that event's notes are unpublished, because the page says "last time". */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(
     SELECT l."id" FROM "Event" l WHERE ${among} AND l."status" = 'published' AND l."startsAt" < here."startsAt"

@@ -11,10 +11,7 @@ const maxShown = 3
 const maxTopicsScanned = 600
 const maxSuggested = 8
 
-/**
- * Topics similar to one that someone is typing: up to three from this board, and up to three from earlier events and the
- * library. Leaves out hidden and unpublished ones.
- */
+/** Up to three from this board, and three from earlier events and the library. None are hidden or unpublished. */
 export async function getSimilarTopics(actor: Actor, boardId: string, typed: string): Promise<Result<SimilarTopics>> {
   const status = await store.readBoardEventStatus(db(), boardId)
   if (status === null || (status === 'draft' && !isOrganizer(actor)))

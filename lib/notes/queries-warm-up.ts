@@ -13,7 +13,6 @@ export type WarmUp = {
   lastTime: Highlights | null
 }
 
-/** Leftover topics and the previous event's highlights, for an upcoming event that the actor may see. */
 export async function getLeftoversAndLastHighlights(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([
     getCarryOverTopicTitles(actor, eventId),

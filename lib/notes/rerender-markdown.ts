@@ -29,9 +29,7 @@ async function rerenderStoredText(tx: Tx, of: TextTable, key: string): Promise<v
   if (of.table === 'Notes') await syncNotesTopics(tx, key, { tree })
 }
 
-/**
- * The SQL tables and columns that store Markdown with its tree. Messages come first, since some are about to be sent.
- */
+/** Messages come first, since some are about to be sent. */
 export const textTables = [
   { table: 'GuestMessage', key: 'id', markdown: 'markdown', tree: 'tree' },
   { table: 'SiteText', key: 'key', markdown: 'markdown', tree: 'tree' },
@@ -45,10 +43,7 @@ export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 
-/**
- * The keys of the rows that have a text. Notes are sorted by date, so that a link to a topic binds to its earliest
- * discussion.
- */
+/** Notes are sorted by date, so that a link to a topic binds to its earliest discussion. */
 async function listRowKeysWithMarkdown({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''

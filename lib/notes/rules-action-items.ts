@@ -61,7 +61,6 @@ export function withActionDone(markdown: string, text: string, done: boolean): s
     )
 }
 
-/** An open action, with the event at which it was agreed. */
 export type OpenAction = { text: string; event: { id: string; slug: string; title: string; date: string } }
 
 /** A request to mark an action as done or open. Its text identifies it, because the notes may have been edited. */

@@ -9,12 +9,9 @@ import {
 } from './rules.ts'
 import { normalizeForMatching } from './rules-quotes.ts'
 
-/**
- * A board item that is missing from the notes: a topic, a note, link, takeaway or action on it, or a closing takeaway.
- */
+/** A topic, one of its notes, links, takeaways or actions, or a takeaway of the closing round. */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
-/** The text of a missing item: the text of its note (`line`), or else its topic's title. */
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
 
 /** Normalizes a Markdown line and strips its heading or list marker. */
@@ -24,9 +21,8 @@ const withoutMarker = (line: string) =>
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
 /**
- * Returns a predicate for whether the notes contain an item. Its words must be bounded by punctuation or line ends:
- * "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they must also start
- * the line.
+ * An item's words must be bounded by punctuation or line ends: "Ship on Fridays" is not in "We don't ship on Fridays".
+ * One or two words can match by chance, so they must also start the line.
  */
 export function createNotesMatcher(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown
@@ -91,7 +87,6 @@ const findTopLevelSection = (lines: readonly string[], title: string) =>
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
   sectionsIn(lines).find((one) => one.title === normalizeForMatching(title))
 
-/** The index of a topic's line in the "Not reached" list, or -1 if it is not listed. */
 function findInNotReachedList(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = findTopLevelSection(lines, notReachedHeading) ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]

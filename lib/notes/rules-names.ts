@@ -3,10 +3,7 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split
 /** Name particles and titles, which don't identify a person. */
 const nameParticles = setOf('and da de del der di do dr el jr la le mr mrs ms of sr the van von')
 
-/**
- * English words that are also names, or that guests type as a name. They are flagged only when used as a name, so a
- * word missing from this list causes false alarms.
- */
+/** English words that can be names. They are flagged only when used as one, so a missing word causes false alarms. */
 const commonWords = setOf(`
   ace admin alpha amber an angel anonymous apple april archer art ash august autumn baker ball banks bar barber bay bear bell
   berry best bill bird bishop black blue bond book booth branch bridge bridges brook brooks brown buck bud buddy bush butler
@@ -40,19 +37,14 @@ const asciiLetters: Record<string, string> = {
   ı: 'i',
 }
 
-/** Lowercases a word and removes its accents. */
 function foldCaseAndAccents(word: string): string {
   const bare = word.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '')
   return bare.replace(/[^a-z]/g, (letter) => asciiLetters[letter] ?? letter)
 }
 
-/** A range of character offsets in a text. */
 export type TextRange = { from: number; to: number }
 
-/**
- * Finds where any word of these names occurs in a text, in order. Ignores accents and case, but a name that is also an
- * ordinary word ("Will") matches only where it is used as a name.
- */
+/** Finds any word of the names, in order, ignoring accents and case. A word like "Will" must be used as a name. */
 export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
@@ -75,10 +67,7 @@ const attributionAfterName =
 const startsSentence = /(?:^|[\n.!?:#>*\]-])[\s*_"“(]{0,5}$/
 const subjectAfterVerb = /^ (?:i|we|you|they|he|she|it|this|that|these|those|there|the|an?|my|our|your|their|anyone)\b/i
 
-/**
- * Whether a common word is used as a name: true for "Will agreed" and "@will", false for "it will scale" and "Will this
- * scale?".
- */
+/** True for "Will agreed" and "@will", false for "it will scale" and "Will this scale?". */
 function isUsedAsName(word: string, before: string, after: string): boolean {
   if (before.endsWith('@') || attributionAfterName.test(after)) return true
   return word !== word.toLowerCase() && !(startsSentence.test(before) && subjectAfterVerb.test(after))

@@ -5,9 +5,7 @@ import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
 import { formatCount } from '#lib/wording'
 
-/**
- * A note, takeaway, decision, action or link under a topic. An action can have an owner and a due date (YYYY-MM-DD).
- */
+/** An item under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
 export type DraftLine = {
   kind: 'note' | 'takeaway' | 'decision' | 'action' | 'link'
   text: string
@@ -65,10 +63,7 @@ function withoutTrailingPunctuation(url: string): string {
 
 const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
 
-/**
- * A Markdown autolink. Characters that could be markup are percent-encoded, except for the `~` in `#:~:text=`, which
- * browsers recognize only unencoded.
- */
+/** Percent-encodes possible markup, except the `~` in `#:~:text=`, which browsers recognize only unencoded. */
 function autolink(url: string): string {
   return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
 }
@@ -88,9 +83,7 @@ function minimalAutolink(url: string): string {
 /** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
 type Escaper = ((text: string) => string) & { links?: true }
 
-/**
- * Wraps an escape function so that URLs become links. During escaping, NUL replaces each URL (user text has no NUL).
- */
+/** Makes URLs into links. During escaping, NUL replaces each URL (user text has no NUL). */
 function withAutolinks(asText: (text: string) => string): Escaper {
   const escapeText = (text: string) => {
     const links: string[] = []
@@ -107,16 +100,13 @@ function withAutolinks(asText: (text: string) => string): Escaper {
   return Object.assign(escapeText, { links: true as const })
 }
 
-/**
- * Formats board items as a Markdown list. An indented action has no "Actions" heading above it, so it gets a checkbox.
- */
+/** An indented action has no "Actions" heading above it, so it gets a checkbox. */
 const toListItems = (lines: readonly DraftLine[], escapeText: Escaper, indent = '') =>
   lines.map(
     (line) =>
       `${indent}- ${indent && line.kind === 'action' ? '[ ] ' : ''}${boardLineToMarkdown(line, escapeText)}${ownerAndDueSuffix(line, escapeText)}`,
   )
 
-/** Formats one board item (such as a note or an action) as a Markdown list item of the draft notes. */
 export const lineMarkdown = (line: DraftLine, indent = ''): string =>
   toListItems([line], withAutolinks(escapeMarkdown), indent).join('')
 
@@ -124,7 +114,6 @@ function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): st
   return escapeText.links && kind === 'link' && isWebUrl(text) ? minimalAutolink(text) : escapeText(text)
 }
 
-/** Formats an action's owner and due date, such as " (Ana, by December 1)". */
 function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
   const parts = [owner && escapeText(owner), due && `by ${formatMonthAndDay(new Date(due), 'UTC')}`].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
@@ -190,10 +179,7 @@ function truncateBlocks(blocks: readonly string[], longest: number): string[] {
   return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice]
 }
 
-/**
- * Options for a draft: its maximum length, whether URLs become links, and the heading for topics not discussed
- * (`left`).
- */
+/** `longest` is the maximum length, `links` makes URLs into links, and `left` is the heading for undiscussed topics. */
 export type DraftStyle = { longest: number; links: boolean; left?: string }
 
 /** The default format of draft notes. Its length stays below the limit of lib/markdown, leaving room for edits. */
@@ -232,10 +218,7 @@ export function buildNotesDraftMarkdown(
   return isTooSlowToParse(draft) ? write(escapeAllMarkdown) : draft
 }
 
-/**
- * Checks that an editor can start an event's notes. Fails while the board is open, because the draft that is generated
- * when it closes would not replace them.
- */
+/** Fails while the board is open, because the draft generated when it closes would not replace the notes. */
 export function checkMayStartNotes(
   meeting: { startsAt: Date; status: string; board: 'before' | 'running' | 'closed' | null },
   now: Date,
@@ -249,13 +232,9 @@ export function checkMayStartNotes(
   return ok(null)
 }
 
-/** An event's confidentiality: whether the Chatham House Rule applies, and whether its board's notes are private. */
 export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
 
-/**
- * Checks that notes may be published. Every way of publishing calls this.
- * @param unreviewed - the event's confidentiality, if no organizer has reviewed the text, as in an import
- */
+/** Every way of publishing calls this. Pass `unreviewed` if no organizer has reviewed the text, as in an import. */
 export function checkMayPublishNotes(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
   if (markdown.trim() === '')
     return fail('invalid', 'notes-empty', 'There’s nothing to publish yet. Write something first.')

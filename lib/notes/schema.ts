@@ -40,7 +40,6 @@ export type NotesInput = z.output<typeof notesBody>
 /** Which button submitted the notes editor's form. */
 export const notesIntent = z.enum(['draft', 'save', 'publish', 'unpublish']).catch('draft')
 
-/** The API request that starts, saves, publishes or unpublishes an event's notes. */
 export const notesActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('begin') }),
   z.object({ action: z.enum(['save', 'publish']), ...notesBody.shape }),

@@ -26,7 +26,6 @@ export async function listLatestNotes(limit: number): Promise<
   return rows.map((row) => ({ ...row, tree: row.tree as unknown as Root }))
 }
 
-/** The slug and last change of all published notes, for the sitemap. */
 export async function listNotesForSitemap(): Promise<{ slug: string; updatedAt: Date }[]> {
   const rows = await db().notes.findMany({
     where: { status: 'published', event: { status: { not: 'draft' } } },

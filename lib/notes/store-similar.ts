@@ -3,7 +3,6 @@ import { Prisma } from '#lib/db/generated/client'
 import type { DiscussedTitle } from '#lib/search/rules'
 import { forceTrigramIndex, isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
-/** The status of a board’s event; null if there is none. */
 export async function readBoardEventStatus(
   tx: Tx,
   boardId: string,
@@ -14,10 +13,7 @@ export async function readBoardEventStatus(
 
 const title = Prisma.raw('title')
 
-/**
- * Topics on this board with a similar title, the most similar first. Leaves out hidden, removed and merged topics, and
- * topics that only their author may read until the board starts (`isSecret`).
- */
+/** The most similar first. Leaves out hidden, removed and merged topics, and those that are still secret. */
 export async function findSimilarBoardTopics(
   tx: Tx,
   boardId: string,
@@ -50,10 +46,7 @@ const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
   JOIN "Event" e ON e.id = t."eventId" AND e.status <> 'draft'
   WHERE t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h.hidden OR h."takenBack")))`
 
-/**
- * Earlier events with a topic similar to these words, the most similar first. Needs a transaction of its own, because it
- * changes planner settings to use the index.
- */
+/** The most similar first. Needs a transaction of its own, because it changes planner settings to use the index. */
 export async function findSimilarPastTopics(
   tx: Tx,
   exceptEventId: string,

@@ -28,7 +28,6 @@ const eventColumns = {
 
 type EventRow = Prisma.EventGetPayload<{ select: typeof eventColumns }>
 
-/** An event with its notes, and the people who may edit them. */
 export type EventWithNotes = {
   event: NotesEvent
   moderatorIds: string[]
@@ -151,7 +150,6 @@ export async function readBoardNotes(tx: Tx, boardId: string): Promise<ClosedBoa
   return { topics, closing: await readClosingTakeaways(tx, boardId), closedAt: board.closedAt }
 }
 
-/** The names of participants by id, as their board shows them. */
 async function readParticipantNames(tx: Tx, where: { boardId: string; hidden: boolean }): Promise<Map<string, string>> {
   const select = { id: true, name: true, person: { select: { name: true } } } as const
   const rows = await tx.participant.findMany({ where, select })
@@ -183,7 +181,6 @@ async function readClosingTakeaways(tx: Tx, boardId: string): Promise<string[]> 
   )
 }
 
-/** The topic titles and details, notes and participants' names that moderators have hidden on an event’s board. */
 export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise<string[]> {
   const where = { boardId: eventId, hidden: true }
   const topics = await tx.topic.findMany({ where, select: { title: true, details: true } })
@@ -262,7 +259,6 @@ export async function replaceUntouchedDraft(tx: Tx, eventId: string, text: Rende
   return filled.count === 1
 }
 
-/** Whether an event's notes are a draft from its board that no one has saved. */
 export async function isUntouchedDraft(tx: Tx, eventId: string): Promise<boolean> {
   return (await tx.notes.count({ where: { eventId, status: 'draft', fromBoard: true } })) > 0
 }
@@ -302,7 +298,6 @@ export async function markNotesUnpublished(tx: Tx, eventId: string, now: Date): 
   return (await tx.notes.updateMany({ where: { eventId, status: 'published' }, data })).count === 1
 }
 
-/** Whether this email address requested an event's notes and received them before this time. */
 export async function wereNotesSentBefore(
   tx: Tx,
   to: Pick<NotesRequest, 'eventId' | 'email'>,

@@ -55,7 +55,6 @@ export async function getTopicCount(actor: Actor, eventId: string): Promise<numb
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })
 }
 
-/** The ids of one page of past events. Returns the last page if `wanted` is too high. */
 async function readPastEventsPage(wanted: number): Promise<{ ids: string[]; page: number; pages: number }> {
   const [found] = await db().$queryRaw<{ ids: string[]; page: number; pages: number }[]>`
     WITH past AS (SELECT "id", "startsAt" FROM "Event" WHERE "status" = 'published' AND "overAt" <= ${new Date()})

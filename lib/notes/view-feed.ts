@@ -1,6 +1,5 @@
 import { escapeHtml } from '#lib/html'
 
-/** An entry of the feed: an event, or the notes of one. */
 export type FeedItem = {
   /** The feed entry's permanent id (an IRI), which stays the same even if the page's URL changes. */
   id: string
@@ -69,7 +68,6 @@ export function toJsonFeed(feed: FeedView, self: string): string {
   })
 }
 
-/** A page in the sitemap. */
 export type SitemapPage = { url: string; changedAt: Date | null }
 
 /** The most URLs that the sitemap protocol allows in one file. */

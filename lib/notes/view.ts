@@ -43,12 +43,10 @@ export type NotesListItem = {
 
 export type NotesPage = { notes: NotesListItem[]; page: number; hasOlder: boolean }
 
-/** The photos, links and attendance that are saved with the notes' text. */
 export type NotesExtras = {
   photos: PictureView[]
   recordingUrl: string | null
   slidesUrl: string | null
-  /** How many people came. */
   came: number | null
 }
 
@@ -79,9 +77,7 @@ export type NotesForEditor = {
   /** A recap to post on social media. Null unless the notes are public. */
   recap: string | null
   mayPublish: boolean
-  /**
-   * Texts that a moderator has hidden on the board, but that are still in the notes. Editors are asked to remove them.
-   */
+  /** Texts that a moderator hid on the board, but that are still in the notes. Editors are asked to remove them. */
   hiddenWords: string[]
   /** Items of the closed board that are missing from the saved notes. */
   missing: MissingItem[]
@@ -89,12 +85,10 @@ export type NotesForEditor = {
   notYet: string | null
 }
 
-/** Filters texts from the board to those that appear in the notes. */
 export function textsFoundInNotes(tree: Root, words: readonly string[]): string[] {
   return filterTextsContainedIn(tree.children.map(textOf).join(' '), words)
 }
 
-/** The titles of the topics in the notes, in order. */
 export function topicTitlesOf(tree: Root): string[] {
   return topicSectionsOf(tree).map(({ title }) => title)
 }

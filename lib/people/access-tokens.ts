@@ -41,7 +41,6 @@ export async function getAccessTokens(actor: Actor): Promise<Result<TokenView[]>
   return ok(await listTokens())
 }
 
-/** All access tokens, the latest first. */
 async function listTokens(): Promise<TokenView[]> {
   const rows = await db().accessToken.findMany({
     select: { id: true, name: true, createdAt: true, usedAt: true, person: { select: { name: true, email: true } } },

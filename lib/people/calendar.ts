@@ -28,12 +28,9 @@ export async function findCalendarOwner(tx: Tx, text: string): Promise<string | 
   return checkToken(token, calendarTokenScope(token.id, generation), new Date()) === 'good' ? token.id : null
 }
 
-/**
- * A personal calendar URL works until it is replaced. Every token needs an expiry, so this one is far in the future.
- */
+/** A personal calendar URL works until it is replaced, but every token needs an expiry. */
 const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
-/** The scope of the token in a personal calendar URL. */
 function calendarTokenScope(personId: string, generation: number): TokenScope {
   return { purpose: 'calendar', subject: personId, generation }
 }

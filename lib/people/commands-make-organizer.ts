@@ -10,15 +10,10 @@ import { emailAddress } from '#lib/text'
 import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
-/**
- * A placeholder for the browser hash of a sign-in request. No browser matches it, so only the link works, not a code.
- */
+/** No browser matches this placeholder for a browser hash, so only the sign-in link works, not a code. */
 const commandLineBrowser = 'the command line'
 
-/**
- * For `npm run organizer`: makes the person with this email address an organizer, creating them if needed. Returns a
- * sign-in link in case email doesn't work, and revokes earlier links from this command.
- */
+/** For `npm run organizer`. Returns a sign-in link in case email doesn't work, and revokes its earlier links. */
 export async function makeOrganizer(address: string): Promise<Result<{ email: string; link: string }>> {
   const email = parse(emailAddress, address)
   if (!email.ok) return fail('invalid', 'invalid', 'That doesn’t look like an email address.')

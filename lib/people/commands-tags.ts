@@ -6,10 +6,7 @@ import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
 
-/**
- * Replaces a person’s tags, which organizers use to find people and to choose recipients. Idempotent.
- * @param change.seen - the tags that the form showed, joined by commas. Fails if they have changed since.
- */
+/** Fails if the tags have changed since the form showed them (`seen`, joined by commas). Idempotent. */
 export async function setTags(
   actor: Actor,
   change: { personId: string; tags: string[]; seen?: string },

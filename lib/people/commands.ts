@@ -32,7 +32,6 @@ export async function signOut(actor: Actor): Promise<Result<null>> {
   })
 }
 
-/** Ends all sessions of the actor. */
 export async function signOutEverywhere(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
@@ -42,7 +41,6 @@ export async function signOutEverywhere(actor: Actor): Promise<Result<null>> {
   })
 }
 
-/** Saves the actor's name and time zone. */
 export async function saveProfile(
   actor: Actor,
   profile: { name: string; timeZone?: string | undefined },
@@ -141,7 +139,6 @@ export async function requestSignIn(
   })
 }
 
-/** A new session, with the verified email address and the path to return to. */
 export type SignedIn = { sessionId: string; email: string; to: string }
 
 /** Signs in with the code from an email. Works only in the browser that requested the email. */
@@ -154,8 +151,7 @@ export async function signInByCode(
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await readDatabaseTime(tx)
     if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
-    // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
-    // making more requests.
+    // Reject even the right code if the rate limit dropped its email, or more requests would mean more guesses.
     const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.recordWrongCode(tx, request.id)
@@ -181,10 +177,7 @@ export async function signInByLink(
   })
 }
 
-/**
- * Signs in with an email address that a provider has verified. Someone new gets a sign-in link instead, whose page asks
- * for a name.
- */
+/** The provider must have verified the address. Someone new gets a sign-in link, whose page asks for a name. */
 export async function signInByProvider(
   { email, to }: { email: string; to?: string | undefined },
   browser: string,
@@ -258,7 +251,6 @@ export async function endSession(actor: Actor, sessionId: string): Promise<Resul
   })
 }
 
-/** Ends the actor's other sessions. */
 export async function endOtherSessions(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {

@@ -28,7 +28,6 @@ export async function fileReport(_actor: Actor, report: ReportBody): Promise<Res
   })
 }
 
-/** Saves an organizer's note on a report, and whether it is closed. */
 export async function saveReportNoteAndStatus(actor: Actor, answer: ReportAnswer): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('read reports')
   return transaction(async (tx) => {
@@ -114,13 +113,11 @@ export const reportMails: Pick<MailTemplates, 'report-filed'> = {
   },
 }
 
-/** The report, locked until commit. */
 async function lockReport(tx: Tx, id: string): Promise<Report | null> {
   await tx.$queryRaw`SELECT "id" FROM "Report" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
   return tx.report.findUnique({ where: { id } })
 }
 
-/** Reads a report without locking it. */
 async function findReport(id: string): Promise<Report | null> {
   return db().report.findUnique({ where: { id } })
 }
@@ -139,7 +136,6 @@ async function listReports(wanted: number): Promise<{ reports: Report[]; page: n
   return { reports, page, pages }
 }
 
-/** The number of open reports that were filed at or after `since`. */
 async function countOpenReports(since: Date): Promise<number> {
   return db().report.count({ where: { closedAt: null, createdAt: { gte: since } } })
 }

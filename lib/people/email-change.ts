@@ -21,9 +21,8 @@ import {
 import { deleteOtherSessions, lockPerson } from './store.ts'
 
 /**
- * Emails the actor's old and new address to confirm a change, and cancels any earlier request. Nothing changes until
- * both have confirmed. The rows, emails and response are the same if the new address is taken, so that no one learns
- * who has an account.
+ * Cancels any earlier request. Nothing changes until the old and the new address have both confirmed. The rows, emails
+ * and response are the same if the new address is taken, so that no one learns who has an account.
  */
 export async function requestAddressChange(actor: Actor, input: { email: string }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -71,9 +70,7 @@ export async function findAddressChangeByToken(
   return side ? { change, side } : null
 }
 
-/**
- * Confirms or refuses an email change from one of the two addresses. The second confirmation applies it. Idempotent.
- */
+/** Takes the answer from one of the two addresses. The second confirmation applies the change. Idempotent. */
 export async function confirmOrRefuseEmailChange(act: {
   token: string
   action: 'confirm' | 'refuse'
@@ -119,7 +116,6 @@ async function applyEmailChangeAnswer(
   return ok(null)
 }
 
-/** Creates an email change and returns its id. */
 async function createAddressChange(
   tx: Tx,
   change: { personId: string; sessionId: string; oldEmail: string; newEmail: string; expiresAt: Date },
@@ -129,7 +125,6 @@ async function createAddressChange(
   return id
 }
 
-/** Ends a person's open email changes and returns their number. */
 async function endOpenEmailChanges(tx: Tx, personId: string, now: Date): Promise<number> {
   const ended = await tx.addressChange.updateMany({ where: { personId, endedAt: null }, data: { endedAt: now } })
   return ended.count
@@ -140,13 +135,11 @@ export async function findAddressChange(tx: Tx, id: string): Promise<AddressChan
   return tx.addressChange.findUnique({ where: { id } })
 }
 
-/** Records the confirmation of one of the two email addresses. */
 async function markEmailChangeSideConfirmed(tx: Tx, id: string, side: AddressSide, now: Date): Promise<AddressChange> {
   const data = side === 'old' ? { oldConfirmedAt: now } : { newConfirmedAt: now }
   return tx.addressChange.update({ where: { id }, data })
 }
 
-/** Whether a person has this email address. */
 export async function isEmailTaken(tx: Tx, email: string): Promise<boolean> {
   return (await tx.person.count({ where: { email } })) > 0
 }
@@ -163,10 +156,7 @@ const addressSpecificMailKinds: MailKind[] = [
   'address-changed',
 ]
 
-/**
- * Replaces a person's email address everywhere that it is stored: RSVP requests (their links are signed with it),
- * unsent emails, offers, requests for notes, contacts of reports, the subscription, and invitations to moderate.
- */
+/** Replaces the address everywhere that it is stored, even in RSVP requests, whose links are signed with it. */
 async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void> {
   const { personId, oldEmail, newEmail } = change
   await tx.person.update({ where: { id: personId }, data: { email: newEmail } })

@@ -21,7 +21,6 @@ function textSpansOf(node: Nodes, document: Document): TextSpan[] {
   return 'children' in node ? node.children.flatMap((child) => textSpansOf(child, document)) : [{ text: textOf(node) }]
 }
 
-/** The list items, table rows and lines of a block. */
 export function linesIn(node: RootContent, document: Document, under: string[] = []): Line[] {
   if (node.type === 'list')
     return node.children.flatMap((item) => {
@@ -59,7 +58,6 @@ function isLinkEntry({ runs }: Pick<Line, 'runs'>): boolean {
 export const hasLink = ({ runs }: Pick<Line, 'runs'>): boolean => runs.some(({ url }) => url)
 const isBareUrl = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
-/** The text of these spans, without leading and trailing dashes and colons. */
 export function trimmedTextOf(runs: readonly TextSpan[]): string {
   const text = runs
     .map((run) => run.text)
@@ -79,13 +77,10 @@ export function isInternalLinkLine({ runs }: Line): boolean {
 type LineContext = {
   tags: string[]
   type?: ResourceKind | undefined
-  /**
-   * Whether the line is prose that also stays in a page or site text, rather than a "title: description" list entry.
-   */
+  /** Whether the line is prose that also stays in a page or site text, not a "title: description" list entry. */
   inText?: boolean
 }
 
-/** Builds the resource that a line describes. Without a link, the line's text is the title. */
 export function resourceOfLine(
   line: Line,
   { reading }: Document,
@@ -110,9 +105,7 @@ export function resourceOfLine(
   return resourceOf(common)
 }
 
-/**
- * A line's title, description and URL. `isAround` means that the description is the whole line, including the title.
- */
+/** `isAround` means that the description is the whole line, including the title. */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
 function splitLinkLine({ runs }: Line, type: ResourceKind | undefined): Parts {

@@ -35,11 +35,9 @@ export const lineOf = (node: Nodes): number => node.position?.start.line ?? 1
 /** Copies a node with new children. The caller must ensure that this type of node may contain them. */
 export const withChildren = <T extends Parent>(node: T, children: readonly RootContent[]): T => ({ ...node, children })
 
-/** Whether a node's children are inline content rather than blocks. */
 export const hasInlineChildren = ({ type }: Nodes): boolean =>
   /^(?:paragraph|heading|tableCell|strong|emphasis|delete|link|linkReference)$/.test(type)
 
-/** Merges adjacent text nodes, and drops empty ones. */
 export function mergeTextNodes(nodes: readonly RootContent[]): RootContent[] {
   const joined: RootContent[] = []
   for (const node of nodes) {

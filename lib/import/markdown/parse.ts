@@ -21,7 +21,6 @@ const parser = unified()
 
 const maxChunkLength = 40_000
 
-/** Normalizes the label of a reference link for lookup. */
 export const normalizeLinkLabel = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase()
 
 /** Wraps a chunk of text in a code block, as the fallback when it is not parsed. */
@@ -45,7 +44,6 @@ function withFileLineNumbers(blocks: RootContent[], first: number): RootContent[
   return blocks
 }
 
-/** Parses HTML into Markdown blocks. */
 export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
   const blocks = blocksOfHtml(piece.text)
   return blocks ? withFileLineNumbers(blocks, piece.line).flatMap(cleanUpNode) : fallBackToCodeBlock(piece, context)

@@ -110,7 +110,6 @@ const remarkAfterAddress = (line: string) =>
     .replace(/[()]/g, '')
     .trim()
 
-/** Reads the people in plain lines of email addresses. */
 export async function peopleFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
   if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return listTooLong()

@@ -38,10 +38,7 @@ async function readPeopleWorkbook(bytes: Buffer, options: ListOptions): Promise<
   return people.ok ? ok({ people: people.value, warnings }) : people
 }
 
-/**
- * Matches the start of PDF, RTF, HTML, XML, JSON, vCard and iCalendar. They can hold addresses, but are not lists of
- * people.
- */
+/** PDF, RTF, HTML, XML, JSON, vCard and iCalendar files can hold addresses, but are not lists of people. */
 const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|table[ >])|BEGIN:V)/i
 
 async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {

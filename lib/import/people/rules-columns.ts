@@ -66,7 +66,6 @@ export function isTable(rows: readonly Row[]): boolean {
   return (places.size === 1 && hasRemark) || addresses.length / cells.length <= (places.size === 1 ? 1 / 2 : 1 / 3)
 }
 
-/** Guesses the email, name and status columns from the headers, if any, and from the values. */
 export function guessColumns(headers: readonly string[], rows: readonly Row[], width: number): Columns {
   const all = Array.from({ length: width }, (_, at) => at + 1)
   const count = (column: number, test: (cell: string) => boolean) =>

@@ -1,12 +1,8 @@
 import type { Meaning } from './view.ts'
 
-// The words that the import recognizes in headers and cells. For an unknown status it asks the organizer, so a word
-// that is missing here never causes someone to be imported.
+// The organizer is asked about unknown statuses, so a word that is missing here never gets someone imported.
 
-/**
- * A person's status in an imported list. `unsubscribed` is a stronger `no`: it also overrides a valid ticket in another
- * row.
- */
+/** `unsubscribed` is a stronger `no`: it also overrides a valid ticket in another row. */
 export type Status = Meaning | 'unsubscribed' | 'unknown'
 
 /** Only the letters of a text, in lower case and without accents. */
@@ -14,7 +10,6 @@ export function lettersOf(text: string): string {
   return text.slice(0, 100).normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '')
 }
 
-/** Splits a comma-separated list, and normalizes each entry with `lettersOf`. */
 export function parseNormalizedWordList(list: string): string[] {
   return list.split(',').map(lettersOf)
 }
@@ -60,7 +55,6 @@ const answers = new Map([
   ...withMeaning(false, 'no, n, false, nein, falsch, non, faux, não, falso, nee, nej, nei, nie, ei, нет, いいえ, 否'),
 ])
 
-/** Whether a cell says yes or no; undefined if it says something else. */
 export function yesOrNoIn(cell: string): boolean | undefined {
   if (cell === '1' || cell === '0') return cell === '1'
   return /[\d?]/.test(cell) ? undefined : answers.get(lettersOf(cell))
@@ -109,9 +103,7 @@ const isProfileFieldWord =
   feedback rating level experience track size created updated changed joined last expiry attended rsvped linkedin github twitter
   website firma unternehmen anrede telefon rolle entreprise societe telephone empresa telefono azienda bedrijf`)
 
-/**
- * Headers in Substack's, Mailchimp's and Quorum's exports that sound like a status, but describe payment or sign-up.
- */
+/** Headers from Substack, Mailchimp and Quorum that sound like a status, but describe payment or sign-up. */
 const misleadingHeaders = parseNormalizedWordList('active_subscription, OPTIN_TIME, confirmed from')
 
 /** How to interpret a column's cells, going by its header. */
@@ -159,10 +151,7 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
   return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
 }
 
-/**
- * Derives from a header how to interpret its cells. A yes or no gets a meaning only if every word of the header is
- * known.
- */
+/** A yes or no in a cell gets a meaning only if every word of the header is known. */
 export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const all = splitHeaderIntoWords(header)
   const namesCode = isIdentifierWord(all.at(-1) ?? '') && all.at(-2) !== 'yes'

@@ -25,7 +25,6 @@ const isDate = (cell: string) => cell.length <= 60 && dateForms.some((form) => f
 /** Whether a cell is ordinary text, rather than an address, JSON, a number or a code. */
 const isPlainWords = (cell: string) => !/@|:\/\/|^[[{]/.test(cell) && !(/\d/.test(cell) && /^\P{L}*$|^\w*$/u.test(cell))
 
-/** Normalizes a cell for comparison: lower case, and empty for blanks such as "n/a". */
 export function normalizeCellValue(cell: string): string {
   return isBlank(cell) ? '' : cell.slice(0, longestValue).toWellFormed().toLowerCase()
 }
@@ -97,10 +96,7 @@ function guessStatus(
 /** A column's values as the preview lists them, and the status for each normalized value. */
 export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Status> }
 
-/**
- * Reads a column's cells as statuses. Null if the column says nothing about opt-outs or absences.
- * @param decisions - the organizer's decisions for this column; the last one wins
- */
+/** Null if the column says nothing about opt-outs or absences. The last of the organizer's `decisions` wins. */
 export function readStatuses(
   cells: readonly string[],
   columnRules: ColumnRules,
@@ -144,12 +140,9 @@ export function readStatuses(
 
 /** Which status wins if the columns of one row disagree, strongest first. */
 const precedenceInRow: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed', 'to-approve', 'waitlist', 'yes']
-/**
- * Which status wins if a guest has several rows, strongest first. They may have canceled one ticket and kept another.
- */
+/** Which status wins among a guest's rows, strongest first. They may have canceled one ticket and kept another. */
 const precedenceAcrossRows: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
 
-/** Whether a status takes precedence over another status of the same person. */
 export function isHigherPriorityStatus(one: Status, other: Status, amongTickets = false): boolean {
   const order = amongTickets ? precedenceAcrossRows : precedenceInRow
   return order.indexOf(one) < order.indexOf(other)

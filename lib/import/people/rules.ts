@@ -24,10 +24,8 @@ const skipOutcomes = {
   asked: ['known', 'Already asked to confirm'],
 } as const satisfies Record<string, [Outcome, string]>
 
-/** Why an email address is not imported, such as being blocked or already subscribed. */
 export type SkipReason = keyof typeof skipOutcomes
 
-/** What the people are imported as. */
 export type ImportTarget = 'subscribers' | 'guests' | 'past-guests'
 
 /** Refuses an import that does not say where the people are from, and whether they agreed. */
@@ -41,10 +39,7 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
   return first ? fail('invalid', 'consent-needed', first, { fields }) : ok(null)
 }
 
-/**
- * Decides whether a person is imported, from their status in the file and any reason the site has to skip them.
- * @param asks - whether the import asks people to confirm
- */
+/** `skipReason` is the site's own reason to skip the person. `asks` is whether the import asks people to confirm. */
 export function decidePersonOutcome(
   entry: PersonEntry,
   skipReason: SkipReason | undefined,
@@ -61,7 +56,6 @@ export function decidePersonOutcome(
   return isOut ? as('excluded', entry.note) : entry
 }
 
-/** How many people have a status value whose meaning the organizer hasn't decided yet. */
 export function countPeopleWithUnmappedStatus(entries: readonly PersonEntry[]): number {
   return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
 }
@@ -80,10 +74,7 @@ export function undecidedStatusWarning(
   return `We leave out ${formatPeopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
-/**
- * Gives the free seats to new guests in list order, except that those whom the file marks as waitlisted come last.
- * Returns the entries in that order.
- */
+/** Seats new guests in list order, with those whom the file marks as waitlisted last. Returns that order. */
 export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
   const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0

@@ -7,7 +7,6 @@ export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
-/** Filters email addresses to those without an account. */
 export async function emailsWithoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ email: string }[]>`
     SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
@@ -26,10 +25,7 @@ export function findDeletedOrChangedAddresses(
            LATERAL (SELECT * FROM "RetiredEmail" WHERE "hash" = keyed_email_hash(k."key", a."email") LIMIT 1) r`
 }
 
-/**
- * The addresses that must not be imported as subscribers or as guests of an event, each with the reason.
- * @param asks - whether the import asks people to confirm; no one is asked twice
- */
+/** The addresses that must not be imported. `asks` means that people are asked to confirm; no one is asked twice. */
 export async function readSkipReasons(
   tx: Tx,
   emails: string[],

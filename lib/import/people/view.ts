@@ -1,7 +1,4 @@
-/**
- * What a value in a status column can mean, from "not coming" to "has a seat". `unconfirmed` people are imported only
- * if the import emails them a request to confirm.
- */
+/** What a status value can mean. `unconfirmed` people are imported only if the import asks them to confirm. */
 export const meanings = ['no', 'unconfirmed', 'to-approve', 'waitlist', 'yes'] as const
 export type Meaning = (typeof meanings)[number]
 
@@ -13,9 +10,7 @@ export const [anyDate, anyOther] = ['(date)', '(other)']
 
 export const longestValue = 200
 
-/**
- * A distinct value in a status column. `known`: it is recognized without a decision. `means` is null while undecided.
- */
+/** `known` means that the value is recognized without a decision. `means` is null while it is undecided. */
 export type StatusValue = { value: string; count: number; known: boolean; means: Meaning | null }
 
 /** A column that may mark who opted out or isn't coming. */

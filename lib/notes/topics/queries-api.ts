@@ -15,7 +15,6 @@ import { type TopicItem, takeawaysOf } from './view.ts'
 
 const pageSize = { notes: 50, topics: 200 }
 
-/** One page of published notes in the API's format. `next` is set if there are more. */
 export async function listNotesForApi(_actor: Actor, page: number): Promise<{ notes: ApiNotes[]; next?: number }> {
   const size = pageSize.notes
   const rows = await store.listPublicNotes(db(), { skip: (page - 1) * size, take: size + 1 })
@@ -29,14 +28,12 @@ export async function getNotesForApi(_actor: Actor, slug: string): Promise<Resul
   return ok({ ...toNotes(row), markdown: withoutHiddenComments(row) })
 }
 
-/** One page of the topics in published notes, in the API's format. `next` is set if there are more. */
 export async function listTopicsForApi(_actor: Actor, page: number): Promise<{ topics: ApiTopic[]; next?: number }> {
   const size = pageSize.topics
   const rows = await store.listTopics(db(), { skip: (page - 1) * size, take: size + 1 })
   return { topics: rows.slice(0, size).map(toTopic), ...(rows.length > size && { next: page + 1 }) }
 }
 
-/** A topic of published notes in the API's format, with its text, links and related discussions. */
 export async function getTopicForApi(actor: Actor, id: string): Promise<Result<ApiTopicDetails>> {
   const topic = await getTopic(actor, { id })
   if (!topic) return fail('not-found', 'no-such-topic', 'We can’t find that topic.')

@@ -14,9 +14,7 @@ import { type TopicPage, topicText, withHeadingAnchors } from './view.ts'
 
 const discussionsShown = 5
 
-/**
- * A topic of published notes, by id or by current or former slugs. Null if not found. `page` paginates its backlinks.
- */
+/** Finds a topic of published notes, also by a former slug. `page` paginates its backlinks. */
 export async function getTopic(
   actor: Actor,
   which: { id: string } | { eventSlug: string; slug: string },

@@ -12,9 +12,8 @@ const maxFormerSlugs = 20
 const maxCompared = 100
 
 /**
- * Assigns ids and slugs to the topics of edited notes. A topic keeps its id when it is moved, renamed or rewritten. Its
- * slug changes with its title, so that a person's name removed from the title also disappears from the URL. The old
- * slug redirects only if it was public.
+ * A topic keeps its id when it is moved, renamed or rewritten. Its slug follows its title, so that a name removed from
+ * the title also leaves the URL. The old slug redirects only if it was public.
  */
 export function assignTopicSlugs(
   sections: readonly Section[],

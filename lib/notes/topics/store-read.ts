@@ -22,12 +22,10 @@ export async function readTopic(tx: Tx, which: { id: string } | { path: string }
   return row ?? null
 }
 
-/** The rendered tree of an event's notes. Throws if the event has no notes. */
 export async function readNotesTree(tx: Tx, eventId: string): Promise<Root> {
   return (await tx.notes.findUniqueOrThrow({ where: { eventId }, select: { tree: true } })).tree as unknown as Root
 }
 
-/** The slug of each topic in an event's notes, with the index of its heading block. */
 export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: string; firstBlock: number }[]> {
   return tx.notesTopic.findMany({ where: { eventId }, select: { slug: true, firstBlock: true } })
 }
@@ -35,10 +33,7 @@ export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: str
 /** The row limit when searching for topics whose titles contain all the word stems of a subject. */
 const maxLongerMatches = 300
 
-/**
- * Earlier or later discussions of a topic’s subject at other events, nearest in time first. Leaves out topics that a
- * moderator has hidden on the board or that their author has withdrawn.
- */
+/** From other events, nearest in time first. Leaves out topics that were hidden or withdrawn on the board. */
 export async function listSameSubjectDiscussions(
   tx: Tx,
   of: TopicRow,

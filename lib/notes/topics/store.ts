@@ -3,7 +3,6 @@ import type { Tx } from '#lib/db/client'
 import { topicSectionsOf } from './rules.ts'
 import { assignTopicSlugs, type SavedTopic } from './rules-slugs.ts'
 
-/** Whether the saved topics of an event are public. */
 export async function areTopicsPublic(tx: Tx, eventId: string): Promise<boolean> {
   return (await tx.notesTopic.count({ where: { eventId, day: { not: null } } })) > 0
 }
@@ -23,9 +22,8 @@ export function topicRowsOf(
 }
 
 /**
- * Rebuilds the "NotesTopic" rows of an event's notes, and the links they mention if the notes are public. Call it after
- * every change to the text.
- * @param werePublic - false if the notes are being published by this same change
+ * Rebuilds the "NotesTopic" rows and, for public notes, the links they mention. Call it after every change to the text.
+ * `werePublic` is false if the notes are being published by this same change.
  */
 export async function syncNotesTopics(tx: Tx, eventId: string, text: { tree: Root }, werePublic = true): Promise<void> {
   // For public notes, take `mentions_lock` first, because deleting topics changes the mention counts of resources.

@@ -15,7 +15,6 @@ import {
   takeawaysIn,
 } from './view-parts.ts'
 
-/** Library items, keyed by the `href` of the links that point to them. */
 export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
 
 /** A link to a library item. `said` is any text on the link's line besides the item's title. */
@@ -32,10 +31,7 @@ export type Chapter = {
   parts: ShownPart[]
 }
 
-/**
- * The structure of the notes page. `lead` has the takeaways listed for the whole event. If there are none, `digest`
- * collects the topics' takeaways, each with the id of its topic's heading.
- */
+/** `lead` has the whole event's takeaways. If there are none, `digest` collects those of the topics. */
 export type Outline = { lead: Element[]; digest: { text: string; anchor: string | null }[]; chapters: Chapter[] }
 
 /** Derives the page structure from the notes' tree. Keeps every word and id, except for "(0 votes)". */
@@ -71,10 +67,7 @@ function takeawayDigestOf({ topic, parts }: Chapter): Outline['digest'] {
 const factsLine =
   /^(?:(\d[\d,]{0,8}) votes?(?:, | · |$))?(?:(?:less than a minute|\d[\d,]{0,8} min(?:utes?)?)(?:(?:, | · )table \d{1,2})?)?$/
 
-/**
- * Parses the blocks below a topic's heading. Generated drafts start with a line of votes, time and table number,
- * followed by the topic's details (`question`). Both are optional.
- */
+/** Generated drafts start a topic with an optional line of votes, time and table, then its optional details. */
 export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsByHref): TopicBody {
   const blocks = nodes.filter(isElement)
   const [first] = blocks
@@ -99,10 +92,7 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
 const isPlain = (node: ElementContent): boolean =>
   !isElement(node) || (/^(?:p|em|strong)$/.test(node.tagName) && node.children.every(isPlain))
 
-/**
- * Prepares a topic's parts for display. A link to a library item on its own line is replaced by a listing of that item.
- * A link inside a sentence stays, and its item is listed at the end.
- */
+/** A library link on its own line is replaced by its item. One in a sentence stays, and its item is listed last. */
 function prepareTopicPartsForDisplay(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()

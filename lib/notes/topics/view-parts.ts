@@ -4,9 +4,7 @@ import { isHeading } from '#lib/markdown/headings'
 import { notReachedHeading } from '#lib/notes/rules'
 import { actionsHeading } from '#lib/notes/rules-action-items'
 
-/**
- * A run of blocks of one kind in the notes. If `isTitled` is set, the first block is its title, such as "Decisions".
- */
+/** A run of blocks of one kind. If `isTitled` is set, the first block is its title, such as "Decisions". */
 export type NotesPart = {
   kind: 'text' | 'question' | 'takeaways' | 'decisions' | 'actions' | 'unreached'
   blocks: Element[]
@@ -32,7 +30,6 @@ function textWithoutFootnotes(node: ElementContent): string {
   return 'dataFootnoteRef' in node.properties ? '' : node.children.map(textWithoutFootnotes).join('')
 }
 
-/** A block's text on one line, without footnote references. */
 export function blockTextOf(block: Element): string {
   return textWithoutFootnotes(block).replace(/\s+/g, ' ').trim()
 }

@@ -28,7 +28,6 @@ export type TopicPage = TopicItem & {
   backlinks: Backlinks
 }
 
-/** The id of a topic’s heading in the notes. */
 export const topicAnchorOf = (slug: string): string => `s-${slug}`
 
 /** Adds ids to the headings of notes. If `eventSlug` is given, also links each topic's heading to its page. */
@@ -62,10 +61,7 @@ function linkHeading(heading: Element, href: string): Element {
   return { ...heading, children: [...heading.children, { type: 'text', value: ' · ' }, words] }
 }
 
-/**
- * Builds a topic's text from its blocks of the notes. The heading is kept, as a paragraph, only if it has a link.
- * Footnotes are not among the blocks, so footnote references link to the full notes.
- */
+/** The heading stays, as a paragraph, only if it has a link. Footnote references link to the full notes. */
 export function topicText([heading, ...blocks]: RootContent[], eventSlug: string): Root {
   const title = heading && isHeading(heading) && linksIn(heading).length > 0 ? [{ ...heading, tagName: 'p' }] : []
   return replaceLinks<Root>({ type: 'root', children: [...title, ...blocks] }, (link) => {

@@ -31,10 +31,7 @@ async function withLockedOffer(
   })
 }
 
-/**
- * Emails the person who made an offer. Replies go to the site's contact address. Idempotent.
- * @param given.seen - how many of the offer's earlier emails the organizer has read
- */
+/** Replies go to the site's contact address. `seen` is how many earlier emails the organizer has read. Idempotent. */
 export async function answerOffer(
   actor: Actor,
   { id, text, seen = 0 }: { id: string; text: string; seen?: number },
@@ -63,10 +60,7 @@ async function emailOfferAuthor(tx: Tx, offer: Offer, text: string, by: string):
   if (offer.state === 'new') await store.setOfferState(tx, offerId, 'talking', now)
 }
 
-/**
- * Publishes or unpublishes the topic of a talk request, or of a planned talk on its event's page. Idempotent.
- * @param input.seen - the published topic that the organizer's page showed, or empty for none
- */
+/** Publishes or unpublishes a topic. `seen` is the published topic that the page showed, or empty. Idempotent. */
 export async function publishTalkTopic(
   actor: Actor,
   { id, topic = null, seen }: { id: string; topic?: string | null; seen?: string | undefined },

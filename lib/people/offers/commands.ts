@@ -11,7 +11,6 @@ import type { OfferInput } from './schema.ts'
 import * as store from './store.ts'
 import type { OfferKind } from './view-forms.ts'
 
-/** The filled-in fields of the form, without name and email address. */
 function offerFormAnswersOf(input: OfferInput): Record<string, string> {
   const { kind: _kind, name: _name, email: _email, ...answers } = input
   const filled = Object.entries(answers).filter((pair): pair is [string, string | true] => Boolean(pair[1]))
@@ -62,10 +61,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
 
 const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer works. Links work for 7 days.')
 
-/**
- * Emails each organizer that an offer has arrived, without its text. Sends at most three emails an hour, and delays the
- * last one instead of dropping it, so that no offer goes unnoticed.
- */
+/** Omits the offer's text. At most three emails an hour; the last is delayed, so that no offer goes unnoticed. */
 async function notifyOrganizers(tx: Tx, offerId: string): Promise<void> {
   for (const to of await listOrganizerEmails(tx))
     await enqueueMail(tx, { kind: 'offer-arrived', to, payload: { offerId }, limit: 'offer', late: true })

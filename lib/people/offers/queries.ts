@@ -40,7 +40,6 @@ export async function getRequestedTalkTopics(_actor: Actor): Promise<string[]> {
   return listRequestedTalkTopics()
 }
 
-/** What the page of a confirmation link shows. Null if the link no longer works. */
 export async function getOfferConfirmationPageData(
   _actor: Actor,
   text: string,

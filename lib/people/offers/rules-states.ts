@@ -12,7 +12,6 @@ export const storedStates: Readonly<Record<OfferState, Partial<StoredState> & Pi
   declined: { state: 'closed', declined: true },
 }
 
-/** Derives an offer's state from its stored columns. */
 export function offerStateOf(offer: StoredState): OfferState {
   const isIn = (state: OfferState) => {
     const { planned = offer.planned, declined = offer.declined, state: stored } = storedStates[state]

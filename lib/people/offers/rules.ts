@@ -6,15 +6,12 @@ import { asksForTalk } from './view-forms.ts'
 /** Unconfirmed offers are deleted after this many days. */
 export const unconfirmedOfferDays = 7
 
-/** The most offers that one member can send per hour. */
 export const maxOffersPerHour = 3
 
-/** The values signed into the token of an offer's confirmation link. */
 export function offerTokenScope(offer: { email: string }): TokenScope {
   return { purpose: 'offer', subject: offer.email, generation: 0 }
 }
 
-/** When the confirmation link expires. */
 export function offerConfirmationExpiryOf(createdAt: Date): Date {
   return new Date(createdAt.getTime() + unconfirmedOfferDays * 86_400_000)
 }
@@ -24,16 +21,12 @@ export function noSuchOffer(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-offer', 'We can’t find that offer.')
 }
 
-/** The refusal for an unknown event. */
 export function noSuchOfferEvent(): ReturnType<typeof fail> {
   const message = 'We can’t find that event. Choose another one.'
   return fail('not-found', 'no-such-event', message, { fields: { eventId: [message] } })
 }
 
-/**
- * Checks that an organizer has read all earlier emails about an offer before sending another. `seen` is how many of the
- * `sent` emails they have read. Returns `again` if an unread email has this same text.
- */
+/** The organizer must have read (`seen`) all `sent` emails. Returns `again` if an unread one has this same text. */
 export function checkMaySendOfferEmail(
   sent: readonly string[],
   { text, seen }: { text: string; seen: number },
@@ -52,7 +45,6 @@ type Talk = StoredState & { kind: string; answers: unknown; confirmedAt: Date | 
 
 const isOpen = (talk: Talk) => talk.confirmedAt !== null && ['new', 'talking'].includes(offerStateOf(talk))
 
-/** Whether a stored offer is a request for a talk. */
 export function isTalkRequest({ kind, answers }: { kind: string; answers: unknown }): boolean {
   return asksForTalk(kind, answers as { side?: unknown })
 }
@@ -78,7 +70,6 @@ export function buildTalkMatchEmailTexts(
   }
 }
 
-/** Whether a stored offer is an offer to give a talk, as opposed to a request for one. */
 export function isTalkOffer(offer: { kind: string; answers: unknown }): boolean {
   return offer.kind === 'speaker' && !isTalkRequest(offer)
 }

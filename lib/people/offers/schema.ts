@@ -19,7 +19,6 @@ const capacity = z
 
 const day = z.iso.date('Enter the date like 2027-03-31.')
 
-/** An offer, with the fields of its kind. */
 export const offerBody = z.discriminatedUnion(
   'kind',
   [
