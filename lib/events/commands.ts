@@ -22,10 +22,7 @@ import type { AnyEventInput, EventInput } from './schema.ts'
 import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
 
-/**
- * Creates a draft event. Its slug is made from the date and the title.
- * @param copyOf - the id of an event to copy the cover picture and privacy settings from
- */
+/** Creates a draft. `copyOf` is the id of an event to copy the cover picture and privacy settings from. */
 export async function createEvent(
   actor: Actor,
   input: EventInput | AnyEventInput,
@@ -81,17 +78,12 @@ export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome
   return changeEvent(actor, id, { action: 'unpublish' })
 }
 
-/**
- * Cancels an event. Idempotent, but a second call with a different reason fails, since guests already got the first.
- */
+/** Idempotent, but a second call with a different reason fails, since guests already got the first. */
 export function cancelEvent(actor: Actor, id: string, reason: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'cancel', reason }, choices)
 }
 
-/**
- * Restores a canceled event that is not over, with its seats and waitlist. It gets the edits made to its series in the
- * meantime. Idempotent.
- */
+/** Idempotent. Only until the event is over. It gets back its seats and waitlist, and any edits to its series. */
 export function restoreEvent(actor: Actor, id: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'restore' }, choices)
 }

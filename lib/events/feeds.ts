@@ -22,10 +22,7 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }
 
-/**
- * A person's private iCalendar feed: their RSVPs and the events that they moderate, with the links to join. Null if the
- * token is no longer valid.
- */
+/** Private: a person's RSVPs and the events they moderate, with the links to join. Null if the token is invalid. */
 export async function getPersonalCalendarFeed(actor: Actor, token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null
@@ -104,12 +101,10 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
   }
 }
 
-/** The slug and modification time of every public event. */
 export async function getEventSitemapEntries(_actor: Actor): Promise<{ slug: string; updatedAt: Date }[]> {
   return listEventSitemapEntries()
 }
 
-/** Which events a feed contains. */
 type FeedSpan = {
   /** Past events are included if they ended after this time. */
   endedAfter: Date
@@ -150,7 +145,6 @@ const publicColumns = {
 
 type Row = Prisma.EventGetPayload<{ select: typeof publicColumns }>
 
-/** An event with only its public fields. */
 type PublicEvent = Omit<Row, 'summaryTree'> & { summaryTree: Root }
 
 const toPublic = <R extends Row>(row: R) => ({ ...row, summaryTree: row.summaryTree as unknown as Root })
@@ -172,7 +166,6 @@ async function listPublicEvents(span: FeedSpan): Promise<PublicEvent[]> {
   return (await db().event.findMany({ ...spanQuery(span), select: publicColumns })).map(toPublic)
 }
 
-/** An event in a person's own calendar, with their RSVP if they have one. */
 type OwnEvent = PublicEvent & {
   joinUrl: string | null
   joinDetails: string
@@ -202,7 +195,6 @@ async function listPersonalCalendarEvents(personId: string, span: FeedSpan): Pro
   })
 }
 
-/** Public events, most recently changed first. */
 async function listRecentlyChangedEvents(limit: number): Promise<PublicEvent[]> {
   const rows = await db().event.findMany({
     where: { status: { not: 'draft' } },

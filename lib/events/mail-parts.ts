@@ -22,13 +22,9 @@ import {
 import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
 
-/** An RSVP with its person and event. */
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
 
-/**
- * Loads an RSVP for an email; null if it no longer exists. Also stores the event's calendar UID, so that the UID can't
- * change after it was sent.
- */
+/** Also stores the event's calendar UID, so that the UID can't change after it was sent. */
 export async function loadRsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
   const rsvp = await store.findRsvpForMail(id, to)
   if (!rsvp || rsvp.event.uid !== null) return rsvp
@@ -82,7 +78,7 @@ export async function eventCard(
   }
 }
 
-/** Loads an event's email card without the meeting link, for a recipient who has no seat. */
+/** For a recipient who has no seat, so the card has no meeting link. */
 export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'hourCycle'>): Promise<EventCard> {
   return eventCard(await tx.event.findUniqueOrThrow({ where: { id } }), site, false)
 }
@@ -90,15 +86,11 @@ export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'ho
 /** Whether the event is over. An email that was delayed, for example by an outage, is then no longer sent. */
 export const isOver = (event: { overAt: Date }): boolean => event.overAt <= new Date()
 
-/** A subject line such as "Canceled: Coffee Chat". */
 export function eventMailSubjectOf(news: string, event: { title: string }): string {
   return `${news}: ${isolateBidi(event.title)}`
 }
 
-/**
- * The footer that says why a guest gets an email. For an imported RSVP it names the source, since the guest may not
- * know this site.
- */
+/** Says why a guest gets an email. An imported RSVP names its source, since the guest may not know this site. */
 export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom
     ? importedListFooter(rsvp.importedFrom)
@@ -128,9 +120,7 @@ const guestSeatsText = (count: number) => (count === 1 ? 'one for your guest' : 
  */
 export type TopicTeaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
-/**
- * Builds extra questions for an email, with a link to answer them. `lib/wire.ts` injects the board's implementation.
- */
+/** Builds an email's questions, with a link to answer them. `lib/wire.ts` injects the board's implementation. */
 export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
 
 /**
@@ -189,10 +179,7 @@ export async function calendarInvitationMail(
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }
 }
 
-/**
- * Attaches the cancellation that removes the event from a guest's calendar. Attaches nothing if `sequence` is null,
- * which means that the guest never got a calendar invitation.
- */
+/** Attaches nothing if `sequence` is null, which means that the guest never got a calendar invitation. */
 export function withCalendarCancellation(
   mail: RenderedMail,
   rsvp: RsvpForMail,
@@ -204,7 +191,6 @@ export function withCalendarCancellation(
     : { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(rsvp, sequence, community) } }
 }
 
-/** The “See upcoming events” button, for emails about a canceled event or RSVP. */
 export const upcomingEventsButton = (): MailBlock => ({
   link: { label: 'See upcoming events', url: env().siteUrl + paths.events() },
 })

@@ -9,10 +9,7 @@ import { readVenue } from './store-venue.ts'
 /** An event as the email's recipient attends it. */
 type Attended = { id: string; mode: string; place: string | null; joinDetails: string }
 
-/**
- * Email blocks with instructions for joining online, door code, directions and map. Only for people who may see the
- * door code.
- */
+/** Instructions for joining online, door code, directions and map. Only for people who may see the door code. */
 export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<MailBlock[]> {
   const { mode, place } = event
   const details = joinDetailsOf(event)
@@ -27,10 +24,7 @@ export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<Mai
   ]
 }
 
-/**
- * Directions for an email to a guest with a seat. Guests in person also get the QR code for check-in.
- * @param link - their RSVP page, which has the same code
- */
+/** For a guest with a seat. Only those in person get the QR code. `link` is their RSVP page, with the same code. */
 export async function directionsAndQrCodeBlocks(
   { event, personId }: { event: Attended; personId: string },
   link: string,

@@ -44,10 +44,7 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
 
 type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>>
 
-/**
- * The RSVP of a personal link; null if the link is not valid. It does not expire before the event is over, even if the event
- * is moved.
- */
+/** Null if the link is not valid. It does not expire before the event is over, even if the event is moved. */
 async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
   const rsvp = token && (await findRsvpForMeetingLink(tx, token.id))
@@ -68,7 +65,6 @@ export type JoinView = {
   endsAt: string
   overAt: string
   timeZone: string
-  /** The guest's time zone, if known. */
   readerZone: string | null
   hasAddress: boolean
   /** Instructions besides the link, such as a passcode. Empty until the meeting opens. */
@@ -106,10 +102,7 @@ export async function findPersonalMeetingPath(eventId: string, personId: string)
   return seat && personalMeetingPathOf({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
 }
 
-/**
- * The actor's personal link, if they have a seat online. Null for organizers and moderators, who use the meeting's own
- * URL.
- */
+/** For someone with a seat online. Null for organizers and moderators, who use the meeting's own URL. */
 export async function getMyJoinPath(
   actor: Actor,
   event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,
@@ -135,13 +128,11 @@ export function joinUrlOf(rsvp: JoinLinkFields): string | null {
   return path && env().siteUrl + path
 }
 
-/** An RSVP with its person and event, for a personal link; null if there is none. */
 async function findRsvpForMeetingLink(tx: Tx, id: string) {
   const event = { include: { notes: { select: { status: true } } } } as const
   return tx.rsvp.findUnique({ where: { id }, include: { person: true, event } })
 }
 
-/** A person's seat at a published event that is not over; null if they have none. */
 async function findUpcomingSeatOfPerson(eventId: string, personId: string) {
   const event = { status: 'published' as const, overAt: { gt: new Date() } }
   return db().rsvp.findFirst({ where: { eventId, personId, status: 'going', event }, include: { event: true } })

@@ -37,20 +37,15 @@ export function calendarHost(): string {
   return new URL(env().siteUrl).hostname
 }
 
-/** An event's iCalendar UID: the stored one, or else one built from its id and the site's host. */
 export function uidOf(event: { id: string; uid?: string | null }): string {
   return event.uid ?? `${event.id}@${calendarHost()}`
 }
 
-/**
- * The iCalendar ORGANIZER. It has the sender's address, because email programs distrust invitations where the two
- * differ.
- */
+/** Uses the sender's address, because email programs distrust invitations whose ORGANIZER differs from it. */
 export function calendarOrganizerOf(community: string): CalendarPerson {
   return { name: community, email: senderAddressOf(env().mailFrom) }
 }
 
-/** The absolute URL of an event's page, for emails, calendars and feeds. */
 export function eventUrl(event: Pick<Event, 'slug'>): string {
   return env().siteUrl + paths.event(event.slug)
 }
@@ -77,7 +72,6 @@ export function calendarEvent(
   }
 }
 
-/** The fields that an RSVP link's token is built from. */
 export type RsvpTokenFields = {
   id: string
   event: { id: string; endsAt: Date }
@@ -85,7 +79,6 @@ export type RsvpTokenFields = {
   generation: number
 }
 
-/** The token in the links of an RSVP. */
 export function rsvpToken({ id, event, person, generation }: RsvpTokenFields): string {
   return makeToken(
     id,
@@ -145,7 +138,6 @@ export function cancellationIcsOf(
   return toICalendar({ method: 'CANCEL', attendee }, entry, calendarOrganizerOf(community))
 }
 
-/** The paragraphs of a calendar entry's description: an excerpt, and the link to the event's page. */
 export function calendarDescriptionOf(event: { slug: string; summaryTree: Root }): string[] {
   return [excerptOf(event.summaryTree, 400), `Details and topics: ${eventUrl(event)}`].filter(Boolean)
 }

@@ -16,9 +16,8 @@ export async function getTitleForEventCopy(actor: Actor, title: string): Promise
 }
 
 /**
- * One page of upcoming events, soonest first, or of past ones, latest first. Returns the last page if the page number
- * `wanted` is too high. Organizers also see drafts.
- * @param among - only events with these ids
+ * Upcoming events come soonest first, past ones latest first. Organizers also see drafts. Returns the last page if
+ * `wanted` is too high. `among` limits the list to these ids.
  */
 export async function getEventsPage(
   actor: Actor,

@@ -8,7 +8,6 @@ import { eventForSeatMode, joinLink } from './rules.ts'
 /** In ms: how long before the start of an event its meeting opens. */
 const opensEarlyMs = 15 * 60_000
 
-/** When guests can join online. */
 export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
   return new Date(startsAt.getTime() - opensEarlyMs)
 }
@@ -43,7 +42,6 @@ type Meeting = {
   overAt: Date
 }
 
-/** The meeting's URL if the guest can join now, or else the reason why not. */
 export function meetingUrlOrRefusalOf(
   rsvp: Seat,
   fullEvent: Meeting,
@@ -61,7 +59,6 @@ export function meetingUrlOrRefusalOf(
   return to === null ? { barrier: 'no-address' } : { to }
 }
 
-/** Why someone cannot join the meeting, in a sentence. */
 export const joinBarrierMessages: Readonly<Record<JoinBarrier, string>> = {
   'event-canceled': 'This event is canceled.',
   over: 'This event is over.',

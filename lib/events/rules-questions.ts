@@ -55,7 +55,6 @@ function parseQuestion(line: string): WrittenQuestion {
   return { text: line.slice(0, end), choices: [...new Set(choices.map((choice) => choice.trim()).filter(Boolean))] }
 }
 
-/** Validates the text of an event's questions. Returns an error message, or null if it is valid. */
 export function questionsErrorOf(text: string): string | null {
   const questions = parseQuestions(text)
   if (questions.length > questionSlots.length) return `Ask up to ${questionSlots.length} questions.`
@@ -69,10 +68,7 @@ export function questionsOf(event: { questions: string; questionList: unknown })
   return mergeEditedQuestions(event.questionList as Question[], event.questions)
 }
 
-/**
- * Matches edited question text to the existing questions. Reworded ones keep their former texts, and removed ones stay
- * as withdrawn, so that no answer loses its question.
- */
+/** Reworded questions keep their former texts, and removed ones stay as withdrawn, so no answer loses its question. */
 export function mergeEditedQuestions(before: readonly Question[], text: string): Question[] {
   const lines = parseQuestions(text)
   const origins = new Map<WrittenQuestion, Question>()
@@ -109,9 +105,8 @@ function wordStemsOf(text: string): string[] {
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
- * Whether an edited line is a rewording of an old question. In case of doubt it returns false, and the answers stay
- * with the old question. A yes/no question may gain or lose words but not replace them, since its answer depends on the
- * exact wording.
+ * False in case of doubt, so the answers stay with the old question. A yes/no question may gain or lose words but not
+ * replace them, since its answer depends on the exact wording.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
@@ -124,7 +119,6 @@ function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   return !isYesOrNo && old.choices.toSorted().join('|') === line.choices.toSorted().join('|')
 }
 
-/** Whether a question has or had this wording. */
 export function hasWording({ text, formerTexts }: Question, wording: string | undefined): boolean {
   return [text, ...formerTexts].some((one) => one === wording)
 }
@@ -172,7 +166,6 @@ export function checkRsvpAnswers(
 const invalidAnswer = (slot: number, message: string) =>
   fail('invalid', 'invalid', message, { fields: { [`answer${slot}`]: [message] } })
 
-/** The fields that a form would send with these answers filled in. */
 export function answersToFormFields(questions: readonly Question[], answers: readonly Answer[]): AnswerFields {
   const asked = questions.filter(({ withdrawn }) => !withdrawn)
   return Object.fromEntries(

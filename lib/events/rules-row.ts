@@ -13,7 +13,6 @@ import {
 } from './schema-settings.ts'
 import type { EventRow } from './store.ts'
 
-/** A validation error for one field of a form. */
 export const wrongField = (field: string, message: string): { ok: false; failure: Failure } =>
   fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
 
@@ -48,10 +47,7 @@ export function startAndEndInstantsOf(event: LocalTimes): { startsAt: Date; ends
 /** The mode of an event or series, and the settings that a form or API request included. */
 type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSettings[Name] | undefined }
 
-/**
- * The settings that keep their saved value if an edit omits them. An omitted `place`, `joinUrl` or `capacity` is
- * cleared instead, as it has been since the first release.
- */
+/** These keep their saved value if an edit omits them. The other three are cleared, as since the first release. */
 type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
 
 /** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
@@ -89,7 +85,6 @@ export function toEventRow(
 
 const timeColumns = ['date', 'startTime', 'endTime', 'timeZone', 'startsAt', 'endsAt'] as const
 
-/** The columns of a saved event that an edit replaces. */
 export function eventRowOf(event: Event): EventRow {
   const row = pick(event, ['title', 'summary', 'summaryTree', 'mode', 'links', ...timeColumns, ...settingNames])
   // Prisma does not know the types of the JSON columns and of `mode`.

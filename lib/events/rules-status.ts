@@ -33,7 +33,6 @@ export function isPostponed(before: { startsAt: Date; endsAt: Date }, after: { s
 
 const invalidDate = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
 
-/** Whether an event can be canceled or restored. */
 export function checkMayCancelOrRestore(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft') return fail('conflict', 'event-draft', 'This is a draft, so no one has RSVP’d.')
   if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')

@@ -12,7 +12,6 @@ export function splitTitleAtNumber(title: string): SplitTitle | null {
   return before !== undefined && number !== undefined && after !== undefined ? { before, number, after } : null
 }
 
-/** The numbers of all titles that have the same text before their number as this one. */
 export function numbersWithSamePrefix({ before }: SplitTitle, titles: readonly string[]): number[] {
   return titles.flatMap((title) => {
     const found = splitTitleAtNumber(title)
@@ -40,10 +39,7 @@ export function titleWithNumber({ before, number, after }: SplitTitle, next: num
   return `${before}${String(next).padStart(number.startsWith('0') ? number.length : 1, '0')}${after}`
 }
 
-/**
- * The title for a copy of an event: "Chat #04" becomes "Chat #05", or the next number that is free. A title without such a
- * number stays the same.
- */
+/** "Chat #04" becomes "Chat #05", or the next free number. A title without such a number stays the same. */
 export function titleWithNextFreeNumber(title: string, titles: readonly string[]): string {
   const own = editionNumberOf(title, titles)
   if (!own) return title

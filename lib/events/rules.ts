@@ -8,19 +8,16 @@ export function noSuchEvent(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-event', 'We can’t find that event.')
 }
 
-/** The refusal for a mailed link that is wrong or revoked. */
 export function invalidLinkError(): ReturnType<typeof fail> {
   return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
 }
 
-/** The refusal for a series that does not exist. */
 export function noSuchSeries(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-series', 'We can’t find that series.')
 }
 
 type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
-/** Whether the event takes RSVPs. */
 export function checkEventAcceptsRsvps(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
@@ -33,7 +30,6 @@ export function rsvpDeadline({ startsAt, rsvpHours }: { startsAt: Date; rsvpHour
   return rsvpHours === null ? null : new Date(startsAt.getTime() - rsvpHours * 3_600_000)
 }
 
-/** The error for an RSVP after the event's RSVP deadline. */
 export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', 'RSVPs are closed.')
 
 /** Checks that a new RSVP or an added plus-one comes before the RSVP deadline. */
@@ -42,7 +38,6 @@ export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | n
   return deadline === null || at < deadline ? ok(null) : rsvpsClosed()
 }
 
-/** Whether a guest can bring this many people along. */
 export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Result<null> {
   if (plusOnes <= event.plusOnes) return ok(null)
   const most = formatCount(event.plusOnes, 'person', 'people')
@@ -50,23 +45,16 @@ export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Re
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }
 
-/**
- * How often per hour a person can RSVP again after canceling. Each time sends an email, maybe to someone else’s
- * address.
- */
+/** Limits RSVPing again after canceling, since each time sends an email, maybe to someone else’s address. */
 const maxRejoinsPerHour = 6
 
-/**
- * Whether a person can RSVP again after a cancellation.
- * @param cancellations - cancellation emails to them in the last hour
- */
+/** `cancellations` is the number of cancellation emails to the person in the last hour. */
 export function checkMayRsvpAgain(cancellations: number): Result<null> {
   if (cancellations < maxRejoinsPerHour) return ok(null)
   const message = 'You’ve changed your RSVP too many times this hour. Try again later.'
   return fail('limited', 'too-many-changes', message, { retryAfter: 3_600 })
 }
 
-/** The link that guests join with; null for events in person. */
 export function joinLink(event: { mode: string; joinUrl: string | null }): string | null {
   return event.mode === 'in-person' ? null : event.joinUrl
 }
@@ -76,10 +64,7 @@ export function joinDetailsOf(event: { mode: string; joinDetails: string }): str
   return event.mode === 'in-person' ? '' : event.joinDetails
 }
 
-/**
- * The event as one guest attends it. With separate seats, a guest in person gets no link to join, and a guest online
- * gets no place.
- */
+/** With separate seats, a guest in person gets no link to join, and a guest online gets no place. */
 export function eventForSeatMode<E extends { mode: string; place: string | null; separateSeats: boolean }>(
   event: E & { joinUrl?: string | null; joinDetails?: string },
   mode: string | null,
@@ -105,10 +90,7 @@ export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, 
   return now < link.expiresAt || now < rsvpLinkExpiry(event.endsAt)
 }
 
-/**
- * The iCalendar SEQUENCE of the next message to a guest. Calendars ignore a message unless its number is higher than
- * the last one (rule 8).
- */
+/** Calendars ignore a message unless its iCalendar SEQUENCE is higher than the last one (rule 8). */
 export function nextCalendarSequence(own: number, event: number): number {
   return Math.max(own + 1, event)
 }
@@ -121,10 +103,7 @@ export function nextCalendarSequenceIfInvited(
   return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextCalendarSequence(rsvp.sequence, event)
 }
 
-/**
- * Whether confirming an RSVP also signs the visitor in. It does only on the first confirmation, within a day of the
- * request, if the person has no privileged role and the visitor isn't signed in already.
- */
+/** Only on the first confirmation, within a day of the request, and without a privileged role or a session. */
 export function shouldSignInOnRsvpConfirm(given: {
   first: boolean
   requestedAt: Date
@@ -136,10 +115,7 @@ export function shouldSignInOnRsvpConfirm(given: {
   return given.first && fresh && !given.hasRole && !given.hasSession
 }
 
-/**
- * Whether a visitor with an RSVP link may also change the person’s name and propose topics for them. Emails get
- * forwarded, so people with a role or an account of their own must be signed in for this.
- */
+/** Emails get forwarded, so people with a role or an account must sign in to change their name or propose topics. */
 export function mayLinkActForGuest(given: {
   hasRole: boolean
   hasSignedIn: boolean

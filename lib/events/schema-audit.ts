@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import type { AuditAction, AuditActions } from '#lib/auth/audit'
 
-/** The filters of the audit log. */
 export const auditSubjects = [
   'event',
   'series',

@@ -25,7 +25,6 @@ export const thanksWindowMs = 30 * dayMs
 /** How many guests and requesters still wait for the notes email. `isQueued` is true if it is already scheduled. */
 export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
 
-/** What the token in a thank-you email is signed for: one guest’s feedback on one event. */
 export function feedbackTokenScope(guest: { eventId: string; email: string }): TokenScope {
   return { purpose: 'feedback', subject: `${guest.eventId} ${guest.email}`, generation: 0 }
 }

@@ -32,7 +32,6 @@ export const eventEditBody = z.preprocess(
   z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
 )
 
-/** The API's body to publish, unpublish, cancel, restore or delete an event. */
 export const eventStatusBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('publish') }),
   z.object({ action: z.literal('unpublish') }),
@@ -42,7 +41,6 @@ export const eventStatusBody = z.discriminatedUnion('action', [
 ])
 export type EventStatusAction = z.output<typeof eventStatusBody>
 
-/** The API's body to add, approve, seat or remove a guest. */
 export const guestActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('add'), name: label('The name', 60), email: emailAddress, ...seatChoiceFields }),
   z.object({ action: z.literal('approve'), personId: id }),

@@ -23,16 +23,13 @@ export function placeName({ mode, place }: { mode: EventMode; place: string | nu
   return formatShortPlace({ mode, place: place?.split(', ')[0] ?? null })
 }
 
-/** Splits a place label into the place's name, the separator after it, and the rest. */
 export function splitPlaceLabel(label: string, place: string | null): [name: string, joint: string, rest: string] {
   const name = place?.split(', ')[0] ?? 'Online'
   const [, joint, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
   return joint && rest ? [name, joint, rest] : [label, '', '']
 }
 
-/**
- * An event's place, in words. It omits "We’ll email you the link" if the link is shown, or the viewer's RSVP has ended.
- */
+/** Omits "We’ll email you the link" if the link is shown, or the viewer's RSVP has ended. */
 export function placeLabelForViewer(
   event: { mode: EventMode; place: string | null; status: string },
   past: boolean,

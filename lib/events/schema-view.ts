@@ -6,10 +6,7 @@ const count = z.int().min(0)
 
 const pool = z.strictObject({ capacity: count.nullable(), going: count, waiting: count, offered: count })
 
-/**
- * The schema from which the type `EventView` is inferred. Browser code imports only the type, to keep Zod out of its
- * bundle.
- */
+/** Browser code imports only the inferred type `EventView`, to keep Zod out of its bundle. */
 export const eventView = z.strictObject({
   id: z.uuid(),
   slug: z.string(),

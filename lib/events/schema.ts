@@ -39,13 +39,11 @@ export const answers = {
   ...{ question1: question, question2: question, question3: question, question4: question, question5: question },
 }
 
-/** The fields for how a guest attends, and how many people they bring. */
 export const seatChoiceFields = {
   mode: optional(seatMode).describe('Ignored unless the event has separate seats. Defaults to in person.'),
   plusOnes: optional(plusOnes).describe('How many people the guest brings, up to the event’s limit.'),
 }
 
-/** An RSVP with an email address, from a form or as JSON. */
 export const rsvpBody = z.object({
   name: label('Your name', 60),
   email: emailAddress,
@@ -55,7 +53,6 @@ export const rsvpBody = z.object({
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
 })
 
-/** The body of a guest's request to be emailed their RSVP link again. */
 export const resendLinkBody = z.object({ email: emailAddress })
 
 /** What a visitor can do with an RSVP link. */
@@ -110,7 +107,6 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
 ])
 export type RsvpAction = z.output<typeof rsvpActionBody>
 
-/** A time of day from a form, such as 18:00. */
 export const timeOfDay = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
 
 /** The maximum length of an event's links field, which also limits each label. */
@@ -135,7 +131,6 @@ const linkLines = prose('The links', maxLinksLength).transform((text, context) =
   })
 })
 
-/** The fields of an event's form. */
 export const eventFields = z.object({
   title: label('The title', 120),
   summary: prose('The summary', 4000).default(''),
@@ -162,7 +157,6 @@ export function withoutUnusedFields(typed: unknown): unknown {
   return 'separateSeats' in typed && typed.separateSeats === 'no' ? { ...typed, onlineSeats: undefined } : typed
 }
 
-/** Whether the event has a place, if it needs one. */
 export const hasPlace = (event: { mode: EventMode; place?: string | undefined }): boolean =>
   event.mode === 'online' || Boolean(event.place)
 export const placeMissing = { path: ['place'], error: 'Tell people where to go.' }
@@ -171,9 +165,7 @@ export const placeMissing = { path: ['place'], error: 'Tell people where to go.'
 export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
 export type EventInput = z.output<typeof eventBody>
 
-/**
- * An event's fields with time and place optional, as for a past event. `checkHasTimeAndPlace` requires them for upcoming ones.
- */
+/** Time and place are optional, as for a past event. `checkHasTimeAndPlace` requires them for upcoming ones. */
 export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOfDay), endTime: optional(timeOfDay) }
 
 /** Whether an event has both a start and an end, or neither. */

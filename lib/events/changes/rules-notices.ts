@@ -19,13 +19,9 @@ export type NotifiedFields = {
   timeZone: string
 }
 
-/**
- * A change that guests are emailed about. `title`, `link` and `details` go only to guests with a seat, who have the
- * event in their calendar.
- */
+/** `title`, `link` and `details` are emailed only to guests with a seat, who have the event in their calendar. */
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
-/** Lists the changes between two versions of an event that guests are emailed about. */
 export function notifiableChangesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {
   const changed: Record<EventChange, boolean> = {
     title: before.title !== after.title,
@@ -64,7 +60,6 @@ export function changeNoticeFor(
   return changes.length > 0 || choice ? { ...valuesBeforeEdit(was, is), link: changes.includes('link'), choice } : null
 }
 
-/** The event's values before an edit, which the email about the edit compares with the current ones. */
 export function valuesBeforeEdit(event: NotifiedFields, after: NotifiedFields): EventBefore {
   const { title, mode, startsAt, endsAt, timeZone, place } = event
   const changes = notifiableChangesOf(event, after)
@@ -102,10 +97,7 @@ function placeChangeText(before: EventBefore, current: CurrentEvent): string {
   return before.place ? newAndOld(place, isolateBidi(before.place)) : place
 }
 
-/**
- * Describes the changes that affect one recipient.
- * @param maySeeJoinLink - whether the recipient may see the meeting link, as guests with a seat may
- */
+/** The changes that affect one recipient. `maySeeJoinLink` is true for those with a seat, for example. */
 function changeTextsOf(
   before: EventBefore,
   current: CurrentEvent,

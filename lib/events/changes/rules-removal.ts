@@ -8,10 +8,7 @@ export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'de
 /** Something that can block an event's removal. `text` and `settings` are those set on the event, not on its series. */
 type Blocker = Dependency | 'guests' | 'text' | 'settings'
 
-/**
- * What blocks each kind of removal. An event's own text is deleted only if an organizer deletes that draft, after a
- * warning.
- */
+/** An event's own text is deleted only if an organizer deletes that draft, after a warning. */
 const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
   unpublish: ['guests', 'invitations'],
   skip: ['invitations', 'writing', 'people'],
@@ -38,11 +35,9 @@ const blockerMessages: Record<Blocker, { published: string; draft?: string }> = 
   settings: { published: 'This event has settings of its own.' },
 }
 
-/** Whether a removal deletes the event. */
 export const isDeletion = (removal: Removal | undefined): boolean =>
   removal !== undefined && removal !== 'unpublish' && removal !== 'skip'
 
-/** Whether anything that depends on the event (invitations, topics, people) blocks this removal. */
 export const isRemovalBlocked = (removal: Removal, ties: readonly Dependency[]): boolean =>
   ties.some((tie) => blockersByRemoval[removal].includes(tie))
 
@@ -57,7 +52,6 @@ export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   ]
 }
 
-/** The error that refuses this removal of the event, or null if nothing blocks it. */
 export function removalRefusalOf(
   removal: Removal,
   event: EventVersion,

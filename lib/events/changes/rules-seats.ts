@@ -27,9 +27,7 @@ export type SeatChanges = {
   excess: number
 }
 
-/**
- * A guest's attendance mode after a change. If an online event gets separate seats, guests who never chose stay online.
- */
+/** If an online event gets separate seats, guests who never chose a mode stay online. */
 export function seatModeAfterChange(before: EventVersion, after: EventVersion, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }
@@ -37,7 +35,6 @@ export function seatModeAfterChange(before: EventVersion, after: EventVersion, m
 const idsOf = (rsvps: readonly { id: string }[]) => rsvps.map(({ id }) => id)
 const partySizeOf = ({ plusOnes }: Guest) => 1 + plusOnes
 
-/** Computes which guests lose, keep or get a seat or a seat offer when an event changes. */
 export function seatChangesOf(
   before: EventVersion,
   after: EventVersion,
@@ -53,7 +50,6 @@ export function seatChangesOf(
     : { all: { capacity: after.capacity, taken: walkIns } }
   const seatsIn = (pool: Pool) => pools[pool] ?? { capacity: 0, taken: 0 }
   const wanted = (guest: Guest) => seatPoolOf(after, guest.wantedMode ?? guest.mode)
-  /** Takes the seats that a guest needs, if there are enough. */
   const tryTakeSeats = (guest: Guest): boolean => {
     const seats = seatsIn(wanted(guest))
     if (seats.capacity !== null && seats.taken + partySizeOf(guest) > seats.capacity) return false

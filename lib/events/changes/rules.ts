@@ -19,10 +19,7 @@ import { eventSpecificTextLabelsOf, isDeletion, type Removal, removalRefusalOf }
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
-/**
- * A change to one event: new fields, a new status, or both. `removal` unpublishes or deletes it, if nothing blocks
- * that.
- */
+/** New fields, a new status, or both. `removal` unpublishes or deletes the event, if nothing blocks that. */
 export type Change = {
   event: Event
   row?: EventRow
@@ -46,9 +43,7 @@ export type Consequences = {
   refusal: Failure | null
   /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
   deletion: { ownText: string[] } | null
-  /**
-   * RSVPs to delete when a series date is skipped: those of regulars who weren't emailed yet. Restoring recreates them.
-   */
+  /** When a series date is skipped: the RSVPs of regulars who weren't emailed yet. Restoring recreates them. */
   rsvpsToDelete: string[]
   changes: EventChange[]
   notices: Notice[]
@@ -63,7 +58,6 @@ export type Consequences = {
   reminders: Reminder[]
   /** Scheduled messages that become drafts, since they may say "See you tomorrow". */
   stoppedMessages: ChangeContext['messages']
-  /** The new time of the thank-you email. */
   thanksAt: Date | null
   /**
    * Set if the new place lacks the old one's directions, door code and photo. They are copied only if the organizer

@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { optional, optionalBoolean, prose } from '#lib/text'
 
-/** The organizer's choice of who is emailed about a change. */
 export const emailChoices = {
   emailGuests: optionalBoolean.describe(
     'Whether to email the guests. Defaults to true. People who get or lose a seat are always emailed.',

@@ -6,18 +6,13 @@ import type { Dependency, Invitee } from './rules-context.ts'
 const messagesToSubscribers = (eventId: Prisma.Sql) =>
   Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
 
-/**
- * SQL for the unconfirmed RSVP requests of imported guests. The email that asked them (`m`) counts as an invitation.
- */
+/** SQL for imported guests' unconfirmed RSVP requests. The email that asked them (`m`) counts as an invitation. */
 const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
   "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
 
-/**
- * The kinds of records that depend on each event, by event id. Joining the board doesn't count, nor does the automatic
- * RSVP of a series regular who wasn't emailed yet.
- */
+/** By event id. Joining the board doesn't count, nor does the automatic RSVP of a regular who wasn't emailed yet. */
 export async function readDependentRecordKinds(
   tx: Tx,
   eventIds: readonly string[],
@@ -45,9 +40,8 @@ export async function readDependentRecordKinds(
 }
 
 /**
- * The people who were invited to an event and have not answered, except unsubscribed and blocked ones. Someone who was
- * invited both as a subscriber and as an imported guest is listed as a subscriber.
- * @param only - limits the result to this email address
+ * Leaves out unsubscribed and blocked people. Someone who was invited both as a subscriber and as an imported guest is
+ * listed as a subscriber. `only` limits the result to one email address.
  */
 export async function listUnansweredInvitees(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
   const event = Prisma.sql`${eventId}::uuid`

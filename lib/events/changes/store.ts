@@ -17,7 +17,6 @@ async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]
   return [...moderators, ...(await listRoleRecipients(tx, eventId))]
 }
 
-/** Loads the guests, roles, messages and other data needed to compute the consequences of a change to an event. */
 export async function readChangeContext(tx: Tx, { event, row, removal }: Change, now: Date): Promise<ChangeContext> {
   const eventId = event.id
   const { startsAt, endsAt } = row ?? event
@@ -73,7 +72,6 @@ export async function saveChange(tx: Tx, { event, row }: Change, after: EventVer
   await notify(tx, 'quorum_board', id)
 }
 
-/** Deletes an event and all its data. */
 export async function deleteEvent(tx: Tx, eventId: string): Promise<void> {
   await tx.event.deleteMany({ where: { id: eventId } })
   await notify(tx, 'quorum_board', eventId)
@@ -84,7 +82,6 @@ export async function deleteRsvpsSilently(tx: Tx, ids: readonly string[]): Promi
   await tx.rsvp.deleteMany({ where: { id: { in: [...ids] } } })
 }
 
-/** Puts RSVPs at the end of the waitlist, in this order. */
 export async function moveToWaitlistEnd(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Rsvp" r SET "status" = 'waitlisted', "queuedAt" = ${now}::timestamptz + n.place * interval '1 microsecond'

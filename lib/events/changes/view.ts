@@ -5,7 +5,6 @@ import { formatCount, joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
 
-/** What an organizer confirms before a change is saved. */
 export type Confirmation = {
   /** The changes, worded as in the email to guests. */
   changes: string[]
@@ -79,7 +78,6 @@ function describeSeatChanges(plans: readonly Consequences[]): string[] {
   ]
 }
 
-/** Describes the consequences of changes to one or more events, for the organizer to confirm. */
 export function describeChangesToConfirm(plans: readonly Consequences[], hourCycle: HourCycle): Confirmation {
   const first = plans.find(({ changes }) => changes.length > 0)
   const words =

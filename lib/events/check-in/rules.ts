@@ -12,7 +12,6 @@ export function walkInsOpenAt({ status, startsAt }: { status: string; startsAt: 
   return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
 }
 
-/** Checks that the event is published, and close enough to its start to seat people at check-in. */
 export function checkWalkInsOpen(event: { status: string; startsAt: Date }, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   const opensAt = walkInsOpenAt(event)
@@ -25,10 +24,7 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isEndedByOrganizer(state)
 }
 
-/**
- * The error for a guest who may not be checked in. Only organizers get the reason, since a host could type any email
- * address to learn about its owner.
- */
+/** Only organizers get the reason, since a host could type any email address to learn about its owner. */
 export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'
@@ -36,9 +32,7 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
   return fail('forbidden', 'removed', message)
 }
 
-/**
- * Whether a text contains every search word, ignoring accents, apostrophes, hyphens and spaces: "obrien" finds O’Brien.
- */
+/** Every word must match. Accents, apostrophes, hyphens and spaces are ignored: "obrien" finds O’Brien. */
 export function matchesSearch(text: string, typed: string): boolean {
   // Unicode counts the apostrophes in names like Kaʻiulani as letters.
   const wordsOf = (any: string) => normalizeSearchText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
@@ -46,7 +40,6 @@ export function matchesSearch(text: string, typed: string): boolean {
   return wordsOf(typed).every((word) => letters.includes(word))
 }
 
-/** Whether two names have a word in common, as "Ana" and "Ana Ruiz" do. */
 export function haveCommonNamePart(one: string, other: string): boolean {
   const words = normalizeSearchText(one).split(' ')
   return normalizeSearchText(other)

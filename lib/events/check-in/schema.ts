@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { emailAddress, id, label, optional } from '#lib/text'
 
-/** Checks a guest in, or undoes that. `came` is a boolean in JSON, and text in a form. */
+/** `came` is a boolean in JSON, and text in a form. */
 export const checkInBody = z.object({
   personId: id,
   came: z.union([z.boolean(), z.stringbool()], 'Say whether the guest is here.'),
@@ -10,7 +10,6 @@ export const checkInBody = z.object({
 /** The check-in form. `id` is the event's id. */
 export const checkInForm = checkInBody.extend({ id })
 
-/** A guest who came without an RSVP. */
 export const walkInBody = z.object({
   id: id.describe('An id made by the client, so that a retry adds no second guest.'),
   name: label('The name', 60),

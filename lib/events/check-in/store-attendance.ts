@@ -5,10 +5,7 @@ import { walkIns } from './store-walk-ins.ts'
 // The definition of attendance for all counts, lists and email audiences. It has three sources: check-ins, personal
 // links to the online meeting, and the board. The sources overlap, and people are never matched by name.
 
-/**
- * SQL: whether participant `a` took part on the board and wasn't removed by a moderator. One who deleted their data (no
- * person, empty name) still counts.
- */
+/** SQL: whether participant `a` took part and no moderator removed them. One who deleted their data still counts. */
 const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')`
 
 /**
@@ -29,10 +26,7 @@ export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownV
 export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" w WHERE w."eventId" = e."id")
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`
 
-/**
- * SQL: whether row `v` of `knownVisits` adds to the attendance of event `e`. If the event has check-ins, people without
- * an RSVP don't, because they are already counted as walk-ins.
- */
+/** SQL for visit `v` at event `e`. With check-ins, people without an RSVP are already counted as walk-ins. */
 export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
@@ -65,9 +59,7 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
 const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
   THEN greatest(${knownAttendeeCount}, ${attendanceByCheckInOrLink}, ${boardAttendance})::int END`
 
-/**
- * SQL: the attendance of event `e`; null if it is not over or wasn't counted. A number in published notes overrides it.
- */
+/** SQL for event `e`; null if it is not over or wasn't counted. A number in published notes overrides the count. */
 export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
 
@@ -82,7 +74,6 @@ export async function countAttendance(tx: Tx, eventId: string): Promise<number |
   return row?.came ?? null
 }
 
-/** Whether the guest with this RSVP is known to have come. */
 export async function hasAttended(tx: Tx, rsvpId: string): Promise<boolean> {
   return (
     (await tx.$queryRaw<unknown[]>`SELECT 1 FROM "Rsvp" r WHERE r."id" = ${rsvpId}::uuid AND ${guestAttended}`).length >

@@ -44,10 +44,7 @@ export async function seatAtCheckIn(tx: Tx, { eventId, personId }: Key): Promise
      WHERE "eventId" = ${eventId}::uuid AND "personId" = ${personId}::uuid AND "status" <> 'going'`
 }
 
-/**
- * Removes someone who came without an RSVP.
- * @param personId - the id of the person, or of the row in `WalkIn` if they gave no email address
- */
+/** `personId` is the id of the person, or of the row in `WalkIn` if they gave no email address. */
 export async function removeWalkIn(tx: Tx, { eventId, personId }: Key): Promise<boolean> {
   const unnamed = await tx.walkIn.deleteMany({ where: { id: personId, eventId } })
   const known = await tx.rsvp.deleteMany({ where: { eventId, personId, status: 'going', seatedFrom: 'none' } })

@@ -22,9 +22,8 @@ export async function listCheckInGuests(eventId: string, viewer: Actor): Promise
 }
 
 /**
- * Sets or clears a guest's check-in time. A second check-in keeps the first time. Returns null if there is no such
- * RSVP.
- * @param online - whether the guest joined the online meeting by their personal link
+ * A second check-in keeps the first time. Returns null if there is no such RSVP. `online` means that the guest joined
+ * the online meeting by their personal link.
  */
 export async function setCheckIn(
   tx: Tx,

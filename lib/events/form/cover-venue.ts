@@ -14,7 +14,6 @@ import { coverVersion, type PictureView } from '#lib/site/pictures/rules'
 import { hasPicture } from '#lib/site/pictures/store'
 import type { CoverAndVenue } from './schema.ts'
 
-/** The saved cover and venue photo for an event's form, and the initial values of their fields. */
 export type SavedCoverAndVenue = {
   cover: PictureView | null
   /** The generated cover; null for a series, whose events each have their own. */

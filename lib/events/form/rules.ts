@@ -6,7 +6,6 @@ type Values = Readonly<Record<string, string>>
 
 const yesOrNo = ['Yes', 'No']
 
-/** An event's questions as the rows of its form. */
 export function questionRows(questions: string): Values {
   return Object.fromEntries(
     parseQuestions(questions).flatMap(({ text, choices, required }, at) => {

@@ -8,7 +8,6 @@ const badSeed = 'Shuffle the cover again.'
 const { directions, doorCode } = venueBody.shape
 const texts = { coverAlt: optional(altText), photoAlt: optional(altText), directions, doorCode }
 
-/** The cover and venue fields of the form for an event or a series. */
 export const coverAndVenueBody = z.object({
   ...texts,
   /** Pictures that were uploaded with the form. */
@@ -18,9 +17,7 @@ export const coverAndVenueBody = z.object({
   coverSeed: optional(z.coerce.number(badSeed).int(badSeed).min(1, badSeed).max(largestSeed, badSeed)),
   coverRemoved: optionalBoolean,
   photoRemoved: optionalBoolean,
-  /**
-   * The values when the form was opened. Only changed ones are saved, so a door code is never copied to a new place automatically.
-   */
+  /** The form's initial values. Only changes are saved, so a door code never moves to a new place by itself. */
   coverAltWas: texts.coverAlt,
   photoAltWas: texts.photoAlt,
   directionsWas: directions,

@@ -16,7 +16,6 @@ import { lockOrCreatePersonByEmail, lockPerson } from '#lib/people/store'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
 
-/** Someone on the guest list, with their RSVP after a change. */
 export type ChangedGuest = { personId: string; status: RsvpStatus; state: RsvpState }
 
 type LockedGuest = { seats: LockedSeats; person: Person; rsvp: Rsvp; state: RsvpState }
@@ -86,10 +85,7 @@ export async function addGuest(
   })
 }
 
-/**
- * Approves an RSVP and emails the guest. They get a seat, or a place on the waitlist if the event is full. Does nothing
- * if the RSVP isn't awaiting approval.
- */
+/** Emails the guest, who gets a seat or joins the waitlist. Does nothing if the RSVP isn't awaiting approval. */
 export async function approveGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withLockedGuest(actor, eventId, personId, async (tx, { seats, state }) => {
     if (state !== 'to-approve') return ok(null)
@@ -121,10 +117,7 @@ export async function approveGuests(
   return ok(guests)
 }
 
-/**
- * Gives a free seat to someone on the waitlist, and emails them. Meant for the last 2 hours before the event, when the
- * waitlist no longer advances automatically. Idempotent.
- */
+/** Gives a waiting guest a free seat and emails them. For the last 2 hours, when the waitlist stops. Idempotent. */
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withLockedGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
     if (!isOnWaitlist(state)) return ok(null)

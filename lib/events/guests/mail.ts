@@ -10,7 +10,6 @@ import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 
-/** The button with which an imported guest confirms their RSVP request. */
 export function confirmRequestButton(event: Event, { id, email }: { id: string; email: string }): { link: MailLink } {
   return { link: { label: 'Review and confirm', url: manageRsvpUrl({ id, event, person: { email }, generation: 0 }) } }
 }

@@ -17,10 +17,7 @@ export async function listLocalStartTimes(
   )
 }
 
-/**
- * Counts the guests of each event by time zone, with or without a seat. A zone in a person's settings overrides their
- * browser's.
- */
+/** Includes guests without a seat. A zone in a person's settings overrides their browser's. */
 async function countGuestsByTimeZone(eventIds: readonly string[]): Promise<ReadonlyMap<string, ZoneCount[]>> {
   const rows = await db().$queryRaw<(ZoneCount & { id: string })[]>`
     SELECT r."eventId" AS "id", coalesce(p."timeZone", r."timeZone") AS "timeZone", count(*)::int AS "guests"

@@ -14,9 +14,7 @@ import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
-/**
- * One page of an event's guest list, for organizers. Moderators of a published event get it without email addresses.
- */
+/** For organizers. Moderators of a published event get the list without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
   const event = await checkMaySeeGuests(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event
@@ -41,7 +39,6 @@ export async function getGuestsToApprove(actor: Actor, eventId: string): Promise
   return (await checkMaySeeGuests(actor, eventId)).ok ? store.listGuestsToApprove(eventId, actor) : []
 }
 
-/** The guest whom an organizer is about to remove or decline; null if there is none. */
 export async function getRemovableGuest(
   actor: Actor,
   eventId: string,
@@ -52,9 +49,7 @@ export async function getRemovableGuest(
   return isActiveRsvp(guest?.state) ? guest : null
 }
 
-/**
- * Returns an event with its moderators. Fails unless the actor is an organizer, or moderates it and it is published.
- */
+/** Fails unless the actor is an organizer, or moderates the event and it is published. */
 export async function checkMaySeeGuests(
   actor: Actor,
   id: string,

@@ -2,7 +2,6 @@ import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type Hour
 import { dayOf } from '#lib/dates'
 import { formatCount } from '#lib/wording'
 
-/** How many guests of an event are in a time zone. */
 export type ZoneCount = { timeZone: string; guests: number }
 
 /** The maximum number of time zones that `describeLocalStart` lists by name. */

@@ -17,7 +17,6 @@ export type GuestState = RsvpState | 'unconfirmed'
 /** The stored status, which is coarser than `RsvpState`. The API returns both. */
 export type RsvpStatus = 'going' | 'waitlisted' | 'cancelled'
 
-/** The columns of an RSVP that decide its state. */
 export type StateColumns = {
   status: RsvpStatus
   awaitsApproval: boolean
@@ -52,7 +51,6 @@ export function isActiveRsvp(state: GuestState | undefined): boolean {
   return state !== undefined && (state === 'going' || state === 'to-approve' || isOnWaitlist(state))
 }
 
-/** Whether an organizer ended the guest's RSVP. */
 export function isEndedByOrganizer(state: GuestState): boolean {
   return state === 'declined' || state === 'removed' || state === 'blocked'
 }

@@ -3,10 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { maySeeEmailAddresses } from '#lib/events/policy'
 
-/**
- * SQL for the people who agreed to be named on an event's page. The consent is stored on the RSVP and on each role,
- * since moderators need no RSVP.
- */
+/** The consent to be named on an event's page is stored on the RSVP and on each role, as moderators need no RSVP. */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
   UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"
@@ -15,10 +12,7 @@ export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
 /** Whether the site may show the name of the person `p`: they have one, and no organizer hid it or blocked them. */
 export const isNameVisible = Prisma.sql`NOT p."nameHidden" AND p."removedAt" IS NULL AND p."name" <> ''`
 
-/**
- * The names of seated guests who agreed to be named, oldest RSVP first. Empty unless the event is published and not
- * over.
- */
+/** Seated guests who agreed to be named, oldest RSVP first. Empty unless the event is published and not over. */
 export async function listPublicGuestNames(eventId: string, limit: number): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     SELECT p."name" FROM ${agreedToBeNamed(eventId)} n
@@ -29,7 +23,6 @@ export async function listPublicGuestNames(eventId: string, limit: number): Prom
   return found.map(({ name }) => name)
 }
 
-/** Whether a person agreed to have their name shown on the event's page. */
 export async function hasAgreedToBeNamed(eventId: string, personId: string): Promise<boolean> {
   const found = await db().$queryRaw<unknown[]>`
     SELECT 1 FROM ${agreedToBeNamed(eventId)} n WHERE n."personId" = ${personId}::uuid`

@@ -25,7 +25,6 @@ export function onWaitlistSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND NOT ${alias}."awaitsApproval")`)
 }
 
-/** In SQL: whether the state of an RSVP is `to-approve`. */
 export function awaitsApprovalSql(alias: Alias): Prisma.Sql {
   return Prisma.raw(`(${alias}."status" = 'waitlisted' AND ${alias}."awaitsApproval")`)
 }

@@ -2,7 +2,6 @@ import type { Answer } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { RsvpState, RsvpStatus } from './rules.ts'
 
-/** The label of each RSVP state in lists. */
 export const guestStateLabels: Readonly<Record<RsvpState, string>> = {
   going: 'Going',
   offered: 'Seat offered',
@@ -29,9 +28,7 @@ export const guestListFilters = [
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
 export type GuestListFilter = (typeof guestListFilters)[number]
 
-/**
- * The guest list's sort orders. `order`: seated guests, then the waitlist, then cancellations. `latest`: newest first.
- */
+/** `order`: seated guests, then the waitlist, then cancellations. `latest`: newest first. */
 export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]
 
@@ -59,7 +56,6 @@ export type ManagedGuest = {
   /** How the guest attends (in person or online) if seats are separate. `wanted` is the mode they wait to switch to. */
   mode: SeatMode | null
   wanted: SeatMode | null
-  /** How many people they bring along. */
   plusOnes: number
   answers: Answer[]
   /** The guest's topics that are held back until the RSVP is approved. Empty under the Chatham House Rule. */
@@ -76,7 +72,6 @@ export type GuestsPage = {
   guests: ManagedGuest[]
   page: number
   pages: number
-  /** The number of search results. */
   found: number
   /** Whether no one matches the search, so that the list has people with similar names instead. */
   similar: boolean

@@ -42,10 +42,7 @@ function isRepeatedSendRequest(
   )
 }
 
-/**
- * Saves a message to guests. Depending on `intent`, also sends a test to the organizer, or sends it to its audience. A
- * second press of Send changes nothing.
- */
+/** `intent` says whether to only save, send a test to the organizer, or send. A second Send changes nothing. */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
   const { id, eventId, revision, subject, intent } = input
@@ -95,7 +92,6 @@ function recordMessageInAuditLog(
     : recordAuditEntry(tx, actor, { act: `news-${what}`, subject: 'site' })
 }
 
-/** When to send a message: now, or at the time in the form. */
 function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): Result<Date> {
   if (!date && !time) return ok(now)
   if (!date || !time) return wrongField(date ? 'time' : 'date', 'Enter both a date and a time, or leave both blank.')
@@ -121,7 +117,6 @@ export async function cancelScheduledMessage(actor: Actor, id: string, eventId: 
   })
 }
 
-/** Saves, tests, sends or stops a message, for the API. */
 export async function runMessageAction(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
@@ -132,10 +127,7 @@ export async function runMessageAction(
   return saveOrSendMessage(actor, { ...message, id, eventId, intent })
 }
 
-/**
- * The job `send-message`. Each batch of emails is queued in the same transaction as the job's progress, so an
- * interrupted job resumes without duplicates.
- */
+/** The job `send-message`. Each batch commits with the job's progress, so the job resumes without duplicates. */
 export async function queueMessageMails(messageId: string): Promise<void> {
   while (await queueMessageMailBatch(messageId));
 }
@@ -161,7 +153,6 @@ function queueMessageMailBatch(messageId: string): Promise<boolean> {
   })
 }
 
-/** The payload fields that record why someone gets a message. */
 function recipientReasonOf({ rsvpId, subscriptionId, tagged }: store.MessageRecipient) {
   if (rsvpId) return { rsvpId }
   if (subscriptionId) return { subscriptionId }

@@ -26,7 +26,6 @@ import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { findMessage, isStillSubscribed } from './store.ts'
 
-/** The parts of a message that depend on its recipient: why they get it, their links, and their time zone if known. */
 type RecipientParts = {
   why: string
   blocks: MailBlock[]
@@ -79,7 +78,6 @@ async function messageButtonFor(event: Event, { subscriber }: RecipientParts): P
   return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }
 }
 
-/** A message as an email: what the organizer wrote, then the event. */
 export async function messageMail(
   message: Pick<GuestMessage, 'subject' | 'tree'>,
   event: Event | null,
@@ -104,7 +102,6 @@ export async function messageMail(
   return recipient.headers ? { ...mail, headers: recipient.headers } : mail
 }
 
-/** The email template for an organizer’s message to guests or subscribers. */
 export const messageMails: Pick<MailTemplates, 'guest-message'> = {
   'guest-message': async (payload, to) => {
     const message = await findMessage(payload.messageId)

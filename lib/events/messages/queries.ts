@@ -26,7 +26,6 @@ import {
 } from './rules.ts'
 import * as store from './store.ts'
 
-/** A message in the list of an event’s messages. */
 export type ListedMessage = {
   id: string
   subject: string
@@ -36,9 +35,7 @@ export type ListedMessage = {
   mailed: number
 }
 
-/**
- * An event's messages, latest first. If `eventId` is null, the messages about no event. Empty except for organizers.
- */
+/** Latest first. If `eventId` is null, the messages about no event. Empty except for organizers. */
 export async function getMessages(actor: Actor, eventId: string | null): Promise<ListedMessage[]> {
   if (!mayEditEvents(actor)) return []
   const now = new Date()
@@ -49,7 +46,6 @@ export async function getMessages(actor: Actor, eventId: string | null): Promise
   })
 }
 
-/** One recipient of a message, and what happened to the email. */
 export type RecipientDelivery = { id: string; recipient: string; status: DeliveryStatus; reason: string | null }
 
 /** The data for a message's page. `saved` is null until the message is saved for the first time. */
@@ -114,7 +110,6 @@ export async function getMessage(
   })
 }
 
-/** How many people a message to each audience would reach now. */
 export async function countAudiences(eventId: string | null): Promise<Record<Audience, number>> {
   const sizes = await Promise.all(audiences.map((each) => store.countMessageRecipients(db(), eventId, [each])))
   return Object.fromEntries(audiences.map((each, at) => [each, sizes[at] ?? 0])) as Record<Audience, number>

@@ -1,12 +1,9 @@
 import { fail, ok, type Result } from '#lib/result'
 
-/** Who can get a message about an event. */
 export const audiences = ['going', 'waitlist', 'last', 'subscribers'] as const
 export type Audience = (typeof audiences)[number]
 
-/**
- * Encodes a message's audience for storage: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen.
- */
+/** The stored form: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen. */
 export function encodeAudience(
   chosen: Record<Audience, boolean> & { tag?: string | undefined; pool?: string | undefined },
 ): string[] {
@@ -49,7 +46,6 @@ export function checkMessageSendable(
   return ok(null)
 }
 
-/** The refusal for a message that does not exist. */
 export function noSuchMessage(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-message', 'We can’t find that message.')
 }

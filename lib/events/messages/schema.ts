@@ -28,7 +28,6 @@ const messageFields = {
 /** Null for a message to subscribers that is about no event. */
 const eventId = optional(id).transform((given) => given ?? null)
 
-/** The form of a message to guests. */
 export const messageBody = z.object({
   /** Generated when the page is rendered, so that submitting twice creates only one message. */
   id,
@@ -50,7 +49,6 @@ export const messageQuery = z.object({ page: pageNumber })
 
 const group = optionalBoolean.default(false)
 
-/** What an organizer does to a message, in the API. */
 export const messageActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.enum(['save', 'try', 'send']),

@@ -83,7 +83,6 @@ export async function listMessageRecipients(tx: Tx, message: GuestMessage, limit
      GROUP BY a."email" ORDER BY a."email" COLLATE "C" LIMIT ${limit}`
 }
 
-/** Whether a subscription is still active and still has this email address. */
 export async function isStillSubscribed(id: string, email: string): Promise<boolean> {
   return (await db().subscription.count({ where: { id, email, endedAt: null } })) > 0
 }
@@ -99,7 +98,6 @@ export async function lockMessage(
   return tx.guestMessage.findUnique({ where: { id }, include: { event: { select: { status: true } } } })
 }
 
-/** A message; null if there is none. */
 export async function findMessage(id: string): Promise<GuestMessage | null> {
   return db().guestMessage.findUnique({ where: { id } })
 }
@@ -118,14 +116,11 @@ export async function saveMessage(
   await tx.guestMessage.upsert({ where: { id }, create: { id, eventId, ...data, revision: 1 }, update })
 }
 
-/** Makes a scheduled message a draft again. */
 export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
   await tx.guestMessage.update({ where: { id }, data: { sendAt: null, revision: { increment: 1 } } })
 }
 
-/**
- * Saves a message's sending progress. `reached` is the batch's last email address, or null if no recipients are left.
- */
+/** `reached` is the batch's last email address, or null if no recipients are left. */
 export async function saveMessageSendProgress(
   tx: Tx,
   id: string,
@@ -156,7 +151,6 @@ export type DeliveryCounts = { sent: number; waiting: number; failed: number; dr
 const emailsOf = (messageId: string) => Prisma.sql`
   "OutgoingMail" m WHERE m."kind" = 'guest-message' AND m."payload"->>'messageId' = ${messageId} AND NOT m."payload" ? 'test'`
 
-/** Counts a message's emails by delivery status. */
 export async function countDeliveries(messageId: string): Promise<DeliveryCounts> {
   const rows = await db().$queryRaw<DeliveryCounts[]>`
     SELECT count(m."sentAt")::int AS sent, count(*) FILTER (WHERE m."failedAt" IS NOT NULL)::int AS failed,
@@ -176,7 +170,6 @@ export async function listDeliveries(messageId: string, page: number): Promise<D
      LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
 }
 
-/** How many pages `listDeliveries` has. */
 export function countDeliveryPages({ sent, waiting, failed, dropped }: DeliveryCounts): number {
   return Math.max(1, Math.ceil((sent + waiting + failed + dropped) / pageSize))
 }

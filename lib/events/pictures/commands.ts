@@ -15,15 +15,11 @@ import { nextCoverSeed } from './view.ts'
 /** An uploaded picture and its alt text. If `bytes` is empty, the current picture stays. */
 export type PictureInput = { bytes: Bytes; alt: string }
 
-/** Converts an uploaded picture; null if none was uploaded. */
 export async function convertUploadedPicture(bytes: Bytes): Promise<Result<NewPicture | null>> {
   return bytes.length === 0 ? ok(null) : resizePictureForStorage(bytes)
 }
 
-/**
- * Saves the cover picture of an event or a series. A series passes it on to its upcoming events, except those with
- * their own cover. No one is emailed.
- */
+/** A series passes its cover on to its upcoming events, except those with their own. No one is emailed. */
 export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }: PictureInput): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const picture = await convertUploadedPicture(bytes)
@@ -56,7 +52,6 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   })
 }
 
-/** Saves or removes a cover picture, for the API. */
 export async function runCoverAction(actor: Actor, owner: CoverOwner, action: CoverAction): Promise<Result<null>> {
   if (action.action === 'remove') return removeCover(actor, owner)
   const bytes = Uint8Array.from(Buffer.from(action.picture ?? '', 'base64'))

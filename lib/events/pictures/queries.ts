@@ -16,14 +16,11 @@ export async function getCoverForForm(actor: Actor, owner: CoverOwner): Promise<
   return mayEditEvents(actor) ? store.readCover(owner, 'form') : null
 }
 
-/** The photo of an event’s place; null if there is none. */
 export async function getVenuePhoto(_actor: Actor, event: { place: string | null }): Promise<PictureView | null> {
   return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 
-/**
- * A stored picture. If no public page shows it, it is returned only to organizers and to editors of notes that use it.
- */
+/** If no public page shows the picture, it is returned only to organizers and to editors of notes that use it. */
 export async function getPicture(
   actor: Actor,
   id: string,
@@ -36,7 +33,6 @@ export async function getPicture(
 /** A cache of generated covers. Drawing one takes about 15 ms, and its file is about 20 KB. */
 const drawnCovers = lruCache<Bytes>(200)
 
-/** A generated cover as an SVG file, from the cache if it was drawn recently. */
 export function getGeneratedCover(cover: CoverSpec): Bytes {
   return drawnCovers(generatedCoverUrl(cover), () => new TextEncoder().encode(drawCover(cover)))
 }

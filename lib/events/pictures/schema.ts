@@ -9,7 +9,6 @@ export const altText = label('The description', 300).describe('What the picture 
 /** The id of the event that a new event is copied from. An invalid id is ignored. */
 export const copiedFrom = z.object({ copyOf: id.optional().catch(undefined) })
 
-/** A picture file in an API request, in base64. */
 export const pictureFile = z.string('The picture is missing.').meta({ contentEncoding: 'base64' }).optional()
 
 /** An API request to save or remove a cover. Without `picture`, only the alt text changes. */
@@ -19,7 +18,6 @@ export const coverBody = z.discriminatedUnion('action', [
 ])
 export type CoverAction = z.output<typeof coverBody>
 
-/** The cover request for a single event, which can also shuffle its generated cover. */
 export const eventCoverBody = z.discriminatedUnion('action', [
   ...coverBody.options,
   z.object({ action: z.literal('shuffle') }),

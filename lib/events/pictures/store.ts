@@ -5,7 +5,6 @@ import type { PictureView } from '#lib/site/pictures/rules'
 import type { CoverOwner } from './schema.ts'
 import type { EventWithCover } from './view.ts'
 
-/** The columns for the cover picture of an event or a series. */
 export type CoverColumns = { coverId: string | null; coverAlt: string }
 
 const noCover: CoverColumns = { coverId: null, coverAlt: '' }
@@ -25,7 +24,6 @@ export const coverJson = pictureJson(Prisma.sql`e."coverId"`, coverAlt)
 /** SQL for the accent color and seed of the generated cover of event `e`, as JSON. */
 export const generatedCoverJson = Prisma.sql`json_build_object('accent', (SELECT s."accent" FROM "Site" s), 'seed', e."coverSeed")`
 
-/** An event's uploaded and generated cover; null if there is no such event. */
 export async function readCovers(id: string): Promise<(EventWithCover & { isDraft: boolean }) | null> {
   const [row] = await db().$queryRaw<(EventWithCover & { isDraft: boolean })[]>`
     SELECT e."title", e."status" = 'draft' AS "isDraft", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
@@ -40,7 +38,6 @@ export async function updateCoverSeed(tx: Tx, id: string, change: (seed: number)
   await tx.event.update({ where: { id }, data, select: { id: true } })
 }
 
-/** The covers of several events, by their ids. */
 export async function listCovers(tx: Tx, ids: readonly string[]): Promise<Map<string, EventWithCover>> {
   const rows = await tx.$queryRaw<(EventWithCover & { id: string })[]>`
     SELECT e."id", e."title", ${coverJson} AS "cover", ${generatedCoverJson} AS "generatedCover"
@@ -57,7 +54,6 @@ export async function readCover({ of, id }: CoverOwner, use: 'page' | 'form' = '
   return row?.cover ?? null
 }
 
-/** The photo of a place. */
 export async function readVenuePhoto(place: string): Promise<PictureView | null> {
   const [row] = await db().$queryRaw<{ photo: PictureView | null }[]>`
     SELECT ${pictureJson(Prisma.sql`v."photoId"`, Prisma.sql`v."photoAlt"`)} AS "photo"
@@ -65,7 +61,6 @@ export async function readVenuePhoto(place: string): Promise<PictureView | null>
   return row?.photo ?? null
 }
 
-/** The cover columns of an event or a series, to keep or copy them. */
 export async function findCover(tx: Tx, { of, id }: CoverOwner): Promise<CoverColumns> {
   const one = { where: { id }, select: { coverId: true, coverAlt: true } }
   return (await (of === 'event' ? tx.event.findUnique(one) : tx.series.findUnique(one))) ?? noCover
@@ -77,7 +72,6 @@ export async function lockEvent(tx: Tx, id: string): Promise<boolean> {
   return rows.length > 0
 }
 
-/** Changes the cover picture of one event, and returns the event’s series. */
 export async function setEventCover(
   tx: Tx,
   id: string,

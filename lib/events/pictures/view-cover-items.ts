@@ -2,7 +2,6 @@ import type { CoverColors } from './view-colors.ts'
 
 // The items on a generated cover, as SVG. Each is drawn around the origin, for a cover that is 400 units high.
 
-/** A seeded random number generator. */
 export type SeededRandom = { between: (min: number, max: number) => number; pick: <T>(from: readonly T[]) => T }
 
 export type CoverItem = {
@@ -63,7 +62,6 @@ const drinks = [
 
 const handle = box(44, -10, 36, 20, 10)
 
-/** An enamel cup on its saucer. */
 export const cup: DrawItem = ({ between, pick }, { rim, contrasting: others }) => {
   const turn = `rotate(${between(0, 359)})`
   const saucer = pick([
@@ -78,7 +76,6 @@ export const cup: DrawItem = ({ between, pick }, { rim, contrasting: others }) =
   return { radius: 80, maxRotation: 20, height: 7, outline: disc(76), body }
 }
 
-/** A mug without a saucer. */
 export const mug: DrawItem = ({ between, pick }, { contrasting: others }) => {
   const outline = transformed(`rotate(${between(-40, 40) + pick([0, 180])})`, handle) + disc(53)
   const body = `<g fill="${pick([white, pick(others)])}">${outline}</g>${disc(46, dent)}${pick(drinks)}`
@@ -86,7 +83,6 @@ export const mug: DrawItem = ({ between, pick }, { contrasting: others }) => {
   return { radius: 60, maxRotation: 10, height: 9, outline: small(outline), body: small(body) }
 }
 
-/** A sticky note with a topic and its vote dots. */
 export const stickyNote: DrawItem = ({ between, pick }, { papers }) => {
   const outline = shape('M-44-44H44V30L30 44H-44Z')
   const words = repeat(3, (at) => `M-31 ${-26 + at * 14}h${between(at === 2 ? 18 : 44, at === 2 ? 38 : 62)}`)
@@ -193,7 +189,6 @@ const notebook: DrawItem = ({ between, pick }, { contrasting: others }) => {
   return { radius: 78, reach: 40, maxRotation: 18, height: 6, outline: box(-98, -63, 196, 126, 9), body }
 }
 
-/** Draws a phone that shows a countdown timer. */
 const timer: DrawItem = ({ between }) => {
   const left = `<circle r="19" fill="none" stroke="#ffc53d" stroke-width="7" stroke-dasharray="${between(40, 95)} 200"/>`
   const screen =
@@ -314,7 +309,6 @@ const digits = [
   'M5 56C22 67 36 54 36 26C36 8 29 0 18 0S0 8 0 18S7 36 17 36S35 30 36 22',
 ]
 
-/** The event's number, such as "#4", as an item of the cover. */
 export function eventNumberCoverItem(number: string, { ink: color }: CoverColors): CoverItem {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)

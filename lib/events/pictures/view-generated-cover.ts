@@ -21,9 +21,7 @@ const gap = 13
 type Point = { x: number; y: number }
 type PlacedItem = Point & { coverItem: CoverItem; scale: number; angle: number; radius: number; spine: Point[] }
 
-/**
- * Where an item may go: fully inside the cover's central square (`whole`), partly inside it (`square`), or anywhere.
- */
+/** Where an item may go: fully inside the central square (`whole`), partly inside it (`square`), or anywhere. */
 type Zone = 'whole' | 'square' | 'anywhere'
 
 function seededRandom(seed: number): SeededRandom {
@@ -59,9 +57,7 @@ export function distanceBetween(one: PlacedItem, other: PlacedItem): number {
   return Math.sqrt(min) - one.radius - other.radius
 }
 
-/**
- * Whether an item looks right in every crop: each crop edge misses it or clearly cuts it. Small items are never cut.
- */
+/** An item looks right in every crop if each edge misses it or clearly cuts it. Small items are never cut. */
 function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))
@@ -78,9 +74,7 @@ export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): P
   const random = seededRandom(seed)
   const { between, pick } = random
   const placed: PlacedItem[] = []
-  /**
-   * Places an item at the free spot nearest to the others, so that gaps are even. Skips it if there is no free spot.
-   */
+  /** Picks the free spot nearest to the other items, so that gaps are even. Skips the item if none is free. */
   const add = (coverItem: CoverItem, zone: Zone, scale = 1) => {
     let best: { one: PlacedItem; room: number } | undefined
     const across = zone === 'anywhere' ? width / 2 : half - 10

@@ -6,9 +6,7 @@ import { defaultAccent } from '#lib/site/rules-accent'
 /** The inputs of a generated cover, besides the title: the site's accent color, and a seed that Shuffle changes. */
 export type GeneratedCover = { accent: string | null; seed: number }
 
-/**
- * The fields needed to show an event's cover. `EventView` has them; in SQL, use `coverJson` and `generatedCoverJson`.
- */
+/** `EventView` has these fields. In SQL, use `coverJson` and `generatedCoverJson`. */
 export type EventWithCover = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }
 
 /** Everything that determines how a generated cover looks. */
@@ -32,7 +30,6 @@ export function generatedCoverUrl({ accent, seed, number }: CoverSpec): string {
   return paths.generatedCover(`${(accent ?? defaultAccent).slice(1)}-${seed}${number ? `-${number}` : ''}.svg`)
 }
 
-/** Parses a generated cover's file name; null if it isn't one. */
 export function parseCoverFileName(name: string): CoverSpec | null {
   const [, accent, seed, number] = /^([\da-f]{6})-(\d{1,9})(?:-(\d{1,6}))?\.svg$/.exec(name) ?? []
   return accent ? { accent: `#${accent}`, seed: Number(seed), number: number ?? null } : null

@@ -52,7 +52,6 @@ function remindGuestBatch(reminder: Reminder): Promise<number> {
   })
 }
 
-/** Switches a reminder on or off, for one event or for all. */
 export async function setReminderEnabled(actor: Actor, { id, reminder, to }: ReminderSwitch): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

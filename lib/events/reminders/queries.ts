@@ -10,16 +10,12 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { isTooLateForReminder, type OptionalMail, optionalMails, reminderTime } from './rules.ts'
 import * as store from './store.ts'
 
-/** A reminder's settings and progress, for one event or for the site. */
 export type ReminderView = {
   reminder: OptionalMail
   /** Whether the reminder is on for this event. In the site-wide settings, whether it is on for all events. */
   on: boolean
-  /** Whether it is switched off for all events. */
   offForSite: boolean
-  /**
-   * When the reminder is sent. Null in the site-wide settings, and for the thank-you email, which has no fixed time.
-   */
+  /** Null in the site-wide settings, and for the thank-you email, which has no fixed time. */
   at: Date | null
   /** Whether it is too late to send it. */
   over: boolean
@@ -45,7 +41,6 @@ export async function getReminders(
   return { reminders: optionalMails.map(view), kept: counts?.kept ?? 0 }
 }
 
-/** The reminders of the event with this id, for the API. */
 export async function getRemindersByEventId(
   actor: Actor,
   eventId: string,

@@ -1,7 +1,6 @@
 const hourMs = 3_600_000
 const dayMs = 24 * hourMs
 
-/** The emails that remind guests of an event: a week, a day and an hour before. */
 export const reminders = ['week', 'day', 'hour'] as const
 export type Reminder = (typeof reminders)[number]
 
@@ -9,25 +8,17 @@ export type Reminder = (typeof reminders)[number]
 export const optionalMails = ['week', 'day', 'thanks', 'hour'] as const
 export type OptionalMail = (typeof optionalMails)[number]
 
-/**
- * Each reminder's sending window, in ms before the event starts. A reminder is due at `from`. If the site was down or
- * the event moved, it is sent late, but not after `until`.
- */
+/** In ms before the start. Due at `from`; after downtime or a move it is sent late, but not after `until`. */
 export const reminderTimes: Readonly<Record<Reminder, { from: number; until: number }>> = {
   week: { from: 7 * dayMs, until: 3 * dayMs },
   day: { from: dayMs, until: 2 * hourMs },
   hour: { from: hourMs, until: 0 },
 }
 
-/**
- * A reminder is skipped for a guest who got their seat recently: later than this many ms before the reminder was due.
- */
+/** A reminder skips guests who got their seat later than this many ms before it was due. */
 export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: dayMs, day: dayMs, hour: 0 }
 
-/**
- * A reminder is sent again if the event is postponed by at least this many ms. The values for `day` and `week` are one
- * hour less, to allow for daylight saving time.
- */
+/** A postponement this long resends the reminder. `day` and `week` are an hour short, for daylight saving time. */
 export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = {
   week: 7 * dayMs - hourMs,
   day: dayMs - hourMs,
@@ -39,20 +30,15 @@ export function reminderTime(reminder: Reminder, startsAt: Date): Date {
   return new Date(startsAt.getTime() - reminderTimes[reminder].from)
 }
 
-/** Whether it is too late for a reminder. */
 export function isTooLateForReminder(reminder: Reminder, startsAt: Date, now: Date): boolean {
   return startsAt.getTime() - now.getTime() <= reminderTimes[reminder].until
 }
 
-/** Whether a reminder can be sent now. */
 export function isReminderDue(reminder: Reminder, startsAt: Date, now: Date): boolean {
   return reminderTime(reminder, startsAt) <= now && !isTooLateForReminder(reminder, startsAt, now)
 }
 
-/**
- * Whether a guest's RSVP page asks "Still coming?". It does from the day-before reminder until they answer. A guest who
- * has just saved a seat gets no such reminder, and is not asked.
- */
+/** From the day-before reminder until they answer. A guest who just saved a seat gets no reminder and isn't asked. */
 export function shouldAskIfStillComing(
   rsvp: { status: string; dayReminder: Date | null; keptAt: Date | null },
   startsAt: Date,

@@ -10,5 +10,4 @@ export const reminderSwitch = z.object({
 })
 export type ReminderSwitch = z.output<typeof reminderSwitch>
 
-/** The API's body to turn one event's reminder on or off. */
 export const reminderBody = reminderSwitch.omit({ id: true })

@@ -5,7 +5,6 @@ import { rolesOf } from '#lib/events/roles/store'
 import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
 import { isReminderDueSql, sqlInterval } from './store.ts'
 
-/** Someone with a role at an event but no seat, who gets a reminder now. */
 export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
 
 /**
@@ -39,10 +38,7 @@ export async function findRoleHoldersToRemind(
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }
 
-/**
- * An event and the roles that this email address has at it. Null if it has none, or if the person has a seat and
- * therefore gets the emails for guests.
- */
+/** Null if the address has no role at the event, or has a seat and therefore gets the emails for guests. */
 export async function findRoleHolder(
   eventId: string,
   email: string,

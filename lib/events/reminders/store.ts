@@ -56,7 +56,7 @@ export async function markReminderUnsent(rsvpId: string, reminder: Reminder): Pr
   await db().$executeRaw`UPDATE "Rsvp" SET ${columns[reminder]} = NULL WHERE "id" = ${rsvpId}::uuid`
 }
 
-/** Switches a reminder of an event on or off. Returns false if there is no such event. */
+/** Returns false if there is no such event. */
 export async function setReminderMutedForEvent(
   tx: Tx,
   id: string,
@@ -69,7 +69,7 @@ export async function setReminderMutedForEvent(
   return count === 1
 }
 
-/** Switches a reminder of all events on or off. Returns false if the site has no settings yet. */
+/** Returns false if the site has no settings yet. */
 export async function setReminderMutedForSite(tx: Tx, reminder: OptionalMail, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Site" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
@@ -95,12 +95,10 @@ export async function countReminders(eventId: string): Promise<ReminderCounts> {
   return rows[0] ?? { week: 0, day: 0, hour: 0, thanks: 0, kept: 0 }
 }
 
-/** Records that a guest is still coming. */
 export async function markStillComing(tx: Tx, rsvpId: string, now: Date): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { keptAt: now } })
 }
 
-/** Saves the time zone of a guest’s browser. */
 export async function saveGuestTimeZone(tx: Tx, rsvpId: string, timeZone: string): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { timeZone } })
 }

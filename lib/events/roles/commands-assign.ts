@@ -15,18 +15,12 @@ import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
 import { type EventRole, volunteerNotPendingError } from './rules.ts'
 import * as store from './store.ts'
 
-/**
- * `claimed` is set when accepting or declining a volunteer. The request then fails if another organizer did the
- * opposite.
- */
+/** `claimed` is set to accept or decline a volunteer. The request then fails if another organizer did the opposite. */
 type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
 
 const isUpcoming = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
 
-/**
- * Gives someone a role by email address, even if the event has enough people for it. Also accepts a member who
- * volunteered to moderate or host. Idempotent.
- */
+/** Works even if the role is filled. Also accepts a member who volunteered to moderate or host. Idempotent. */
 export async function assignRole(
   actor: Actor,
   eventId: string,
@@ -84,10 +78,7 @@ export async function giveRole(
   await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
 }
 
-/**
- * Removes a role for an organizer, and emails the person. Returns false if they didn't have the role. The caller must
- * lock the Person and Event rows.
- */
+/** Emails the person. Returns false if they didn't have the role. The caller must lock the Person and Event rows. */
 export async function revokeRole(
   tx: Tx,
   actor: Actor,

@@ -33,7 +33,6 @@ async function readRoleSummary(eventId: string) {
   return { event, who, hostWaits, url: env().siteUrl + paths.organizeModerators(eventId) }
 }
 
-/** The subject, the first sentence and the button of an email about one change. */
 function roleChangeTexts(
   { roles, change }: Change,
   hostWaits: boolean,
@@ -60,7 +59,6 @@ function roleChangeTexts(
 
 const assignedRoleFooterReason = 'You got this email because an organizer gave you a role at this event.'
 
-/** The emails about roles at events, to organizers and to the people who have them. */
 export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-role-removed' | 'event-roles-changed'> =
   {
     'event-role-assigned': async ({ eventId, role }, to) => {

@@ -10,10 +10,7 @@ import * as store from './store.ts'
 import { type EventWithOpenRoles, openRolesPhrase, type RoleHolderView, type RoleView } from './view.ts'
 import { listPublicTalks } from './volunteer-offers.ts'
 
-/**
- * The roles to show on an event's page: those that need people, have a holder who agreed to be named, or are the
- * viewer's.
- */
+/** For an event's page: the roles that need people, have a holder who agreed to be named, or are the viewer's. */
 export async function getEventRoles(actor: Actor, eventId: string): Promise<RoleView[]> {
   const [event, { holders, taken }] = await Promise.all([
     store.readWantedRoleCounts(eventId),
@@ -36,7 +33,6 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
   return views.filter((view) => view.open > 0 || view.names.length > 0 || view.mine !== null)
 }
 
-/** An event's role holders and open roles, for organizers, and for its moderators once it is published. */
 export type ManagedRoles = {
   /** How many more people each role needs. */
   open: Record<EventRole, number>
@@ -59,7 +55,6 @@ export async function getRoleHoldersAndOpenRoles(actor: Actor, eventId: string):
   })
 }
 
-/** How many upcoming events the list of wanted roles shows. */
 const maxEventsWithOpenRoles = 20
 
 /** Upcoming events that still need people for a role. Public. */
@@ -72,7 +67,6 @@ export async function getEventsWithOpenRoles(_actor: Actor): Promise<EventWithOp
   return views.filter(({ needed }) => needed !== '').slice(0, maxEventsWithOpenRoles)
 }
 
-/** The talks that organizers published on an event's page. */
 export async function getTalks(actor: Actor, event: Pick<EventView, 'id' | 'status'>): Promise<string[]> {
   return maySeeEvent(actor, event) ? listPublicTalks(event.id) : []
 }

@@ -45,17 +45,14 @@ export function rolesStillOpen(
   return eventRoles.filter((role) => freed.includes(role) && taken[role] < Math.max(1, event[wantedFields[role]]))
 }
 
-/** The refusal if an event needs no one else for a role. */
 export function roleFilledError(): ReturnType<typeof fail> {
   return fail('conflict', 'role-taken', 'Someone else just took that. Thanks for offering!')
 }
 
-/** The error for a member who volunteers for a role but can't get a seat. */
 export function roleNeedsSeatError(): ReturnType<typeof fail> {
   return fail('conflict', 'no-seat', 'You need a seat for that. Once you have one, come back and help out.')
 }
 
-/** The refusal for someone who does not have the role. */
 export function noSuchRole(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-role', 'You don’t have that role anymore.')
 }

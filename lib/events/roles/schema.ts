@@ -13,7 +13,6 @@ export const roleAssignment = z.object({
 /** The form that removes someone's role. `claimed` is true when an organizer declines a volunteer. */
 export const roleRemoval = z.object({ personId: id, role: eventRole.default('moderator'), claimed: optionalBoolean })
 
-/** The API's body with which an organizer assigns or removes a role, or withdraws a moderator's invitation. */
 export const roleActionBody = z.discriminatedUnion('action', [
   z.object({ action: z.literal('assign'), email: emailAddress, role: eventRole }),
   z.object({ action: z.literal('remove'), personId: id, role: eventRole }),
@@ -21,7 +20,6 @@ export const roleActionBody = z.discriminatedUnion('action', [
 ])
 export type RoleAction = z.output<typeof roleActionBody>
 
-/** The API's body with which a member claims a role, gives it up, or chooses whether their name is shown. */
 export const ownRoleBody = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['claim', 'return']), role: eventRole }),
   z

@@ -1,7 +1,6 @@
 import { joinWithAnd } from '#lib/wording'
 import { type EventRole, eventRoles } from './rules.ts'
 
-/** The name of a role, with its plural. */
 export const roleNames: Readonly<Record<EventRole, { one: string; many: string }>> = {
   moderator: { one: 'Moderator', many: 'Moderators' },
   'note-taker': { one: 'Note-taker', many: 'Note-takers' },
@@ -30,7 +29,6 @@ export function openRolesPhrase(open: Readonly<Record<EventRole, number>>): stri
   )
 }
 
-/** A role on an event's page. */
 export type RoleView = {
   role: EventRole
   /** How many more people the role needs. */
@@ -41,7 +39,6 @@ export type RoleView = {
   mine: { agreed: boolean; waits: boolean } | null
 }
 
-/** An upcoming event that needs people. */
 export type EventWithOpenRoles = {
   id: string
   slug: string

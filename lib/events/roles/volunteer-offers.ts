@@ -24,10 +24,7 @@ import { lockExistingPerson, lockOrCreatePersonByEmail } from '#lib/people/store
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { giveRole, revokeRole } from './commands-assign.ts'
 
-/**
- * The id of an offer to help or speak, with the state and event id that the organizer's page showed, to detect a
- * concurrent edit. `seenEvent` is empty if the offer had no event.
- */
+/** An offer as the organizer's page showed it, to detect a concurrent edit. `seenEvent` is empty if it had no event. */
 type SeenOffer = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
 type Plan = { state: OfferState; eventId: string | null }
 
@@ -50,10 +47,7 @@ export async function markVolunteerOfferPlanned(
   return setPlannedEventOfOffer(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
 }
 
-/**
- * Saves an offer's state and event. If it is a planned talk, the speaker gets the speaker role and a seat at that
- * event, and loses the role at the event it was planned for before.
- */
+/** For a planned talk, the speaker gets the role and a seat at that event, and loses the role at the previous one. */
 async function setPlannedEventOfOffer(
   actor: Actor,
   seen: SeenOffer,
@@ -141,7 +135,6 @@ export async function seatSpeakers(tx: Tx, eventId: string): Promise<void> {
   if (seats) for (const { speaker } of talks) await seatSpeaker(tx, seats, speaker)
 }
 
-/** The talks that organizers published on an event's page. */
 export async function listPublicTalks(eventId: string): Promise<string[]> {
   const talks = await listTalks(db(), eventId)
   return talks.flatMap(({ text, speaker }) => (text === null || speaker.nameHidden ? [] : text))

@@ -67,7 +67,6 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
   },
 }
 
-/** How many RSVPs to an event wait for approval. */
 export type PendingApprovals = { id: string; title: string; count: number }
 
 /** The upcoming events with RSVPs that an organizer still has to approve, soonest first. */

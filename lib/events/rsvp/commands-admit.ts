@@ -19,7 +19,6 @@ import { scheduleApprovalMail } from './approval.ts'
 import { enqueuePendingRsvpTopics } from './pending-topics.ts'
 import { saveAnswers, setRsvpStatus } from './store.ts'
 
-/** How someone wants to join, how many people they bring along, and their answers to the event's questions. */
 export type SeatChoices = { mode?: SeatMode | null | undefined; plusOnes?: number | undefined } & AnswerFields
 
 /** A guest's RSVP choices, plus the time zone of their own browser. */
@@ -38,19 +37,12 @@ export type Guest = {
   approved?: true
 } & OwnSeatChoices
 
-/** `isNew` says whether the RSVP was just created. */
 type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }
 
-/**
- * Why the person gets the seat, for the email: as a series `regular`, or `added` by an organizer. `later` delays the
- * email until shortly before the event.
- */
+/** For the email: seated as a series `regular`, or `added` by an organizer. `later` sends it near the event's start. */
 type SeatReason = { regular?: true; later?: true; added?: true }
 
-/**
- * Gives a person a seat, or a place on the waitlist if the event is full. Idempotent. The caller must lock the Person
- * and Event rows.
- */
+/** Idempotent. The caller must lock the Person and Event rows. */
 export async function seatOrWaitlistGuest(
   tx: Tx,
   seats: LockedSeats,
@@ -61,10 +53,7 @@ export async function seatOrWaitlistGuest(
   return done.ok ? ok(done.value[0] as Admitted) : done
 }
 
-/**
- * Like `seatOrWaitlistGuest` for several distinct people, in order, with batched inserts. If one person is refused, the caller
- * must roll back what was written for the others.
- */
+/** For distinct people, in order. If one is refused, the caller must roll back what was written for the others. */
 export async function seatOrWaitlistGuests<G extends Guest>(
   tx: Tx,
   { event, plan: before, now, queueEnd }: LockedSeats,
@@ -168,7 +157,6 @@ export async function checkRepeatRsvpRateLimit(tx: Tx, email: string): Promise<R
   return checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-cancelled', email))
 }
 
-/** The email that tells a guest of their seat, or of their place on the waitlist. */
 export function rsvpStatusMail(
   to: string,
   rsvpId: string,

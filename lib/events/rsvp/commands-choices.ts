@@ -47,7 +47,7 @@ export async function switchSeatModeByLink(
   return ok(null)
 }
 
-/** Records that the guest of this RSVP link answered "Still coming?" with yes. Idempotent. */
+/** Idempotent. */
 export async function confirmStillComingByLink(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
@@ -76,10 +76,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   return fail('conflict', 'no-offer', 'This offer has ended, so the seat went to the next person.')
 }
 
-/**
- * Changes a guest's number of plus-ones. Freed seats go to the waitlist. Adding people requires free seats, unless the
- * guest is still on the waitlist. Idempotent.
- */
+/** Freed seats go to the waitlist. Adding people needs free seats, unless the guest is waitlisted. Idempotent. */
 export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
@@ -120,7 +117,6 @@ export async function answerQuestions(tx: Tx, text: string, given: AnswerFields)
   return ok(null)
 }
 
-/** Saves a guest's answers, and their number of plus-ones if it is given. */
 export async function saveAnswersAndPlusOnes(
   tx: Tx,
   text: string,

@@ -28,9 +28,7 @@ import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts
 type ConfirmInput = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
-/**
- * One request to confirm an RSVP. It includes the client's IP `address`, since batches run outside the HTTP request.
- */
+/** Includes the client's IP `address`, since batches run outside the HTTP request. */
 type ConfirmAttempt = LinkContext & {
   actor: Actor
   answers: ConfirmInput

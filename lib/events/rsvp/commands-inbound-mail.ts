@@ -12,13 +12,9 @@ import { parseInboundWebhookBody, refusalAdvice } from '#lib/mail/rules-inbound'
 import { fail, ok, type Result } from '#lib/result'
 import { cancelRsvpByLink, undoCancelByLink } from './commands.ts'
 
-/** The outcome of handling an inbound email. */
 export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
 
-/**
- * Handles a mail provider's webhook: a guest’s calendar reply, or bounce reports. All other emails are ignored.
- * Duplicates and replies that arrive out of order change nothing.
- */
+/** Handles only calendar replies and bounces. Duplicates and replies that arrive out of order change nothing. */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
   const posted = await parseInboundWebhookBody(text, contentType)
   if (posted.kind === 'refused' && cut) {
@@ -72,9 +68,7 @@ async function applyCalendarReply({ answer }: CalendarReply, status: string, lin
   return action === 'cancel' ? 'canceled' : 'restored'
 }
 
-/**
- * Emails a guest to confirm a “No” that came from another address. Some calendars send those, but they could be forged.
- */
+/** Emails the guest about a “No” from another address. Some calendars send those, but they could be forged. */
 async function askToConfirmDecline(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
     if ((await readDatabaseTime(tx)) >= event.overAt) return
@@ -92,9 +86,7 @@ async function findRsvpForReply(uid: string, email: string) {
   return (await find({ equals: email })) ?? find({ startsWith: `${name}+`, endsWith: `@${domain}` })
 }
 
-/**
- * Records the last calendar reply: its time, and the RSVP's SEQUENCE before (`repliedTo`) and after it (`repliedLeft`).
- */
+/** `repliedTo` is the RSVP's SEQUENCE before the reply, and `repliedLeft` is its SEQUENCE after it. */
 async function saveCalendarReply(
   id: string,
   reply: { repliedAt: Date; repliedTo: number; repliedLeft: number },

@@ -10,13 +10,9 @@ import { type GuestTopics, saveTopicUntilRsvpApproved } from './pending-topics.t
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
 
-/**
- * The result of an action on an RSVP link. `session` is set if confirming signed the visitor in. `outcome` is set if
- * the email address already had an RSVP.
- */
+/** `session` is set if confirming signed the visitor in. `outcome` is set if the address already had an RSVP. */
 export type RsvpActionResult = { session: { id: string; email: string } | null; outcome?: 'plus-one' | 'unchanged' }
 
-/** The visitor's user agent, and the board's functions for a guest's topics. */
 export type LinkContext = { userAgent: string; topics: GuestTopics }
 
 export const noSession: RsvpActionResult = { session: null }

@@ -68,10 +68,7 @@ function applySeatActionByLink(
   return input.action === 'cancel' ? cancelRsvpByLink(token) : undoCancelByLink(token)
 }
 
-/**
- * Saves the guest's name and whether it is shown, and proposes a topic if one is given. The callback `also` runs in the
- * same transaction.
- */
+/** The topic is optional. The callback `also` runs in the same transaction. */
 async function saveNameAndTopicByLink(
   actor: Actor,
   token: string,

@@ -36,10 +36,7 @@ import {
   waitlistFrontTime,
 } from './store.ts'
 
-/**
- * Stores an RSVP request and sends one email to confirm it. Known and unknown addresses are treated alike, so that the
- * response does not reveal who has an account.
- */
+/** Sends one email to confirm. Known and unknown addresses are treated alike, to hide who has an account. */
 export async function requestRsvp(
   slug: string,
   input: AnswerFields & {
@@ -103,7 +100,6 @@ export async function rsvpAsMember(
   )
 }
 
-/** Cancels the RSVP of a signed-in member. */
 export async function cancelRsvpAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>
@@ -173,7 +169,7 @@ export async function lockRsvpByLink(
   return rsvp ? ok({ seats, rsvp, email: link.value.email }) : invalidLinkError()
 }
 
-/** Cancels an RSVP by its link. Idempotent. */
+/** Idempotent. */
 export async function cancelRsvpByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const locked = await lockRsvpByLink(tx, text)
@@ -183,7 +179,7 @@ export async function cancelRsvpByLink(text: string): Promise<Result<null>> {
   })
 }
 
-/** Undoes a cancellation by the link of the RSVP. Idempotent. */
+/** Idempotent. */
 export async function undoCancelByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const locked = await lockRsvpByLink(tx, text)
@@ -191,7 +187,7 @@ export async function undoCancelByLink(text: string): Promise<Result<null>> {
   })
 }
 
-/** Undoes the cancellation of a signed-in member. Idempotent. */
+/** Idempotent. */
 export async function undoCancelAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>

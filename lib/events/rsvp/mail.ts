@@ -56,7 +56,6 @@ function waitlistReason({ separateSeats, mode }: { separateSeats: boolean; mode:
   return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
 }
 
-/** The templates of the emails about RSVPs and moderators, except those that confirm a seat. */
 export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
   ...roleMails,
   // The RSVP and the person are already deleted, so the payload has everything that this email needs.
@@ -222,10 +221,7 @@ const switchedModeText = ({ mode }: { mode: string }) => [
     : 'You’re joining in person now, and you gave up your online seat.',
 ]
 
-/**
- * The templates of the emails that confirm a seat.
- * @param ask - builds extra questions for the guest, which go at the end of the email
- */
+/** `ask` builds extra questions for the guest, which go at the end of the email. */
 export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {

@@ -10,9 +10,7 @@ import { fail, ok, type Result } from '#lib/result'
 type TopicRef = { boardId: string; topicId: string }
 type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }
 
-/**
- * The board functions that an RSVP link can call. The route injects them, because lib/events may not import lib/board.
- */
+/** The board functions for an RSVP link. The route injects them, because lib/events may not import lib/board. */
 export type GuestTopics = {
   propose(tx: Tx, topic: Proposal & { title: string; commandId: string }): Promise<Result<unknown>>
   bring(
@@ -46,10 +44,7 @@ export async function enqueuePendingRsvpTopics(
     if (heldTopics.length > 0) await enqueueJob(tx, 'post-topics', { rsvpId: id }, { key: `topics:${id}` })
 }
 
-/**
- * The job `post-topics`: puts a guest's held topics on the board. A topic that the board rejects stays held, since some
- * boards accept it only once the guest has a seat.
- */
+/** The job `post-topics`. A rejected topic stays held, since some boards accept it only once the guest has a seat. */
 export async function postPendingRsvpTopics(rsvpId: string, board: GuestTopics): Promise<void> {
   await transaction(async (tx) => {
     const where = { id: rsvpId }

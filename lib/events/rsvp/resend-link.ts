@@ -16,10 +16,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
-/**
- * Emails a guest their RSVP link again. The RSVP is looked up only when the email is sent, so neither the response nor
- * its timing reveals whether the address has one.
- */
+/** The RSVP is looked up only at sending time, so neither the response nor its timing reveals whether it exists. */
 export async function resendRsvpLink(slug: string, email: string): Promise<Result<null>> {
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()
@@ -31,7 +28,6 @@ export async function resendRsvpLink(slug: string, email: string): Promise<Resul
   })
 }
 
-/** The email with an RSVP's link, for a guest who asked for it again. */
 export async function rsvpLinkMail(rsvpId: string, to: string): Promise<RenderedMail | null> {
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null

@@ -6,7 +6,6 @@ import type { SeatMode } from '#lib/events/schema'
 import type { SeatStatus } from '#lib/events/seats/rules'
 import { newId } from '#lib/ids'
 
-/** Saves a guest's answers to the event's questions. */
 export async function saveAnswers(tx: Tx, id: string, answers: readonly Answer[]): Promise<void> {
   await tx.rsvp.update({ where: { id }, data: { answers: json(answers) } })
 }
@@ -41,8 +40,8 @@ export async function setRsvpStatus(
 }
 
 /**
- * Marks an RSVP as canceled. Its former status is kept for undo, unless an organizer cancels it (`byDesk`).
- * @param roles - the roles that the guest loses by canceling, stored so that undo can restore them
+ * Keeps the former status for undo, unless an organizer cancels (`byDesk`). `roles` are those that the guest loses,
+ * stored so that undo can restore them.
  */
 export async function cancelRsvpRow(
   tx: Tx,
@@ -92,12 +91,10 @@ export async function createRsvpRequest(
   return id
 }
 
-/** The RSVP requests with these ids. Missing ones are left out. */
 export async function findRsvpRequests(tx: Tx, ids: string[]): Promise<RsvpRequest[]> {
   return tx.rsvpRequest.findMany({ where: { id: { in: ids } } })
 }
 
-/** Marks requests as confirmed, and links each to its RSVP. */
 export async function confirmRequests(
   tx: Tx,
   confirmed: readonly { requestId: string; rsvpId: string }[],
@@ -109,7 +106,6 @@ export async function confirmRequests(
     FROM unnest(${requestIds}::uuid[], ${rsvpIds}::uuid[]) AS c(request, rsvp) WHERE r."id" = c.request`
 }
 
-/** A request with its event, for emails. */
 export async function findRequestForMail(id: string) {
   return db().rsvpRequest.findUnique({ where: { id }, include: { event: true } })
 }

@@ -11,7 +11,6 @@ export type UndoView = {
   roles: EventRole[]
 }
 
-/** The title, text and button label of the prompt that lets a guest undo their cancellation. */
 export function undoCancelPromptTexts({ from, seat, roles }: UndoView): {
   title: string
   text: string

@@ -10,7 +10,6 @@ import { computeWaitlistPromotions, offerDeadline, selectPartiesToSeat, type Wai
 import { markApproved } from './store-pools.ts'
 import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
-/** An event whose row is locked, with its seats. */
 export type LockedSeats = store.Seats
 
 /** A callback that queues emails. A change to several events collects them instead, to send each person only one. */
@@ -115,10 +114,7 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
   )
 }
 
-/**
- * Ends expired seat offers, and takes those guests off the waitlist. Guests who waited to switch modes keep their
- * current seat, and get no email.
- */
+/** Takes those guests off the waitlist. Guests who waited to switch modes keep their seat, and get no email. */
 async function expireOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endUnacceptedSeatOffers(tx, ids, now)

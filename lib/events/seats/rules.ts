@@ -4,9 +4,7 @@ import type { SeatMode } from '#lib/events/schema'
 
 export type SeatStatus = 'going' | 'waitlisted'
 
-/**
- * A group of seats with its own capacity and waitlist: `in-person` or `online`, or `all` if the event has one group.
- */
+/** A group of seats with its own capacity and waitlist. `all` is for an event with only one group. */
 export type Pool = 'all' | SeatMode
 
 /** A party on the waitlist: a guest and their plus-ones. */
@@ -27,9 +25,7 @@ export type SeatPlan = {
   status: 'draft' | 'published' | 'cancelled'
   startsAt: Date
   overAt: Date
-  /**
-   * Each pool's seats, and how many of them are taken or offered to someone. The capacity is null if seats are unlimited.
-   */
+  /** `taken` includes seats that are offered to someone. The capacity is null if seats are unlimited. */
   pools: Readonly<Partial<Record<Pool, { capacity: number | null; taken: number }>>>
   /** The waitlists of all pools, in order. */
   queue: readonly WaitingParty[]
@@ -59,10 +55,7 @@ function isNight(at: number, timeZone: string): boolean {
   return time >= '22:00' || time < '08:00'
 }
 
-/**
- * The deadline of a seat offer: 4 hours from now, not counting the night in the event's time zone, and no later than
- * the waitlist closes.
- */
+/** 4 hours from now, not counting the night in the event's time zone, and no later than the waitlist closes. */
 export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
   // Advance by quarter hours, because in every time zone, full hours and clock changes fall on a UTC quarter hour.
   const quarter = hourMs / 4
@@ -76,13 +69,11 @@ export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone
   return new Date(Math.min(at, startsAt.getTime() - waitlistClosesMs))
 }
 
-/** The pool in which an RSVP has its seat or waits for one. */
 export function seatPoolOf(event: { separateSeats: boolean }, mode: string | null): Pool {
   if (!event.separateSeats) return 'all'
   return mode === 'online' ? 'online' : 'in-person'
 }
 
-/** The number of free seats. */
 export function freeSeats(plan: Pick<SeatPlan, 'pools'>, pool: Pool): number {
   const seats = plan.pools[pool]
   if (!seats) return 0
@@ -120,10 +111,7 @@ export function selectPartiesToSeat(plan: SeatPlan, parties: readonly WaitingPar
   })
 }
 
-/**
- * The status after undoing a cancellation. The guest gets their seats back if they are free and no waiting party fits
- * them. In the last 2 hours the waitlist is closed, so waiting parties are ignored.
- */
+/** The guest gets their seats back if they are free and, until the last 2 hours, no waiting party fits them. */
 export function statusAfterUndo(
   { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
   rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean; cancelledFrom: string | null },
@@ -140,14 +128,12 @@ export type WaitlistMoves = {
   seated: readonly WaitingParty[]
   /** Parties whose seats are held until they accept or the offer expires. */
   offered: readonly WaitingParty[]
-  /** Parties whose offer has expired. */
   expired: readonly WaitingParty[]
 }
 
 /**
- * Computes who advances from the waitlist now: always the first party that fits the free seats.
- * @param asking - the RSVPs of guests who are claiming a free or offered seat; they get it even if the waitlist is
- * closed
+ * The first party that fits the free seats always advances. `asking` lists the RSVPs of guests who are claiming a free
+ * or offered seat; they get it even if the waitlist is closed.
  */
 export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }

@@ -49,20 +49,15 @@ export async function requestModeSwitch(tx: Tx, { id, status }: Rsvp, mode: Seat
   await tx.rsvp.update({ where: { id }, data: { ...wish, queuedAt, offeredUntil: null } })
 }
 
-/** Cancels a seated guest's request to switch between in person and online. */
 export async function cancelModeSwitch(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.update({ where: { id }, data: { wantedMode: null, offeredUntil: null } })
 }
 
-/** Saves how many people a guest brings along. */
 export async function setPlusOnes(tx: Tx, id: string, plusOnes: number): Promise<void> {
   await tx.rsvp.update({ where: { id }, data: { plusOnes } })
 }
 
-/**
- * Marks RSVPs as approved: those of these people, or all of the event. Declined ones stay declined.
- * @returns their ids
- */
+/** Approves these people's RSVPs, or all of the event's, and returns their ids. Declined ones stay declined. */
 export async function markApproved(tx: Tx, eventId: string, personIds?: readonly string[]): Promise<string[]> {
   const which = personIds
     ? { status: 'waitlisted' as const, personId: { in: [...personIds] } }

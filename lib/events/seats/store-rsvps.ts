@@ -1,7 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 
-/** An RSVP with the person’s email address. */
 export type RsvpWithEmail = Rsvp & { person: { email: string } }
 
 const include = { person: { select: { email: true } } }
@@ -20,9 +19,7 @@ export async function readRsvpsWithEmail(tx: Tx, ids: readonly string[]): Promis
   return tx.rsvp.findMany({ where: { id: { in: [...ids] } }, include, orderBy: { id: 'asc' } })
 }
 
-/**
- * The ids of events that aren't over and where a person has an active RSVP. Sorted, so callers can lock them in order.
- */
+/** Only events that aren't over. Sorted, so callers can lock them in order. */
 export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
@@ -55,9 +52,7 @@ export async function offerSeats(tx: Tx, ids: readonly string[], until: Date | n
   await tx.rsvp.updateMany({ where: { id: { in: [...ids] } }, data: { offeredUntil: until } })
 }
 
-/**
- * Ends seat offers that weren't accepted. Waitlisted RSVPs are canceled; guests who waited to switch keep their seat.
- */
+/** Waitlisted RSVPs are canceled; guests who waited to switch keep their seat. */
 export async function endUnacceptedSeatOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   const where = { id: { in: [...ids] } }
   await tx.rsvp.updateMany({

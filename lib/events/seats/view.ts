@@ -16,7 +16,6 @@ type Seats = { going: number; capacity: number | null; offered?: number; pools?:
 /** An event's seat counts as a list: one each for in person and online if it has separate seats, otherwise just one. */
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
-/** A count with its noun: "1 person", "12 people". */
 export function peopleText(count: number): string {
   return formatCount(count, 'person', 'people')
 }
@@ -26,7 +25,6 @@ export function rsvpCountText(count: number): string {
   return formatCount(count, 'RSVP')
 }
 
-/** A count with its noun: "1 seat", "12 seats". */
 export function seats(count: number): string {
   return formatCount(count, 'seat')
 }
@@ -72,7 +70,6 @@ export function seatAvailabilityText(event: Seats & { mine: { state: RsvpState }
   return going === 0 ? 'No one has a seat yet. Be the first.' : `${peopleText(going)} going. There’s room for more.`
 }
 
-/** The text on an event's page that explains how the waitlist works. */
 export const waitlistExplanation =
   'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.'
 
@@ -82,10 +79,7 @@ export function freedSeatsText(count: number, mode: SeatMode | null): string {
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
 
-/**
- * Formats a deadline in the event's zone: "Thursday, December 10, 1:00 PM PT". If the reader's local time differs, it
- * adds "(Thursday, December 10, 10:00 PM in Berlin)".
- */
+/** In the event's zone. If the reader's time differs, it adds "(Thursday, December 10, 10:00 PM in Berlin)". */
 export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`

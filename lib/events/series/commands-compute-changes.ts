@@ -14,20 +14,13 @@ import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
 
-/**
- * How many days ahead a series is checked for times that daylight saving skips or repeats: two years of clock changes.
- */
+/** How far ahead a series is checked for times that daylight saving skips or repeats: two years of clock changes. */
 const clockChangeCheckDays = 2 * 366
 
-/** The refusal for a series without upcoming dates. */
 export const allDatesPassed = () =>
   wrongField('until', 'All dates of this series have passed. Choose a later last date.')
 
-/**
- * Converts a series' form to its database row. `firstDate` is a date of the recurrence rule, since "every second week"
- * counts from it.
- * @param saved - the series that the form edits
- */
+/** `firstDate` is a date of the recurrence rule, since "every second week" counts from it. */
 export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
   const { repeat, weekday, from, until = null, place = null, joinUrl = null, capacity = null, ...rest } = input
   const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
@@ -50,7 +43,6 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   return ok({ ...fields, inviteDays, summary: event.value.summary, ...schedule })
 }
 
-/** What an edit of a series does. */
 export type SeriesChanges = {
   changes: Change[]
   /** The events that stay, with their new `seriesDate`, start and end. */
@@ -63,7 +55,6 @@ export type SeriesChanges = {
   exceptions: SeriesPlan['exceptions']
 }
 
-/** An empty `SeriesChanges`. */
 export const emptySeriesChanges = (): SeriesChanges => ({
   changes: [],
   events: [],
@@ -74,9 +65,8 @@ export const emptySeriesChanges = (): SeriesChanges => ({
 })
 
 /**
- * Plans how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
- * Settings that were edited on a single event are kept. A skipped or canceled event gets the edit only when it is
- * restored.
+ * Each event and each skipped date stays in its week or month. Settings that were edited on a single event are kept. A
+ * skipped or canceled event gets the edit only when it is restored.
  */
 export async function computeSeriesEventChanges(
   tx: Tx,

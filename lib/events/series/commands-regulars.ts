@@ -34,10 +34,7 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
   })
 }
 
-/**
- * Enqueues the job that gives a series' regulars seats at an event. That can't happen in this transaction, which has
- * locked the event: to avoid deadlocks, people must be locked before events (rule 1).
- */
+/** A job, since this transaction has locked the event, and locking people after it could deadlock (rule 1). */
 export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void> {
   await enqueueJob(tx, 'seat-regulars', { eventId }, { key: `regulars:${eventId}` })
 }
@@ -65,10 +62,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
   })
 }
 
-/**
- * Sends the calendar invitations that were delayed until a week before their event. They replace the one-week reminder.
- * Idempotent.
- */
+/** Sends the invitations delayed until a week before their event. They replace the one-week reminder. Idempotent. */
 export async function sendDueCalendarInvitations(): Promise<void> {
   for (const eventId of await store.listEventsWithDueInvitations(reminderTimes.week.from))
     await transaction(async (tx) => {

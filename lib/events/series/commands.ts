@@ -23,10 +23,7 @@ import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 
-/**
- * Creates a series with its first events.
- * @param copyOf - the id of an event to copy the cover picture and privacy settings from
- */
+/** Also creates its first events. `copyOf` is the id of an event to copy the cover and privacy settings from. */
 export async function createSeries(
   actor: Actor,
   input: SeriesInput,
@@ -81,10 +78,7 @@ export async function editSeries(
   }, longTransaction)
 }
 
-/**
- * Skips a date of a series. Its event is hidden, but keeps its content. Refused if people are involved in the event,
- * for example by an RSVP or an invitation. Idempotent.
- */
+/** Hides the event, but keeps its content. Refused if people are involved, as by an RSVP or invitation. Idempotent. */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -108,10 +102,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
   })
 }
 
-/**
- * Restores a skipped date of a series. Its hidden event gets its old status back, plus the edits made to the series
- * meanwhile. If the date has no event, one is created. Idempotent.
- */
+/** The hidden event gets its old status and the series' edits since. If there is none, one is created. Idempotent. */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

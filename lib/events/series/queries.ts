@@ -44,10 +44,8 @@ export async function getEditableSeries(actor: Actor, id: string): Promise<Resul
   return found.ok ? ok(toEditableSeries(found.value)) : found
 }
 
-/** A series with its upcoming days, for its page in Organize. */
 export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean }
 
-/** A series for organizers. */
 export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const series = isId(id) ? await store.findSeries(id) : null

@@ -10,14 +10,12 @@ export type Schedule = { rule: string; firstDate: string }
 
 const dayMs = 86_400_000
 
-/** The day this many days later. */
 export const addDays = (day: string, days: number): string =>
   new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 
 const mondayOf = (day: string) => addDays(day, -((new Date(day).getUTCDay() + 6) % 7))
 const isMonthly = ({ repeat }: Pattern) => repeat !== 'weekly' && repeat !== 'two-weekly'
 
-/** The date on which a pattern falls in the week or month that contains `day`. */
 function patternDateInWeekOrMonth(pattern: Pattern, day: string): string {
   const inWeekOf = (other: string) => addDays(mondayOf(other), weekdays.indexOf(pattern.weekday))
   if (!isMonthly(pattern)) return inWeekOf(day)
@@ -28,7 +26,6 @@ function patternDateInWeekOrMonth(pattern: Pattern, day: string): string {
   return days.at(pattern.repeat === 'last' ? -1 : repeats.indexOf(pattern.repeat) - repeats.indexOf('first')) ?? day
 }
 
-/** The date of a series in the week or month that contains `day`; null if it has none there. */
 export function seriesDateInWeekOrMonth({ rule, firstDate }: Schedule, day: string): string | null {
   const pattern = patternOf(rule)
   const found = patternDateInWeekOrMonth(pattern, day)
@@ -103,7 +100,6 @@ export function mapOldToNewDates(
   return moves
 }
 
-/** A date of a series, with its start and end as instants. */
 export type SeriesDay = { date: string; startsAt: Date; endsAt: Date }
 
 /** A series' start and end on one date; null if the start has passed, or daylight saving skips either time. */

@@ -33,15 +33,11 @@ function columnsOfSetting(name: OwnSetting): Field[] {
   return name === 'cover' ? [] : [name]
 }
 
-/**
- * The settings that were overridden on this event. Overriding the date also overrides the time: an event that was moved
- * to Saturday noon must not follow the series to 7 PM.
- */
+/** Overriding the date also overrides the time: an event moved to Saturday noon must not follow the series to 7 PM. */
 export function overriddenSettingsOf({ ownFields }: { ownFields: readonly string[] }): OwnSetting[] {
   return ownSettingNames.filter((name) => ownFields.includes(name) || (name === 'time' && ownFields.includes('date')))
 }
 
-/** The groups that these settings belong to, such as `time` or `seats`, without duplicates. */
 export function settingGroupsOf(names: readonly OwnSetting[]): SettingGroup[] {
   return settingGroups.filter((group) => names.some((name) => settings[name].group === group))
 }
@@ -51,7 +47,6 @@ export function formatSettingNames(names: readonly OwnSetting[]): string {
   return joinWithAnd(names.map((name) => settings[name].words.own))
 }
 
-/** Whether a setting applies to an event in this mode (in person, online or hybrid). */
 function settingAppliesToMode(name: OwnSetting, mode: unknown): boolean {
   if (name === 'place') return mode !== 'online'
   if (name === 'onlineSeats') return mode === 'hybrid'
@@ -69,9 +64,8 @@ export function findChangedSettings(before: Values, after: Values): OwnSetting[]
 }
 
 /**
- * Applies a series' settings to one of its events, except those that the event overrides.
- * @param day - the event's date according to the series
- * @param titles - the titles of other events, to tell whether a number in the title numbers the series
+ * Skips the settings that the event overrides. `day` is the event's date according to the series. `titles` are those of
+ * other events, to tell whether a number in the title numbers the series.
  */
 export function applySeriesSettings(
   event: Event,

@@ -5,10 +5,7 @@ import {
   titleWithNumber,
 } from '#lib/events/rules-title-numbers'
 
-/**
- * The title of an existing event in a series: the series' title with the event's own number.
- * @param titles - the titles of other events
- */
+/** The series' title with the existing event's own number. `titles` are those of other events. */
 export function numberedEventTitleOf(title: string, own: string, titles: readonly string[]): string {
   const [counted, number] = [editionNumberOf(title, titles), splitTitleAtNumber(own)?.number]
   return counted && number ? `${counted.before}${number}${counted.after}` : title
@@ -21,16 +18,12 @@ export function seriesName(title: string): string {
   return `${counted.before.trimEnd().replace(/#$/, '').trimEnd()}${counted.after}`.trim() || title
 }
 
-/**
- * An event to be numbered. `title` is null for a new one. `fixed` means that it keeps its title, because it has begun
- * or its title was edited.
- */
+/** `title` is null for a new event. A `fixed` one keeps its title, because it has begun or its title was edited. */
 export type EventToNumber = { title: string | null; fixed: boolean }
 
 /**
- * The titles of a series' events, with ascending numbers. Numbers that are already in order stay, even with gaps.
- * @param events - in the order of their dates
- * @param others - the titles of events outside the series, whose numbers are taken
+ * Numbers that are already in ascending order stay, even with gaps. `events` must be in date order. `others` are the
+ * titles of events outside the series, whose numbers are taken.
  */
 export function numberTitlesInOrder(
   title: string,

@@ -1,10 +1,8 @@
 import type { EventMode } from '#lib/events/schema'
 import type { EventSettings } from '#lib/events/schema-settings'
 
-/** The most events that a series creates ahead of time. */
 export const maxEventsAhead = 12
 
-/** The choices for how an event repeats. */
 export const repeats = ['weekly', 'two-weekly', 'first', 'second', 'third', 'fourth', 'last'] as const
 export type Repeat = (typeof repeats)[number]
 
@@ -44,7 +42,6 @@ export function monthlyPatternOf(day: string): Pick<Pattern, 'repeat' | 'weekday
   return { repeat: repeats[2 + Math.floor((at.getUTCDate() - 1) / 7)] ?? 'last', weekday }
 }
 
-/** The days of a week in words. */
 export const weekdayNames: Readonly<Record<Weekday, string>> = {
   MO: 'Monday',
   TU: 'Tuesday',
@@ -62,10 +59,7 @@ export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'w
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
 }
 
-/**
- * Whether an event of a series is skipped or canceled. No replacement is created for its date, and edits of the series
- * apply to it only once it is restored.
- */
+/** Such an event gets no replacement, and edits of the series apply to it only once it is restored. */
 export const isSkippedOrCanceled = (event: { status: string; skippedFrom: string | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null
 

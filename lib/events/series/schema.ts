@@ -30,20 +30,16 @@ function withCrossFieldChecks<S extends z.ZodType<z.output<typeof seriesFields>>
   )
 }
 
-/** The form of a series: the fields of an event without a date, and how it repeats. */
 export const seriesBody = withCrossFieldChecks(seriesFields)
 export type SeriesInput = z.output<typeof seriesBody>
 
-/** Turns a member's status as a regular of a series on or off. */
 export const regularSwitch = z.object({ seriesId: id, to: z.enum(['on', 'off']) })
 
-/** A date of a series, to skip or restore. */
 export const seriesDateBody = z.object({ id, date: day })
 
 /** A new series in the API. Its events get the cover picture and privacy of the event `copyOf`. */
 export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: id.optional() }))
 
-/** An edit of a series in the API, with the revision that it is based on. */
 export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
 
 /** A series to preview in the API. With an id, it is an edit of that series. */
@@ -51,7 +47,6 @@ export const seriesPreviewBody = withCrossFieldChecks(seriesFields.extend({ id: 
 
 export const seriesParams = z.object({ seriesId: id })
 
-/** Skips or restores a date of a series, in the API. */
 export const seriesDateActionBody = z.object({
   date: day,
   action: z.enum(['skip', 'restore'], 'Choose to skip the date or to restore it.'),
@@ -61,7 +56,6 @@ export const seriesDateActionBody = z.object({
 export const seriesEndBody = cancelBody.extend({ after: optional(day), ...emailChoices })
 export type SeriesEnd = { reason: string; after?: string | undefined } & Pick<Choices, keyof typeof emailChoices>
 
-/** Ends or deletes a series, in the API. */
 export const seriesStatusBody = z.discriminatedUnion('action', [
   seriesEndBody.extend({ action: z.literal('end') }),
   z.object({ action: z.literal('delete') }),

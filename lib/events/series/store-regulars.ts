@@ -2,23 +2,20 @@ import { db, type Tx } from '#lib/db/client'
 import { sqlInterval } from '#lib/events/reminders/store'
 import type { RsvpWithEmail } from '#lib/events/seats/store-rsvps'
 
-/** Adds a member to the regulars of a series. Returns false if they already were one. */
+/** Returns false if they already were a regular. */
 export async function addRegular(tx: Tx, seriesId: string, personId: string): Promise<boolean> {
   const made = await tx.seriesRegular.createMany({ data: [{ seriesId, personId }], skipDuplicates: true })
   return made.count === 1
 }
 
-/** Removes a member from the regulars of a series. */
 export async function removeRegular(tx: Tx, seriesId: string, personId: string): Promise<void> {
   await tx.seriesRegular.deleteMany({ where: { seriesId, personId } })
 }
 
-/** Removes a person from the regulars of all series. */
 export async function removeRegularEverywhere(tx: Tx, personId: string): Promise<void> {
   await tx.seriesRegular.deleteMany({ where: { personId } })
 }
 
-/** Whether a person is a regular of a series. */
 export async function isRegular(tx: Tx, seriesId: string, personId: string): Promise<boolean> {
   return (await tx.seriesRegular.count({ where: { seriesId, personId } })) > 0
 }
@@ -75,9 +72,7 @@ export async function listEventsWithDueInvitations(within: number): Promise<stri
   return rows.map(({ id }) => id)
 }
 
-/**
- * Marks an event's delayed invitations as no longer due, and returns their RSVPs. The caller must lock the Event row.
- */
+/** Returns the RSVPs, whose invitations are then no longer due. The caller must lock the Event row. */
 export async function dequeueDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },

@@ -14,7 +14,6 @@ export type SeriesRow = SeriesFields & {
   inviteDays: number | null
 }
 
-/** Creates a series. */
 export async function createSeries(
   tx: Tx,
   series: SeriesRow & Partial<CoverColumns> & { id: string },
@@ -22,10 +21,7 @@ export async function createSeries(
   return tx.series.create({ data: series })
 }
 
-/**
- * Locks a series until commit, and returns it with the database's time; null if there is none. To avoid deadlocks, call
- * this before locking any of its events.
- */
+/** Holds the lock until commit. To avoid deadlocks, call this before locking any of the series' events. */
 export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; now: Date } | null> {
   await tx.$queryRaw`SELECT "id" FROM "Series" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
   const series = await tx.series.findUnique({ where: { id } })
@@ -47,7 +43,6 @@ export async function setSkippedDates(tx: Tx, id: string, skipped: readonly stri
   return tx.series.update({ where: { id }, data: { skipped: [...skipped] } })
 }
 
-/** The series with this id; null if there is none. */
 export async function findSeries(id: string): Promise<Series | null> {
   return db().series.findUnique({ where: { id } })
 }
@@ -102,7 +97,6 @@ export async function lockSeriesOfEvent(tx: Tx, eventId: string): Promise<Series
   return (event?.seriesId && (await lockSeriesAndEvents(tx, event.seriesId))?.series) || null
 }
 
-/** Saves the `seriesDate` of these events. */
 export async function setSeriesDateOfEvents(tx: Tx, events: readonly Occurrence[]): Promise<void> {
   await tx.$executeRaw`
     UPDATE "Event" e SET "seriesDate" = n.day

@@ -44,7 +44,6 @@ export function previewFingerprintOf({ dates, changed, removed, kept, confirmati
   ].join(' ')
 }
 
-/** A series in a list. */
 export type SeriesView = Pattern & {
   id: string
   title: string
@@ -70,9 +69,7 @@ export type SeriesDate = {
     going: number
     ownFields: SettingGroup[]
     ownSettings: OwnSetting[]
-    /**
-     * Whether the event has started, or has invitations, RSVPs or content. It can then be canceled, but not skipped.
-     */
+    /** Whether it has started, or has invitations, RSVPs or content. It can then be canceled, but not skipped. */
     begun: boolean
     /** Whether the event is published but not yet announced to subscribers. `invitesAt` is when that is scheduled. */
     unannounced: boolean
@@ -82,7 +79,6 @@ export type SeriesDate = {
   skippedEvent: { id: string; title: string } | null
 }
 
-/** A series with the field names of its form, and its upcoming dates. */
 export type EditableSeries = ReturnType<typeof toEditableSeries>
 
 /** Converts a series to the field names of its form. Blank fields are undefined. */
