@@ -30,10 +30,7 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
   })
 }
 
-/**
- * Makes someone a moderator of the events that they were invited to moderate. Called when they sign in by email; an
- * RSVP link does not prove enough, since emails get forwarded.
- */
+/** Called on sign-in by email. An RSVP link does not prove enough, since emails get forwarded. */
 export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
@@ -85,7 +82,7 @@ export async function assignModerator(
   })
 }
 
-/** Removes a moderator. Idempotent. */
+/** Idempotent. */
 export async function unassignModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -138,7 +135,6 @@ function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBl
   ]
 }
 
-/** The emails to moderators about their role. */
 export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-released'> = {
   'moderator-chosen': async ({ eventId, published }, to) => {
     const event = await findModeratedEvent(eventId, to)
@@ -173,12 +169,11 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
   },
 }
 
-/** Invites someone without an account to moderate. Returns false if they already were invited. */
+/** Returns false if they were already invited. */
 async function addModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
   return (await tx.moderatorInvitation.createMany({ data: [{ eventId, email }], skipDuplicates: true })).count === 1
 }
 
-/** Deletes an invitation. Returns false if there was none. */
 async function deleteModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
   return (await tx.moderatorInvitation.deleteMany({ where: { eventId, email } })).count === 1
 }
@@ -190,7 +185,6 @@ export async function deleteInvitationsOfAddress(tx: Tx, email: string): Promise
   return rows.map(({ eventId }) => eventId)
 }
 
-/** The addresses of invited moderators who have not signed in yet. */
 async function listInvitedModerators(eventId: string): Promise<string[]> {
   const rows = await db().moderatorInvitation.findMany({ where: { eventId }, orderBy: { email: 'asc' } })
   return rows.map(({ email }) => email)

@@ -61,10 +61,7 @@ export async function getMeetingUrl(actor: Actor, eventId: string): Promise<stri
   return event && joinLink(event)
 }
 
-/**
- * An event's calendar file; null if there is none. Guests with a seat, who are signed in or have an RSVP link, get
- * their own invitation with the link to join.
- */
+/** Guests with a seat, who are signed in or have an RSVP link, get their own invitation with the link to join. */
 export async function getEventCalendar(
   actor: Actor,
   slug: string,
@@ -96,7 +93,6 @@ async function findSeatedRsvp(actor: Actor, eventId: string, token?: string) {
   return rsvp && rsvp.status === 'going' ? rsvp : null
 }
 
-/** The person whose RSVP to this event a token belongs to; null if the token is not valid. */
 async function personIdOfToken(eventId: string, text: string): Promise<string | null> {
   const token = readToken(text)
   const link = token && (await findRsvpLink(db(), token.id))
@@ -104,7 +100,6 @@ async function personIdOfToken(eventId: string, text: string): Promise<string | 
   return link.rsvp?.personId ?? null
 }
 
-/** The address of the page where the actor changes their RSVP to this event; null if they have none. */
 export async function getMyRsvpLink(actor: Actor, event: Pick<EventPageView, 'id' | 'mine'>): Promise<string | null> {
   if (actor.kind !== 'member' || !isActiveRsvp(event.mine?.state)) return null
   const [row, rsvp] = await Promise.all([findEvent(event.id), findRsvpWithPerson(event.id, actor.id)])
@@ -116,7 +111,6 @@ export async function getMyRsvps(actor: Actor): Promise<rows.MyRsvp[]> {
   return actor.kind === 'member' ? rows.listMyRsvps(actor.id) : []
 }
 
-/** A series in a member's settings. */
 export type RegularSeriesView = { id: string; name: string; pattern: string; regular: boolean }
 
 /** The series in which the member is a regular (automatically RSVP’d to each event), or can become one. */
@@ -131,7 +125,6 @@ export async function getSeriesForRegularSignup(actor: Actor): Promise<RegularSe
   }))
 }
 
-/** The data for the page of an RSVP link. */
 export type RsvpLinkView = {
   state: GuestState
   /** The guest's topics that are held back until the RSVP is approved. */
@@ -145,9 +138,7 @@ export type RsvpLinkView = {
   personId: string | null
   email: string
   name: string
-  /**
-   * Set if the RSVP is unconfirmed and its email address belongs to a person with a name. Confirming keeps that name.
-   */
+  /** Set if the RSVP is unconfirmed and its address belongs to a person with a name. Confirming keeps that name. */
   known: {
     /** The name typed in the RSVP form, if it differs. */
     otherName: string | null
@@ -155,7 +146,6 @@ export type RsvpLinkView = {
     rsvp: { state: GuestState; plusOnes: number } | null
   } | null
   topic: string
-  /** The mode chosen in the RSVP form; null if none was chosen. */
   mode: SeatMode | null
   plusOnes: number
   /** Null if the guest has not seen the questions. */
@@ -223,9 +213,7 @@ function existingGuestDetailsOf(person: Person, rsvp: Rsvp | null, typed: string
   }
 }
 
-/**
- * Whether confirming the RSVP signs this visitor in, and whether they may change the guest's name and propose topics.
- */
+/** `first`: confirming signs this visitor in. `mayActForGuest`: they may change the name and propose topics. */
 async function rsvpLinkPermissionsOf(
   actor: Actor,
   { request, rsvp }: RsvpLink,
@@ -251,7 +239,6 @@ async function rsvpLinkPermissionsOf(
   }
 }
 
-/** An event with its guest counts and moderators, for its page in Organize. */
 export type ManagedEvent = NonNullable<Awaited<ReturnType<typeof findEvent>>> &
   rows.EventStats & {
     moderators: { id: string; name: string }[]

@@ -145,7 +145,6 @@ type Definitions = typeof eventSettings
 export type SettingName = keyof Definitions
 export const settingNames = Object.keys(eventSettings) as SettingName[]
 
-/** The settings of an event or a series, typed as their database columns. */
 export type EventSettings = { [Name in SettingName]: z.output<Definitions[Name]['stored']> }
 export type ApiSettings = { [Name in SettingName]: z.output<Definitions[Name]['answer']> }
 
@@ -154,21 +153,17 @@ type PublicName = {
 }[SettingName]
 export const publicSettings = settingNames.filter((name) => eventSettings[name].visibility === 'public') as PublicName[]
 
-/** An object with a value for each setting. */
 export function mapSettings<Value>(valueFor: (name: SettingName) => Value): Record<SettingName, Value> {
   return Object.fromEntries(settingNames.map((name) => [name, valueFor(name)])) as Record<SettingName, Value>
 }
 
 export type EachSetting<Part extends keyof Definition> = { [Name in SettingName]: Definitions[Name][Part] }
 
-/**
- * Picks one part of every setting's definition. For example, `pickFromEachSetting('input')` is the shape of a form's schema.
- */
+/** For example, `pickFromEachSetting('input')` is the shape of a form's schema. */
 export function pickFromEachSetting<Part extends keyof Definition>(part: Part): EachSetting<Part> {
   return mapSettings((name) => eventSettings[name][part]) as EachSetting<Part>
 }
 
-/** Only these fields of an object. */
 export function pick<From, Name extends keyof From>(from: From, names: readonly Name[]): Pick<From, Name> {
   return Object.fromEntries(names.map((name) => [name, from[name]])) as Pick<From, Name>
 }

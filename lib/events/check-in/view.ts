@@ -2,7 +2,6 @@ import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
 import { guestStateLabels } from '#lib/events/guests/view'
 import { matchesSearch, mayCheckIn } from './rules.ts'
 
-/** A row of the check-in list. */
 export type CheckInGuest = {
   personId: string
   name: string
@@ -20,7 +19,6 @@ export type CheckInGuest = {
   walkIn: boolean
 }
 
-/** Someone who came without an RSVP, as the host typed it. */
 export type WalkInInput = { id: string; name: string; email: string }
 
 /** A check-in, an undo or a walk-in that a host has entered and the server has not confirmed yet. */
@@ -74,7 +72,6 @@ export function removeSavedCheckIn(
   return left.map((one) => (!isWalkIn(one) && one.personId === saved.id ? { ...one, personId } : one))
 }
 
-/** The number of people, including plus-ones. */
 const headcountOf = (guests: readonly CheckInGuest[]) => guests.reduce((sum, { plusOnes }) => sum + 1 + plusOnes, 0)
 
 /** A summary such as "12 of 40 here, 5 of them online". It counts plus-ones, and walk-ins without a seat. */
@@ -98,7 +95,6 @@ export function checkInStatusText({ came, online, seatOnline, state, plusOnes }:
   return parts.filter(Boolean).join(' · ')
 }
 
-/** The guests whose name or visible email address contains every search word. */
 export function searchCheckInList(guests: readonly CheckInGuest[], typed: string): CheckInGuest[] {
   return guests.filter(({ name, email }) => matchesSearch(`${name} ${email ?? ''}`, typed))
 }

@@ -39,10 +39,7 @@ function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql 
   return show === 'waitlisted' ? onWaitlistSql('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 
-/**
- * One page of an event's guests. If no name matches the search, it lists similar names. A page number that is too high
- * returns the last page.
- */
+/** If no name matches the search, it lists similar names. A page number that is too high returns the last page. */
 export async function listGuestsPage(
   eventId: string,
   { search, show, sort, page }: GuestListOptions,
@@ -87,7 +84,6 @@ async function countGuests(eventId: string): Promise<GuestsPage['counts']> {
   return counts
 }
 
-/** How many people asked for a seat and have not pressed Confirm. */
 export async function countUnconfirmedRsvps(eventId: string): Promise<number> {
   const [{ count }] = await db().$queryRaw<[{ count: number }]>`
     SELECT count(DISTINCT q."email")::int AS "count" FROM "RsvpRequest" q

@@ -4,7 +4,6 @@ import { prepared } from '#lib/db/prepared-statements'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
 import { type EventRole, eventRoles, rolesStillOpen, type WantedRoles } from './rules.ts'
 
-/** Someone with a role at an event. */
 export type RoleHolderRow = {
   role: EventRole
   personId: string
@@ -36,7 +35,6 @@ async function listRoleHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]
      ORDER BY array_position(${[...eventRoles]}::text[], h."role"), h."createdAt" NULLS FIRST, p."name", p."id"`
 }
 
-/** An event's status, end and wanted numbers for each role; null if there is no such event. */
 export async function readWantedRoleCounts(
   id: string,
 ): Promise<(WantedRoles & Pick<Event, 'status' | 'overAt'>) | null> {
@@ -79,20 +77,15 @@ export async function acceptRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return isNew || (key.role === 'host' && count === 1)
 }
 
-/** Whether someone hosts an event, and an organizer gave them that role or accepted them. */
 export async function isAcceptedHost(eventId: string, personId: string): Promise<boolean> {
   return (await db().eventRole.count({ where: { eventId, personId, role: 'host', accepted: true } })) > 0
 }
 
-/** Takes a role from someone. Returns false if they did not have it. */
 export async function removeRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.deleteMany({ where: key })).count === 1
 }
 
-/**
- * Deletes the `EventRole` row of a volunteer who was accepted as a moderator. Their consent to be named is copied to
- * their `EventModerator` row.
- */
+/** For a volunteer accepted as a moderator. Their consent to be named is copied to their `EventModerator` row. */
 export async function deleteModeratorVolunteerRow(tx: Tx, eventId: string, personId: string): Promise<void> {
   const where = { eventId, personId, role: 'moderator' }
   const named = (await tx.eventRole.count({ where: { ...where, named: true } })) > 0
@@ -120,9 +113,7 @@ export async function removeRolesOf(
   return rows.map((row) => ({ ...row, role: row.role as EventRole }))
 }
 
-/**
- * The roles that a guest gets back by undoing their cancellation: all except those that someone else has taken since.
- */
+/** When a guest undoes their cancellation, they get back all roles except those that someone else has taken since. */
 export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<EventRole[]> {
   if (rsvp.freedRoles.length === 0 || !rsvp.cancelledAt) return []
   const open = rolesStillOpen(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
@@ -188,7 +179,6 @@ export async function listRoleRecipients(tx: Tx, eventId: string): Promise<{ ema
   return rows.map((row) => ({ email: row.person.email, role: row.role as EventRole }))
 }
 
-/** An upcoming event that may need more people. */
 export type EventWithWantedRoles = WantedRoles & {
   id: string
   slug: string

@@ -7,10 +7,7 @@ import { findRsvp, readSeats } from '#lib/events/store'
 import type { EventPageView } from '#lib/events/view'
 import type { UndoView } from './view-undo.ts'
 
-/**
- * The seat and roles that a guest would get back by undoing their cancellation. Null unless they canceled it
- * themselves.
- */
+/** The seat and roles that the guest would get back. Null unless they canceled the RSVP themselves. */
 export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | null> {
   if (rsvp.status !== 'cancelled' || rsvp.cancelledFrom === null) return null
   const seats = await readSeats(db(), rsvp.eventId)

@@ -19,9 +19,7 @@ import { upcomingStartAndEndOf } from './rules-days.ts'
 import { numberTitlesInOrder } from './rules-titles.ts'
 import * as store from './store.ts'
 
-/**
- * The dates of a series that start after `now`, in order, except those where daylight saving skips the start or end.
- */
+/** The dates that start after `now`, in order, except those where daylight saving skips the start or end. */
 export function* upcomingDays(
   series: Pick<Series, 'rule' | 'firstDate' | 'startTime' | 'endTime' | 'timeZone'>,
   now: Date,
@@ -34,10 +32,7 @@ export function* upcomingDays(
 
 type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
-/**
- * The dates that need an event so that the series has `series.ahead` upcoming ones. Skipped, canceled and past events
- * are not replaced, and don't count toward that number.
- */
+/** The dates needed for `ahead` upcoming events. Skipped, canceled and past ones aren't counted or replaced. */
 export function datesWithoutEvent(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
@@ -52,7 +47,6 @@ export function datesWithoutEvent(series: Series, events: readonly Slot[], now: 
   return missing
 }
 
-/** The titles of all events that have the same text before their number as this one. */
 export function listTitlesWithSamePrefix(tx: Tx, title: string): Promise<string[]> {
   return listTitlesStartingWith(splitTitleAtNumber(title)?.before ?? title, tx)
 }
@@ -102,9 +96,8 @@ export async function computeSeriesTitleNumbers(
 }
 
 /**
- * Creates the missing upcoming events of a series, and returns their ids. Idempotent. The caller must lock the series
- * and its events.
- * @param copyOf - the event to copy privacy settings from; by default, those shared by all events of the series
+ * Returns the new events' ids. Idempotent. The caller must lock the series and its events. `copyOf` is the event to
+ * copy privacy settings from; by default, those shared by all events of the series are used.
  */
 export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = datesWithoutEvent(series, await store.listOccurrences(tx, series.id), now)
@@ -117,7 +110,6 @@ export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Dat
   return made
 }
 
-/** Creates the event of one day of a series, published or as a draft. */
 async function createOccurrence(
   tx: Tx,
   series: Series,
@@ -139,11 +131,7 @@ async function createOccurrence(
   return id
 }
 
-/**
- * Creates the missing upcoming events of all series. If one series fails, the others are still processed. Idempotent,
- * even if two processes run it at once.
- * @throws the first error, after all series were processed
- */
+/** Idempotent, even in two processes at once. If a series fails, the rest still run; then the first error is thrown. */
 export async function createMissingEventsOfAllSeries(): Promise<void> {
   const errors: unknown[] = []
   for (const id of await store.listSeriesIds())
