@@ -12,7 +12,6 @@ export const homeRsvpFormId = 'save-a-seat'
 export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
-/** The RSVP buttons on the next event's card. They depend on the viewer’s RSVP and on free seats. */
 export function NextEventButtons({
   next,
   state,
@@ -20,7 +19,6 @@ export function NextEventButtons({
   form,
 }: {
   next: EventPageView
-  /** The state of the viewer’s RSVP. */
   state: RsvpState | undefined
   later: readonly EventView[]
   /** Whether this page has the RSVP form. */

@@ -12,10 +12,7 @@ import { EventCover } from './event-cover.tsx'
 import { DateTimeRow } from './event-date-time.tsx'
 import { LocationRow } from './getting-there.tsx'
 
-/**
- * The card for the next event, at the top of the home and Events pages. `children` are its buttons. In a narrow
- * container, the cover is above the text.
- */
+/** The card at the top of the home and Events pages. `children` are its buttons. */
 export function NextEvent({
   event,
   gathering: { board, names, showsAvatars },

@@ -9,7 +9,6 @@ import type { Teaser } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
 
-/** Past events as cards, each with its first photo or else its cover. */
 export function PastEvents({
   events,
   teasers,
@@ -58,7 +57,6 @@ export function PastEvents({
   )
 }
 
-/** A "Draft" or "Canceled" badge for an event in a list. Renders nothing for a published event. */
 export function DraftOrCanceledBadge({ status }: { status: EventView['status'] }): ReactNode {
   if (status === 'published') return null
   return status === 'draft' ? <Badge>Draft</Badge> : <Badge tone="no">Canceled</Badge>

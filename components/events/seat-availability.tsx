@@ -4,10 +4,7 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
-/**
- * Shows the seats left and the length of the waitlist. With separate seats, in person and online get a line each.
- * Renders nothing if seats are unlimited. The parent must be a wrapping flex row.
- */
+/** Renders nothing if seats are unlimited. The parent must be a wrapping flex row. */
 export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
   const { pools } = event
   if (!pools && event.capacity === null) return null

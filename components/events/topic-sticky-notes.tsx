@@ -6,10 +6,7 @@ import { formatCount } from '#lib/wording'
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
 export type DisplayedTopic = { id: string; title: string; votes?: number; mine: boolean }
 
-/**
- * Topics as sticky notes, with a dot for each vote, followed by topics left over from earlier events. Like the public
- * view of a board, it shows no authors.
- */
+/** Like the public view of a board, it shows no authors. `waiting` are topics left over from earlier events. */
 export function TopicStickyNotes({
   topics,
   waiting,

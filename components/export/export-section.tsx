@@ -3,7 +3,6 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { paths } from '#lib/paths'
 
-/** The collapsible section of the settings page that offers the whole community as a download. */
 export function ExportSection(): ReactNode {
   return (
     <CollapsibleFields title="Export" summary="Take everything with you">

@@ -4,7 +4,6 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
 
-/** The collapsible settings section that shows when the last successful backup was made. */
 export function BackupSection({ daily, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
   return (
     <CollapsibleFields

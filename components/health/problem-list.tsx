@@ -4,7 +4,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
 
-/** A warning for each failed health check, with its cause and what to do. */
 export function FailedHealthChecks({ problems }: { problems: readonly Problem[] }): ReactNode {
   return problems.map(({ check, title, advice }) => (
     <Notice key={check} tone="warning" title={title} silent className="my-3">

@@ -11,10 +11,7 @@ const choices = [
   { value: 'ask', label: 'Ask them first', hint: 'They get one email in your words, and join if they confirm.' },
 ] as const
 
-/**
- * Asks whether the imported people agreed to get emails, and where the list is from. No answer is preselected: the
- * organizer must state it.
- */
+/** No answer is preselected: the organizer must state whether the imported people agreed to get emails. */
 export function ConsentFields({
   options: { consent, source = '', message = '' },
   errors,

@@ -11,7 +11,6 @@ const formats = [
   ['A whole community', 'The export of another Quorum site'],
 ] as const
 
-/** What can be imported, and from which files. */
 export function SupportedFormats(): ReactNode {
   return (
     <section aria-labelledby="formats" className="mt-4">

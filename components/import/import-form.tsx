@@ -16,15 +16,10 @@ import { UploadFields } from './upload-fields.tsx'
 // A ref callback that focuses each new step, since the button that had the focus is gone by then.
 const focus = (element: HTMLElement | null) => element?.focus()
 
-/**
- * The upload and its report that the form shows. `asked` also keeps the questions of earlier previews of this upload.
- */
+/** `asked` also keeps the questions of earlier previews of this upload. */
 type ShownReport = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
-/**
- * Uploads, previews and imports files or a pasted list. Imported people become guests of `eventId`, or else
- * subscribers.
- */
+/** Imported people become guests of `eventId`, or subscribers if there is no event. */
 export function ImportForm({
   eventId,
   separateSeats,

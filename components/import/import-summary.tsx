@@ -7,7 +7,6 @@ import { paths } from '#lib/paths'
 import { SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeopleByImportResult } from './preview.tsx'
 
-/** The summary of a finished import, with links to what it added. */
 export function ImportSummary({
   report,
   options: { consent, eventId },

@@ -73,9 +73,7 @@ export function ImportQuestionFields({
   )
 }
 
-/**
- * Fields to correct what the import guessed: the kind of each text file, and whether events without a place are online.
- */
+/** Corrects the import's guesses: the kind of each text file, and whether events without a place are online. */
 export function DetectedValueOverrideFields({
   report: { files, added },
   options: { as = [], mode },
@@ -136,10 +134,6 @@ export function DetectedValueOverrideFields({
   )
 }
 
-/**
- * Checkboxes for import options: overwrite the site's texts, rewrite links to the community's old tools, import as
- * drafts.
- */
 export function ImportOptionCheckboxes({ report, options, onChange }: Props): ReactNode {
   const { added, isExport, canReplaceTexts, canReplaceLinks } = report
   if (isExport) return null

@@ -12,7 +12,6 @@ import {
 
 const ItemText = lazy(() => import('./item-text.tsx'))
 
-/** A collapsible, scrollable list. */
 export function CollapsibleList({
   title,
   count,
@@ -105,7 +104,6 @@ export function countSelectedItemsByKind({ added, items }: Report, skip: readonl
   return chosen
 }
 
-/** The new items by kind, each with a checkbox to leave it out. */
 export function NewItems({
   report,
   skip = [],
@@ -152,7 +150,6 @@ export function NewItems({
   })
 }
 
-/** Lists the items that are not imported, and the warnings about what the import changed. */
 export function SkippedItemsAndWarnings({ report: { items, counts, problems } }: { report: Report }): ReactNode {
   const [rows, remarks] = [items.map((item, at) => ({ item, at })), problems.map((problem, at) => ({ problem, at }))]
   return (

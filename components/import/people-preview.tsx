@@ -7,10 +7,7 @@ import { ConsentFields } from './consent-fields.tsx'
 import { ColumnMappingFields, PeopleByImportResult } from './preview.tsx'
 import { StatusMappingFields } from './status-mapping-fields.tsx'
 
-/**
- * Previews the import of a list of people. `onChange` updates options and requests a new preview; `onText` doesn't
- * request one.
- */
+/** Both `onChange` and `onText` update the options, but only `onChange` requests a new preview. */
 export function PeoplePreview({
   report,
   options,

@@ -12,9 +12,7 @@ import {
 } from '#lib/import/view'
 import { CollapsibleList } from './item-lists.tsx'
 
-/**
- * Dropdowns to pick the columns with the email address, name and status. Renders nothing for a list without columns.
- */
+/** Dropdowns to pick the columns that hold the email address, name and status. */
 export function ColumnMappingFields({
   report: { headers, columns },
   chosen,
@@ -50,7 +48,6 @@ export function ColumnMappingFields({
   )
 }
 
-/** Lists the people by outcome (new, known, repeated, left out, unusable), each with their line number. */
 export function PeopleByImportResult({ report: { counts, rows, problems } }: { report: Report }): ReactNode {
   const keyed = rows.map((row, key) => ({ ...row, key }))
   return (

@@ -13,7 +13,6 @@ export type Upload = { file: string; fileName: string }
 
 const cannotOpen = fail('invalid', 'unreadable-file', 'We couldn’t open that file. Choose it again.')
 
-/** Packs several files into one ZIP archive for the upload. */
 async function zipOf(files: readonly File[]): Promise<File> {
   const { zipSync } = await import('fflate')
   const entries = await Promise.all(files.map(async (file) => [file.name, new Uint8Array(await file.arrayBuffer())]))

@@ -22,9 +22,7 @@ const valueLabels = new Map([
 
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
-/**
- * Lets the organizer map each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out".
- */
+/** Maps each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out". */
 export function StatusMappingFields({
   columns,
   decisions = [],

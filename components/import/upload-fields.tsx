@@ -10,7 +10,6 @@ const peopleFiles = {
 }
 const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
 
-/** The first step of an import: a drop zone for files, and a box for pasted email addresses. */
 export function UploadFields({
   onlyPeople,
   onFiles,

@@ -12,10 +12,7 @@ const LinkMenu = lazy(fetchMenu)
 
 export type MenuLink = { label: string; href: string }
 
-/**
- * The signed-in person’s menu. It is a plain `<details>` without JavaScript and until the menu's code has loaded. After
- * that it supports arrow keys, typeahead and Escape.
- */
+/** A plain `<details>` without JavaScript. Once its code has loaded, it supports arrow keys, typeahead and Escape. */
 export function AccountMenu({ name, links }: { name: string; links: readonly MenuLink[] }): ReactNode {
   const summary = useRef<HTMLElement>(null)
   const signOut = useRef<HTMLFormElement>(null)

@@ -13,7 +13,6 @@ export function BrokenLink({
   lead: string
   /** Whether this kind of link usually fails because it has expired. */
   expires?: boolean
-  /** The button for the next step. */
   next?: { href: string; label: string }
 }): ReactNode {
   return (

@@ -4,10 +4,7 @@ import { EmptyCup } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { Page } from './page.tsx'
 
-/**
- * The page for an internal error. `action` is the retry button, and `code` identifies the error in the server log.
- * `typed` holds the fields of a form that failed to submit, which are shown so that the text is not lost.
- */
+/** `code` identifies the error in the server log. `typed` shows a failed form's text, so that it is not lost. */
 export function ErrorView({
   action,
   code,

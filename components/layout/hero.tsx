@@ -1,8 +1,6 @@
 import type { ReactNode } from 'react'
 
-/**
- * The top of the home page: the community's title and intro beside `figure`. On a phone, `figure` follows the title.
- */
+/** The top of the home page. `figure` is beside the title and intro, or follows the title on a phone. */
 export function Hero({
   kicker,
   title,

@@ -12,10 +12,7 @@ export function linkPreviewMetadata(
   }
 }
 
-/**
- * Escapes `$` in a page title, because Next.js inserts the title with `String.replace`, where patterns such as `$&`
- * have a special meaning.
- */
+/** Next.js inserts the title with `String.replace`, where patterns such as `$&` have a special meaning. */
 export function escapeTitle(words: string): string {
   return words.replaceAll('$', '$$$$')
 }

@@ -4,7 +4,6 @@ import { EmptyCup } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { Page } from './page.tsx'
 
-/** The page for a 404. `children` replaces the general explanation. */
 export function NotFoundView({ children }: { children?: ReactNode }): ReactNode {
   return (
     <Page width="narrow">

@@ -2,9 +2,7 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { contentId } from './skip-link.tsx'
 
-/**
- * The content between header and footer. Widths: `text` for reading, `narrow` for a form, `organize` for the organizers’ pages.
- */
+/** The widths are `text` for reading, `narrow` for a form, and `organize` for the organizers’ pages. */
 export function Page({
   width = 'wide',
   tight = false,
@@ -66,7 +64,6 @@ export function PageHeader({
   )
 }
 
-/** A section with a heading, and optionally a short text or link next to it. */
 export function Section({
   title,
   aside,

@@ -1,14 +1,12 @@
-/** A translated text node: its original text, and the element with the translation. */
 type Translated = { original: string; translation: Element }
 
 const isText = (node: Node): node is Text => node.nodeType === Node.TEXT_NODE
 const isTranslation = (node: Node | null): node is Element => node?.nodeName === 'FONT' && node.isConnected
 
 /**
- * Makes the browser’s page translation compatible with React. Chrome replaces text nodes with `<font>` elements, but
- * React keeps updating the detached text nodes, and throws when it removes one. So this function reinserts each text
- * node, emptied, in front of its translation. If React changes the node, the old translation is removed, and Chrome
- * translates the new text. Returns a function that stops observing the page.
+ * Chrome’s translation replaces text nodes with `<font>` elements, but React keeps updating the detached nodes, and
+ * throws when it removes one. So each node is reinserted, emptied, before its translation. If React changes it, the old
+ * translation is removed, and Chrome translates the new text. Returns a function that stops observing the page.
  */
 export function protectTextNodesFromTranslation(page: Node): () => void {
   const translated = new Map<Text, Translated>()

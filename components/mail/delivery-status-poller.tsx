@@ -7,10 +7,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 const pollIntervalMs = 1_500
 const maxPolls = 60
 
-/**
- * Refreshes the page while an email is being delivered. Also renders a reload link, for browsers without JavaScript and
- * for after polling stops.
- */
+/** Refreshes the page during delivery. Its reload link is for browsers without JavaScript, or after polling stops. */
 export function DeliveryStatusPoller({ href }: { href: string }): ReactNode {
   const router = useRouter()
   useEffect(() => {

@@ -11,7 +11,6 @@ const statusNotices = {
   dropped: { tone: 'warning', title: 'We didn’t send it, because it was out of date.' },
 } as const
 
-/** A notice with an email's delivery status and the mail server's response, if there is one. */
 export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
   const { tone, title } = statusNotices[mail.status]
   return (

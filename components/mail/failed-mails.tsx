@@ -11,7 +11,6 @@ import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
 import { formatCount } from '#lib/wording'
 
-/** A table of undeliverable emails, each with the reason and a Resend button. */
 export function FailedMails({
   mails,
   zone,

@@ -5,10 +5,6 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatCount } from '#lib/wording'
 
-/**
- * A warning that says why emails are waiting for a retry, with a button to retry now. Renders nothing if none are
- * waiting.
- */
 export function RetryingMailsNotice({
   held,
   tryNow,

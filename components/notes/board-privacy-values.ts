@@ -2,8 +2,8 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import type { Privacy } from '#lib/board/model/state'
 
 /**
- * The privacy settings that the editor changed in this form. Untouched ones are left out, since a moderator may have
- * changed them meanwhile. Saving a draft never changes `notesHidden`, because its checkbox starts out checked.
+ * Leaves out untouched settings, since a moderator may have changed them meanwhile. Saving a draft never changes
+ * `notesHidden`, because its checkbox starts out checked.
  */
 export function changedPrivacySettings(values: FormValues, isPublic: boolean): Partial<Privacy> {
   const names = isPublic ? (['notesHidden', 'chathamHouse'] as const) : (['chathamHouse'] as const)

@@ -31,7 +31,6 @@ function NextEventCard({ next: { slug, startsAt, timeZone } }: { next: NextBoard
   )
 }
 
-/** The sidebar of the notes: event details, the time spent on each topic, and the next event. */
 export function NotesAside({
   event,
   extras,

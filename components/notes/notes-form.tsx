@@ -27,10 +27,7 @@ function attendanceHint({ extras }: NonNullable<NotesForEditor['notes']>, came: 
   return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
 }
 
-/**
- * The form for an event's notes. Don't use the revision as its `key`: without JavaScript, React could not match the
- * action's result to the form.
- */
+/** Don't use the revision as its `key`: without JavaScript, React could not match the action's result to the form. */
 export function NotesForm({
   who,
   action,

@@ -10,7 +10,6 @@ import { paths } from '#lib/paths'
 const maxShownTopics = 4
 const cardsAboveFold = 3
 
-/** Notes as cards, each with its first photo or its event's cover, and its topics. */
 export function NotesList({ notes }: { notes: readonly NotesListItem[] }): ReactNode {
   return (
     <ul className="grid grid-cols-1 gap-5 sm:grid-cols-2 lg:grid-cols-3">

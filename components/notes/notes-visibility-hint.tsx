@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 
 type PublishState = { isPublished: boolean; mayPublish: boolean; eventIsDraft: boolean }
 
-/** A sentence beside the editor's buttons that says who can read these notes, now or once published. */
 export function NotesVisibilityHint(publishState: PublishState): ReactNode {
   return <p className="font-semibold">{whoCanReadNotesText(publishState)}</p>
 }

@@ -67,7 +67,6 @@ function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNod
   )
 }
 
-/** Says who gets the notes by email, and when. */
 function NotesRecipientsHint({
   guests,
   asked,

@@ -10,7 +10,6 @@ import { formatMonthAndDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/rules-action-items'
 import { paths } from '#lib/paths'
 
-/** A list with more actions than this starts collapsed. */
 const maxExpandedActions = 3
 
 /** Open action items from earlier events. If `checkOff` is given, each has a Done button. */

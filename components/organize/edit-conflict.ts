@@ -22,9 +22,8 @@ export function parseInitialFormValues({ opened = '' }: FormValues): FormValues 
 const normalizeText = (text = '') => text.replace(/\r\n?/g, '\n').trim()
 
 /**
- * Merges submitted values with what another editor saved in the meantime. A field that only the other editor changed
- * gets their value. A field that both changed keeps the submitted value and gets an error that quotes the saved one.
- * Without `opened`, every difference is an error.
+ * A field that only the other editor changed gets their value. A field that both changed keeps the submitted value and
+ * gets an error that quotes the saved one. Without `opened`, every difference is an error.
  * @param fieldLabels - each field's name, as used within a sentence
  * @param valueLabel - returns the label of a value, such as an option of a select, or null to show the value itself
  */

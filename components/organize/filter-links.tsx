@@ -3,7 +3,6 @@ import { Chip, Chips } from '#components/ui/chip.tsx'
 
 export type FilterLink = { label: string; href: string; current: boolean; count?: number | undefined }
 
-/** Plain links that filter a list. */
 export function FilterLinks({ label, links }: { label: string; links: readonly FilterLink[] }): ReactNode {
   return (
     <nav aria-label={label} className="mb-6">

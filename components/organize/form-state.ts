@@ -11,9 +11,7 @@ export type FormAction = (before: FormState, form: FormData) => Promise<FormStat
 
 export const initialFormState: FormState = { failure: null, values: {} }
 
-/**
- * A form's text fields. Empty if the argument is not a FormData, since clients can send anything to a server action.
- */
+/** Empty if the argument is not a FormData, since clients can send anything to a server action. */
 export function formValues(form: unknown): FormValues {
   if (!(form instanceof FormData)) return {}
   const texts = [...form].flatMap(([name, value]) =>

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 
-/** Links to the previous and next page. Renders nothing if there is only one page. */
 export function Pager({
   page,
   pages,

@@ -8,7 +8,6 @@ import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'
 import { useForm } from './use-form.ts'
 
-/** Changes a person's tags. */
 export function TagsForm({
   person: { id, tags },
   changeTags,

@@ -5,7 +5,6 @@ import { DropZone } from '#components/ui/drop-zone.tsx'
 import type { FieldProps } from '#components/ui/field.tsx'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
-/** A field to choose a picture from the device. */
 export function PictureField({
   errors,
   onChoose,

@@ -73,10 +73,7 @@ const successMessages = {
 
 export type SuccessMessageKey = keyof typeof successMessages
 
-/**
- * The success message that the URL's `?done=` parameter selects. On a page with the class `group/organize`, CSS hides
- * it once a later action fails.
- */
+/** `done` is the URL's `?done=`. On a page with the class `group/organize`, CSS hides this if a later action fails. */
 export function SuccessNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(successMessages, done)) return null
   return (

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { Avatar } from '#components/ui/avatar.tsx'
 
-/** A person in a list: their avatar, followed by `children`, which contain the name. */
 export function WithAvatar({ name, children }: { name: string; children: ReactNode }): ReactNode {
   return (
     <span className="flex min-w-0 items-center gap-3">

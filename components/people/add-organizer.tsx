@@ -9,7 +9,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 const scope = 'organizer'
 
-/** Makes a member, a subscriber or someone new an organizer. */
 export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field } = useForm(action, { scope })
   return (

@@ -3,7 +3,6 @@ import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/** Blocks or unblocks a person, and explains what that means. */
 export function BlockPersonForm({
   action,
   personId,

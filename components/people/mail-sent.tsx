@@ -2,9 +2,7 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 
-/**
- * The "Check your email" notice. `children` says what the link does, and must not reveal whether the address is known.
- */
+/** `children` says what the link does, and must not reveal whether the address is known. */
 export function CheckYourEmailNotice({
   mailbox,
   again,

@@ -8,7 +8,6 @@ import type { SessionView } from '#lib/people/view'
 
 type Action = (form: FormData) => Promise<void>
 
-/** The devices on which a person is signed in, with buttons to sign out of one, of all others, or of all. */
 export function SignedInDevices({
   sessions,
   zone,

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { keptBackups } from '#lib/privacy/rules-retention'
 
-/** The privacy page's text about backups. `daily` is true if the site makes one every day. */
 export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
   return (
     <>

@@ -7,10 +7,7 @@ import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/**
- * The form that deletes an account. Asks the member to type their email address, and whether to delete their topics and
- * notes too.
- */
+/** Asks the member to type their email address, and whether to delete their topics and notes too. */
 export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'forget' })
   return (

@@ -25,7 +25,6 @@ export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): Re
   )
 }
 
-/** The table of the site's cookies, with purpose and lifetime. */
 export function CookieTable({ cookies }: { cookies: readonly KnownCookie[] }): ReactNode {
   return (
     <Table

@@ -6,10 +6,7 @@ import { paths } from '#lib/paths'
 import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/resources/view-tags'
 import { TagLinks } from './tag-links.tsx'
 
-/**
- * SVG points for one adoption stage's slice of the bell curve, in a 100 by 100 box. Each stage is one standard
- * deviation wide, and the third stage ends at the peak.
- */
+/** SVG points in a 100 by 100 box. Each stage is one standard deviation wide, and the third ends at the peak. */
 function bellCurvePoints(stage: number): string {
   const points = Array.from({ length: 11 }, (_, step) => {
     const deviations = stage - 3 + step / 10
@@ -85,7 +82,6 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
   )
 }
 
-/** A small adoption curve that highlights and names one stage. */
 export function AdoptionStage({ stage }: { stage: CurveStage | null }): ReactNode {
   if (!stage) return <p className="text-muted">Unknown. We haven’t placed it yet.</p>
   return (

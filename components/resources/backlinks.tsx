@@ -7,10 +7,8 @@ import { type Backlink, type Backlinks, pathOf } from '#lib/resources/mentions/v
 
 const kindNames = { topic: 'Topic', notes: 'Notes', page: 'Page', event: 'Event' }
 
-/** Formats an ISO date such as `2026-04-09` for display. */
 export const dayInWords = (day: string): string => formatDay(new Date(`${day}T12:00:00Z`), 'UTC')
 
-/** The backlinks to the page at `path`, with links to older and newer ones. Renders nothing if there are none. */
 export function BacklinkSection({
   title = 'Linked from',
   backlinks: { items, page, hasOlder },

@@ -12,7 +12,6 @@ const sourceKinds = {
   site: { name: 'Site text', editor: paths.organizeSettings },
 }
 
-/** Broken links, each with a link to edit the text that contains it. */
 export function BrokenLinkTable({ links }: { links: readonly BrokenLink[] }): ReactNode {
   const rows = links.map(({ name, kind, id, title }) => ({
     key: `${kind} ${id} ${name}`,

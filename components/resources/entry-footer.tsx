@@ -4,7 +4,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-entry'
 
-/** The "Based on" line that cites a library page's sources. */
 export function EntrySources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null
   return (
@@ -26,9 +25,7 @@ export function EntrySources({ sources }: { sources: readonly EntrySource[] }): 
   )
 }
 
-/**
- * A library page's discussion questions. If the next event’s board accepts topics, each has a link to propose it there.
- */
+/** If the next event’s board accepts topics, each question has a link to propose it there. */
 export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]; board: string | null }): ReactNode {
   if (ideas.length === 0) return null
   return (
@@ -54,7 +51,6 @@ export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]
   )
 }
 
-/** Links to the next newer and the next older library page. */
 export function AdjacentPageLinks({ newer, older }: Pick<EntryView, 'newer' | 'older'>): ReactNode {
   if (!newer && !older) return null
   return (

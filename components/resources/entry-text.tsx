@@ -4,7 +4,6 @@ import { Markdown } from '#components/ui/markdown.tsx'
 
 type Heading = 'h2' | 'h3' | 'h4'
 
-/** Creates a heading component that has an anchor link to itself. */
 function createAnchoredHeading(Tag: Heading) {
   return function AnchoredHeading({ id, children }: ComponentProps<Heading>): ReactNode {
     if (!id?.startsWith('s-')) return <Tag id={id}>{children}</Tag>
@@ -21,7 +20,6 @@ function createAnchoredHeading(Tag: Heading) {
 
 const headings = { h2: createAnchoredHeading('h2'), h3: createAnchoredHeading('h3'), h4: createAnchoredHeading('h4') }
 
-/** The text of a library page, with an anchor link on each heading. */
 export function EntryText({ tree }: { tree: Root }): ReactNode {
   return <Markdown tree={tree} shift={0} className="entry" components={headings} />
 }

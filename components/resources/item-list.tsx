@@ -5,10 +5,8 @@ import { formatMonth } from '#lib/date-format'
 import { minutesToRead } from '#lib/resources/view-entry'
 import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/view-library'
 
-/** A URL's hostname without "www.". Undefined if the URL is invalid. */
 export const displayHostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 
-/** A list of resources and pages. Each title links to the item's library page, and its hostname to the external URL. */
 export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
     <ul className="card entry-rows">

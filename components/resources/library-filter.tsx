@@ -16,7 +16,6 @@ import type { Filter } from '#lib/search/queries'
 
 type Props = {
   listQuery: LibraryFilters
-  /** The sort order if the URL specifies none. */
   defaultSort: LibrarySort
   choices: LibraryChoices
   href: (listQuery: LibraryFilters) => string
@@ -25,8 +24,8 @@ type Props = {
 const discussedLabel = 'Discussed at our events'
 
 /**
- * The search field and filters of a library list. Changing one filter preserves the others. Inside an element with the
- * class `library`, the extra filters are a sidebar on wide screens; otherwise they are collapsed.
+ * Changing one filter preserves the others. Inside an element with the class `library`, the extra filters are a sidebar
+ * on wide screens; otherwise they are collapsed.
  */
 export function LibraryFilter({
   library,

@@ -9,7 +9,6 @@ function typeName({ kind, type }: LibraryLink): string | null {
   return resourceKinds[resourceKindOf(type)].one
 }
 
-/** A short list of resources and pages beside a text. Nothing if it is empty. */
 export function LibraryLinks({ title, links }: { title: string; links: readonly LibraryLink[] }): ReactNode {
   if (links.length === 0) return null
   return (

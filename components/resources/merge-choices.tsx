@@ -6,7 +6,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type ManagedResource, resourceKinds } from '#lib/resources/view'
 
-/** Lists the resources that resource `id` can be merged into, each with a Merge button. */
 export function ResourceMergeTargets({
   id,
   others,

@@ -14,10 +14,7 @@ import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
 
 const scope = 'resource'
 
-/**
- * The form to add, suggest or edit a resource. If the URL is already in the library, the action returns that resource's
- * slug as `existing`, and the form links to it.
- */
+/** If the URL is already in the library, the action returns that resource's slug as `existing`, to link to it. */
 export function ResourceForm({
   who,
   action,

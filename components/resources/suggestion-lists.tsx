@@ -53,7 +53,6 @@ function DismissButton({ url, decline }: { url: string; decline: FormAction }): 
   )
 }
 
-/** A member's own suggestions. */
 export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggestion[] }): ReactNode {
   return (
     <ul className={listClass}>
@@ -149,7 +148,6 @@ export function SuggestedLinksFromNotes({
   )
 }
 
-/** Tells organizers that suggestions are waiting. Nothing if there are none. */
 export function PendingSuggestionsNotice({ count }: { count: number }): ReactNode {
   if (count === 0) return null
   return (

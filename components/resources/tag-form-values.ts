@@ -6,7 +6,6 @@ export function tagFormValuesOf({ key, definition, source, stage, revision }: Ta
   return { tag: key, definition, source: source ?? '', stage: stage ?? '', revision: String(revision) }
 }
 
-/** Merges a submitted tag form with what another editor saved in the meantime. */
 export function mergeTagEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(
     { definition: 'definition', source: 'source', stage: 'place' },

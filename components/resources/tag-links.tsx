@@ -4,7 +4,6 @@ import { paths } from '#lib/paths'
 
 type Tag = string | { name: string; uses: number }
 
-/** Tags as links to their pages, with their counts if they have any. Nothing if there are none. */
 export function TagLinks({ tags, className }: { tags: readonly Tag[]; className?: string }): ReactNode {
   if (tags.length === 0) return null
   return (

@@ -5,7 +5,6 @@ import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/view-tags'
 import { displayHostOf } from './item-list.tsx'
 
-/** A tag's definition, which is plain text, and its source. */
 export function TagDefinition({ tag: { definition, source } }: { tag: TagView }): ReactNode {
   return (
     <div className="grid min-w-0 max-w-[44rem] content-start gap-4 wrap-anywhere">

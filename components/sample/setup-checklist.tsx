@@ -25,7 +25,6 @@ const steps = [
   { key: 'email', title: 'Send a test email', hint: 'Make sure invitations will arrive.', href: paths.organizeMail() },
 ] as const
 
-/** The setup checklist for a new community. */
 export function SetupChecklist({ done, hide }: { done: FirstSteps; hide: FormAction }): ReactNode {
   return (
     <Card as="section" aria-labelledby="first-steps" className="mb-10">

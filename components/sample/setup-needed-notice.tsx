@@ -3,7 +3,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SiteStage } from '#lib/site/view'
 
-/** Says that no one has set up the site yet. */
 export function SetupNeededNotice({ stage }: { stage: SiteStage }): ReactNode {
   if (stage !== 'empty') return null
   return (

@@ -36,8 +36,7 @@ export function CommunitySetupForm({
     scope,
     defaults: ({ values }) => ({ name, timeZone, ...values }),
   })
-  // Submits manually: React resets a form after its action, which would drop the chosen logo if another field is
-  // invalid.
+  // React resets a form after its action, which would drop the chosen logo if another field is invalid.
   const submitWithoutReset = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)

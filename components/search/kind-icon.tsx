@@ -25,7 +25,6 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { ResourceKind } from '#lib/resources/view'
 import type { ItemKind } from '#lib/search/rules-kinds'
 
-/** The kinds of item that have an icon: resource kinds, other search result kinds and tags. */
 export type IconKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
 
 /** Background colors, one for each group of related kinds. `ours` is for the site's own content. */

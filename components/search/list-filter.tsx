@@ -6,12 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { maxQueryLength } from '#lib/search/rules'
 
-/**
- * The search box above a list. It is a plain form, so that it works without JavaScript.
- * @param otherFilters - the list's other query parameters, which a search preserves
- * @param all - the URL of the list without this search
- * @param maxLength - the maximum length of the search text
- */
+/** A plain form, so it works without JavaScript. A search keeps `otherFilters`; `all` is the URL with no search. */
 export function ListFilter({
   label,
   typed,

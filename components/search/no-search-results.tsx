@@ -7,7 +7,6 @@ import { paths } from '#lib/paths'
 import { toTopicTitle } from '#lib/resources/mentions/view'
 import { withoutFilters } from '#lib/search/rules-query'
 
-/** Shown when a search has no results. Suggests removing the filters, proposing a topic, or browsing by tag. */
 export function NoSearchResults({
   typed,
   wider,

@@ -9,10 +9,7 @@ import { ItemKindIcon } from './kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
-/**
- * A search dialog with suggestions. The focus stays in the field, and arrow keys select a suggestion. Enter opens the
- * selected suggestion, or the results page if none is selected.
- */
+/** The focus stays in the field. Arrow keys select a suggestion; Enter opens it, or else the results page. */
 export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const [typed, setTyped] = useState('')

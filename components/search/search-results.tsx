@@ -15,7 +15,6 @@ const labels: Readonly<Record<string, string>> = {
   topic: 'Topic page',
 }
 
-/** The list of search results, each with its title, details and the text around the match. */
 export function SearchResults({ results }: { results: readonly SearchResult[] }): ReactNode {
   return (
     <ul className="card entry-rows">
@@ -41,13 +40,11 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
   )
 }
 
-/** Chooses which icon a search result gets. */
 export function iconKindOf({ kind, label }: SearchResult): IconKind {
   if (kind === 'resource') return resourceKindOf(label ?? '')
   return label === 'tag' ? 'tag' : kind
 }
 
-/** The line of details under a result: its kind, event and date, and the months in which it was mentioned. */
 export function resultDetailsOf({ kind, label, event, date, mentioned }: SearchResult): string {
   const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capitalize(label))
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))

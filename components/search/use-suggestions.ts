@@ -4,11 +4,9 @@ import { useEffect, useState } from 'react'
 import { paths } from '#lib/paths'
 import type { SearchAnswer, SearchResult } from '#lib/search/schema'
 
-/** Delay between the last keystroke and the search. */
 const debounceMs = 200
 const maxSuggestions = 8
 
-/** A search result that has a link. */
 export type Suggestion = SearchResult & { href: string }
 
 /** `found` is null until the server has responded. `similar` is true if no suggestion is an exact match. */

@@ -17,7 +17,6 @@ const swatches = {
   Purple: '#7e22ce',
 }
 
-/** The field for the community's accent color: preset swatches, the browser's color picker, and a preview. */
 export function AccentColorField({
   defaultValue = defaultAccent,
   ...field

@@ -10,7 +10,6 @@ export const chathamHouseCheckbox = {
   hint: 'No one sees who proposed, wrote, or voted for what.',
 } as const
 
-/** The settings of a board that are checkboxes, with their labels. */
 export const boardCheckboxes = [
   notesHiddenCheckbox,
   chathamHouseCheckbox,

@@ -2,10 +2,7 @@ import { formatTimeboxes } from '#lib/site/rules-timeboxes'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
 import { boardCheckboxes } from './board-checkboxes.ts'
 
-/**
- * The form’s values for a board’s settings. The field `ladder` has the minutes per topic, `extensions` the extra
- * minutes.
- */
+/** The field `ladder` has the minutes per topic, and `extensions` has the extra minutes. */
 export function boardSettingsFormValuesOf(board: BoardDefaults): Record<string, string> {
   const { votesEach, admission, ladder, romanVoteSeconds: seconds } = board
   const checked = boardCheckboxes.filter(({ name }) => board[name]).map(({ name }) => [name, 'on'])

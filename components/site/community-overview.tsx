@@ -13,7 +13,6 @@ function formatSeconds(seconds: number): string {
   return seconds === 60 ? '1 minute' : `${seconds / 60} minutes`
 }
 
-/** The community at a glance: when it meets, its rules, hosts and topics. */
 export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
   const { votesEach, ladder } = site.board
   const [first = 300, ...more] = ladder

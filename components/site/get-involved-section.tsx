@@ -6,7 +6,6 @@ import { paths } from '#lib/paths'
 import type { SiteText } from '#lib/site/view'
 import { SiteMarkdown } from './site-markdown.tsx'
 
-/** The call for volunteers, speakers and hosts, with links to their forms. */
 export function GetInvolvedSection({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {
   return (
     <Section id="join-in" title="Join in">

@@ -13,7 +13,6 @@ import { paths } from '#lib/paths'
 
 const scope = 'logo'
 
-/** Shows, replaces or deletes the logo. */
 export function LogoForm({
   version,
   save,

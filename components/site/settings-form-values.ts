@@ -40,7 +40,6 @@ const fieldLabels: Record<string, string> = {
   ...Object.fromEntries(boardCheckboxes.map(({ name, label }) => [name, `choice “${label}”`])),
 }
 
-/** Merges the submitted settings form with what another organizer saved in the meantime. */
 export function mergeSettingsEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleLabels[value as HourCycle]

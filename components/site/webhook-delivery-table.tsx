@@ -13,7 +13,6 @@ const states = {
   failed: <Badge tone="no">Failed</Badge>,
 }
 
-/** The latest messages to webhooks, with a button to send a failed one again. */
 export function WebhookDeliveryTable({
   deliveries,
   zone,

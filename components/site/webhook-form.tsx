@@ -8,7 +8,6 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, kindLabel, webhookFormats, webhookKinds } from '#lib/site/webhooks/view'
 
-/** Adds a webhook. */
 export function WebhookForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'webhook' })
   return (

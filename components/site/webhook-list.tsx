@@ -7,7 +7,6 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, kindLabel, shortUrl, type WebhookView } from '#lib/site/webhooks/view'
 
-/** The webhooks with their secrets, and buttons to test and remove each. */
 export function WebhookList({
   webhooks,
   test,

@@ -1,9 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/**
- * A short status label. It never uses the site's accent color. The tone `now` is only for what is live or about to end.
- */
+/** It never uses the site's accent color. The tone `now` is only for what is live or about to end. */
 export function Badge({
   tone = 'quiet',
   children,

@@ -9,7 +9,6 @@ type LinkProps = Pick<ComponentProps<'a'>, 'className' | 'children' | 'id' | 'ar
   plain?: boolean
 }
 
-/** A button. Its `type` defaults to "button", so it submits a form only if that is set to "submit". */
 export function Button({
   variant,
   size,
@@ -21,10 +20,7 @@ export function Button({
   return <button type={type} className={cx(buttonClass({ variant, size, wide }), className)} {...rest} />
 }
 
-/**
- * A link that looks like a button. Links within the site load without a full reload and show progress. Use `plain` for
- * files, other sites and route handlers.
- */
+/** Links within the site avoid a full reload. Use `plain` for files, other sites and route handlers. */
 export function ButtonLink({
   variant,
   size,

@@ -5,7 +5,6 @@ import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
 import { LinkProgress } from './nav-link.tsx'
 
-/** A list of `Chip`s. */
 export function Chips({
   label,
   className,

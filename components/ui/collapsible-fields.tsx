@@ -2,10 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 
-/**
- * A collapsed section for rarely used form fields, labeled with a title and the current value. It opens when one of its
- * fields is invalid or is the target of the URL's fragment.
- */
+/** For rarely used fields. Opens when one of them is invalid or is the target of the URL's fragment. */
 export function CollapsibleFields({
   title,
   summary,

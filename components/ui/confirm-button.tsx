@@ -7,10 +7,7 @@ import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
-/**
- * Submits its form after a confirmation in a modal dialog. Without JavaScript, the browser opens the same element as a
- * popover.
- */
+/** Submits its form after a confirmation in a modal dialog, which is a popover without JavaScript. */
 export function ConfirmButton({
   question,
   text,

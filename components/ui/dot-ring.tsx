@@ -7,9 +7,7 @@ function roundToTwoDecimals(value: number): number {
   return Math.round(value * 100) / 100
 }
 
-/**
- * The centers and radius of `total` dots on a ring in a 200 × 200 box, clockwise from the top. Many dots are smaller.
- */
+/** The dots run clockwise from the top, in a 200 × 200 box. They get smaller if there are many. */
 export function layOutDotsOnRing(total: number): { x: number; y: number; r: number }[] {
   const r = roundToTwoDecimals(Math.min(7.6, ((2 * Math.PI * radius) / Math.max(total, 1)) * 0.27))
   return Array.from({ length: total }, (_, at) => {
@@ -22,9 +20,7 @@ export function layOutDotsOnRing(total: number): { x: number; y: number; r: numb
   })
 }
 
-/**
- * A ring with one dot per person, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG.
- */
+/** One dot per person, filled clockwise, or a single arc for many people. Must be inside a 200 × 200 SVG. */
 export function DotRing({ total, filled }: { total: number; filled: number }): ReactNode {
   if (total > maxDots) {
     const share = Math.round((Math.min(filled, total) / total) * 1000)

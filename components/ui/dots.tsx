@@ -4,10 +4,7 @@ import { cx } from './cx.ts'
 /** The maximum number of dots to draw. A larger total is shown as a bar or an arc, with a text such as "12 of 40". */
 export const maxDots = 24
 
-/**
- * A row of dots for votes or seats. `label` is the text for screen readers. `own` is how many of the filled ones are the
- * viewer's; these come first. Without `total` there are no empty dots.
- */
+/** `label` is for screen readers. The first `own` filled dots are the viewer's. Without `total`, no dot is empty. */
 export function CountDots({
   filled,
   total = filled,

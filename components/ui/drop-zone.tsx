@@ -8,8 +8,8 @@ import { Icon } from './icon.tsx'
 type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
 
 /**
- * A file field that takes dropped files or opens the file picker. The native input covers it, so both work without
- * JavaScript. `onFiles` may clear the input, either to reject the files or after it has processed them.
+ * The native file input covers the zone, so dropping and picking files work without JavaScript. `onFiles` may clear the
+ * input, either to reject the files or after it has processed them.
  */
 export function DropZone({
   what,
@@ -84,9 +84,7 @@ export function DropZone({
   )
 }
 
-/**
- * Previews a file on a canvas, since the content security policy forbids `blob:` URLs. Empty if it is not a picture.
- */
+/** Uses a canvas, since the content security policy forbids `blob:` URLs. Empty if the file is not a picture. */
 function Thumbnail({ file }: { file: File }): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {

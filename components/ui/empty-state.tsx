@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** An illustration of an empty coffee cup, seen from above. */
 export function EmptyCup({ className }: { className?: string }): ReactNode {
   return (
     <svg viewBox="0 0 120 96" aria-hidden="true" className={className} fill="none">
@@ -13,7 +12,6 @@ export function EmptyCup({ className }: { className?: string }): ReactNode {
   )
 }
 
-/** An empty state: a cup, a sentence on what to do, and optionally a button to do it. */
 export function EmptyState({
   children,
   action,

@@ -72,7 +72,6 @@ export function Field({
   )
 }
 
-/** Separates the props for the `Field` wrapper (label, hint, errors) from the props for the input element. */
 function splitFieldProps<P extends FieldProps>({ name, label, hint, errors, optional, scope, ...rest }: P) {
   return { field: { name, label, hint, errors, scope, ...(optional && { optional }) }, rest }
 }
@@ -97,7 +96,6 @@ export function TextArea(props: FieldProps & Omit<ComponentProps<'textarea'>, ke
   )
 }
 
-/** A native select with its label. The children are its options. */
 export function Select(props: FieldProps & Omit<ComponentProps<'select'>, keyof FieldProps | 'id'>): ReactNode {
   const { field, rest } = splitFieldProps(props)
   return (

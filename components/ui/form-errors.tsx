@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { fieldId } from './field.tsx'
 import { Notice } from './notice.tsx'
 
-/** The errors of a refused form, with links to the fields. Renders nothing without errors. */
 export function FormErrors({
   failure,
   scope,

@@ -2,10 +2,7 @@ import type { ReactNode } from 'react'
 import { DotRing } from './dot-ring.tsx'
 import { maxDots } from './dots.tsx'
 
-/**
- * Draws a head count as a full coffee cup seen from above, with one dot per person around it. `label` is the text for
- * screen readers. Never use it as decoration.
- */
+/** A coffee cup with one dot per person around it. `label` is for screen readers. Never use it as decoration. */
 export function HeadCountCup({
   total,
   filled,

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-/** A list of facts with labels, such as When, Where and Seats. */
 export function LabeledDetailsList({
   items,
   className,

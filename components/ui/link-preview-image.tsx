@@ -19,7 +19,6 @@ export type LinkPreviewContent = {
   fallbackTitle: string
   /** Lines of text below the title: first the date, then others in smaller type. */
   lines: readonly string[]
-  /** The titles of the event's topics. */
   topics?: readonly string[]
   /** The attendance as text, shown beside one dot per seat. */
   count: string
@@ -33,10 +32,7 @@ export type LinkPreviewContent = {
 /** A PNG or JPEG file with its size in pixels. */
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
-/**
- * The images in a link preview. `generatedCover` is an SVG that fills the background. If there is an uploaded `cover`,
- * it is shown instead, on the accent color.
- */
+/** `generatedCover` is an SVG that fills the background. An uploaded `cover` replaces it, on the accent color. */
 type Images = { logo?: Image | null; cover?: Image | null; generatedCover?: string }
 
 // Each font subset is registered as its own family, because next/og reads only one file per family.
@@ -179,7 +175,6 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
 
 const stickyNoteColors = ['#ffe9a0', '#d2f0de', '#dbe5ff']
 
-/** Lists topics as strips in the colors of sticky notes. */
 function TopicStrips({ titles }: { titles: readonly string[] }): ReactNode {
   return (
     <div style={{ ...column, gap: 8 }}>
@@ -223,7 +218,6 @@ function SeatDots({ total, filled, rim }: { total: number; filled: number; rim: 
 const dataUrl = (type: string, content: Uint8Array | string) =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`
 
-/** Scales an image to fit the given size without cropping. */
 function ContainedImage({
   image,
   width,

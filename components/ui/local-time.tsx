@@ -16,10 +16,7 @@ export function useDeviceZone(): string | null {
   )
 }
 
-/**
- * Shows an event's time in the time zone of the reader's device. On the server and without JavaScript that zone is
- * unknown, so `children` are shown instead.
- */
+/** The device's time zone is unknown on the server and without JavaScript, so `children` are shown instead. */
 export function LocalTime({
   start,
   end,

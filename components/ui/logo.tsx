@@ -10,10 +10,7 @@ export const logoDots = [
   [7.02, 9.65],
 ] as const
 
-/**
- * Quorum's logo: seven dots, four of them filled, around a small cup. Screen readers skip it, so the caller must put
- * the name next to it.
- */
+/** Quorum's logo. Screen readers skip it, so the caller must put the name next to it. */
 export function Logo({ className }: { className?: string }): ReactNode {
   return (
     <svg viewBox="0 0 40 40" aria-hidden="true" className={className}>

@@ -3,10 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { mailtoLink } from './mailto.ts'
 
-/**
- * An email address that is hidden from address harvesters: it is sent in two parts, shown as "name (at) host" without
- * JavaScript, and as a link with it.
- */
+/** Sent in two parts to hide it from address harvesters. Without JavaScript, it reads "name (at) host". */
 export function ObfuscatedEmailAddress({ user, host }: { user: string; host: string }): ReactNode {
   const [hydrated, setHydrated] = useState(false)
   useEffect(() => setHydrated(true), [])

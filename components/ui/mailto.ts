@@ -4,7 +4,6 @@ export function mailtoLink(address: string): string {
   return `mailto:${encodeURIComponent(user)}@${host}`
 }
 
-/** Splits an email address at its last `@`. */
 export function splitEmailAddress(address: string): { user: string; host: string } {
   const at = address.lastIndexOf('@')
   return { user: address.slice(0, at), host: address.slice(at + 1) }

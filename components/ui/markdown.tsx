@@ -4,9 +4,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
 import { cx } from './cx.ts'
 
-/**
- * A link in rendered Markdown. Print styles append its URL, unless `data-bare` says that the text is the URL already.
- */
+/** Print styles append the link's URL, unless `data-bare` says that the text is the URL already. */
 export function MarkdownLink({ href = '', children, ...rest }: ComponentProps<'a'>): ReactNode {
   const outside = /^https?:/i.test(href)
   return (

@@ -7,7 +7,6 @@ import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
-/** A submit button that shows a busy indicator below its label while its form is being submitted. */
 export function SubmitButton({
   variant,
   size,

@@ -5,10 +5,7 @@ import { cx } from './cx.ts'
 export type Column = { label: string; end?: boolean; hideLabel?: boolean; className?: string }
 export type Row = { key: string; cells: readonly ReactNode[] }
 
-/**
- * A data table for the organizer pages. On phones, each row becomes a card, with the first cell as its header.
- * `hideLabel` hides a column's label except from screen readers.
- */
+/** On phones, each row becomes a card headed by its first cell. `hideLabel` keeps a label only for screen readers. */
 export function Table({
   caption,
   showCaption = false,

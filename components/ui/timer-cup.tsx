@@ -4,16 +4,12 @@ import { type ReactNode, useState } from 'react'
 import { DotRing } from './dot-ring.tsx'
 import { maxDots } from './dots.tsx'
 
-/**
- * A change in the time left is animated only above this many thousandths of the total. A normal one-second tick is
- * less, even on a one-minute timer.
- */
+/** In thousandths of the total time. A normal one-second tick is less, even on a one-minute timer. */
 const animationThreshold = 50
 
 /**
- * A timer drawn as coffee that drains clockwise, with `label` ("3:06") in the middle and a dot for each person.
- * `fraction` (0 to 1) is the time left. `note` is a word below the label ("paused"), and `text` is for screen readers.
- * `over` means that time is up, which highlights the empty cup.
+ * `fraction` (0 to 1) is the time left, `label` is the time ("3:06"), and `note` is a word below it ("paused"). `text`
+ * is for screen readers. `over` means that time is up. Each dot stands for a person.
  */
 export function TimerCup({
   fraction,
@@ -65,10 +61,7 @@ export function TimerCup({
   )
 }
 
-/**
- * Whether the time left just changed by a large step, such as an added minute, and should be animated. Normal
- * one-second ticks are not animated, because that would keep a phone rendering for the whole event.
- */
+/** Only large steps are animated. Animating one-second ticks would keep a phone rendering for the whole event. */
 function useShouldAnimateCup(left: number): boolean {
   const [levels, setLevels] = useState({ now: left, before: left })
   if (levels.now !== left) setLevels({ now: left, before: levels.now })

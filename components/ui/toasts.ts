@@ -9,11 +9,9 @@ export function showToast(text: string): void {
   for (const listener of listeners) listener()
 }
 
-/** Subscribes to new toasts, in the form that `useSyncExternalStore` expects. */
 export function subscribeToToasts(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }
 
-/** The latest toast; null if there was none. */
 export const latestToast = (): ToastMessage | null => last

@@ -45,8 +45,8 @@ function serverRenderedValueOf(control: FormControl): string {
 }
 
 /**
- * The changed values plus the base version fields, or null if nothing changed. Unchanged fields are left out, so that
- * restoring the draft doesn't overwrite what someone else has saved in them since.
+ * Leaves out unchanged fields, so that restoring the draft doesn't overwrite what someone else has saved in them since.
+ * Includes the base version fields. Null if nothing changed.
  */
 function changedFormValuesOf(values: Values, sent: Values): Values | null {
   const changes = Object.entries(values).filter(
@@ -55,9 +55,7 @@ function changedFormValuesOf(values: Values, sent: Values): Values | null {
   return changes.every(([name]) => baseVersionFields.includes(name)) ? null : Object.fromEntries(changes)
 }
 
-/**
- * Options for a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard` to the server.
- */
+/** For a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard` to the server. */
 type Autosave = {
   /** An id that changes each time the server renders the page. */
   pageId: string
@@ -66,9 +64,8 @@ type Autosave = {
 }
 
 /**
- * Reads the unsaved changes stored in this tab. Text that was already autosaved is left out, so that the server has the
- * only copy, which Save or Discard in any tab removes. That text is included only if `pageId` is unchanged, as when the
- * Back button shows the page as it was rendered before the autosave.
+ * Autosaved text is left out, so that the server has the only copy, which Save or Discard in any tab removes. It is
+ * included only if `pageId` is unchanged, as when the Back button shows the page as rendered before the autosave.
  */
 function readStoredChanges(key: string, pageId: string | undefined): Values {
   const { autosavedOn, autosavedField = '', ...stored } = JSON.parse(readTabDraft(key) ?? '{}') as Values
@@ -76,10 +73,7 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
   return stored
 }
 
-/**
- * Deletes the stored draft if the URL says that Discard was pressed, which may have happened before hydration. It acts
- * only once per discard, because a reload has the same URL.
- */
+/** Checks the URL, as Discard may be pressed before hydration. Acts only once, since a reload has the same URL. */
 function deleteDraftIfDiscarded(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null

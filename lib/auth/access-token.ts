@@ -5,7 +5,6 @@ import type { Actor } from './actor.ts'
 /** The beginning of every access token, so that people and secret scanners recognize one. */
 const prefix = 'quorum_'
 
-/** The minimum interval between updates of a token's `usedAt`. */
 const usedAtIntervalMs = 60_000
 
 /** Makes a new access token. Only its hash is stored. */
@@ -23,8 +22,8 @@ export function bearerToken(header: string | null): string | null {
 }
 
 /**
- * The actor for an access token: the person who created it, with their current role. Null if the token is revoked or
- * unknown, or the person is blocked. `sessionId` holds the token's id, since there is no session.
+ * The token's creator, with their current role. Null if the token is revoked or unknown, or the person is blocked.
+ * `sessionId` holds the token's id, since there is no session.
  */
 export async function actorOfToken(token: string): Promise<Actor | null> {
   const found = await db().accessToken.findFirst({

@@ -19,7 +19,6 @@ export function timeZoneOfActor(actor: Actor): string | null {
   return actor.kind === 'member' ? actor.timeZone : null
 }
 
-/** Whether the actor is signed in and has the organizer role. Narrows the type. */
 export function isOrganizer(actor: Actor): actor is Member & { role: 'organizer' } {
   return actor.kind === 'member' && actor.role === 'organizer'
 }

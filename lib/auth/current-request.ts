@@ -16,7 +16,6 @@ export const currentActor: () => Promise<Actor> = cache(async () => {
   return actorOfCookieHeader(header)
 })
 
-/** The hash of the cookie that identifies this request's browser, or null if there is no such cookie. */
 export async function currentBrowserHash(): Promise<string | null> {
   return browserHashOf((await headers()).get('cookie'))
 }
@@ -28,12 +27,10 @@ export async function currentFormDraft(form: string, id: string | string[] | und
   return header === null ? readCookielessDraft(form, id) : readDraft(browserHashOf(header), form, id)
 }
 
-/** The Cookie header of this request. */
 export async function currentCookies(): Promise<string> {
   return (await cookies()).toString()
 }
 
-/** The color theme that this browser has chosen. */
 export async function currentTheme(): Promise<Theme> {
   return themeOf((await headers()).get('cookie'))
 }

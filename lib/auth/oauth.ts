@@ -17,15 +17,11 @@ export type PendingSignIn = {
   checks: Record<string, string>
 }
 
-/** The provider with this id, if the site has set it up. */
 export function findProvider(id: string): SignInProvider | null {
   return env().signInProviders.find((provider) => provider.id === id) ?? null
 }
 
-/**
- * Starts a sign-in. Returns the provider's URL, and the Set-Cookie line that keeps the pending sign-in. Null if the
- * provider cannot be reached; the reason is logged.
- */
+/** Returns the provider's URL and a Set-Cookie line. If the provider is unreachable, logs why and returns null. */
 export async function startOAuth(
   provider: SignInProvider,
   returnTo?: string,
@@ -54,7 +50,6 @@ export function readPendingSignIn(header: string | null): PendingSignIn | null {
   }
 }
 
-/** A Set-Cookie line that deletes the pending sign-in. */
 export function clearPendingSignInCookie(): string {
   return setCookie('provider', '', 0)
 }

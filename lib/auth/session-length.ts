@@ -1,2 +1,1 @@
-/** How long a session lasts, in seconds. */
 export const sessionSeconds: number = 30 * 86_400

@@ -7,7 +7,6 @@ import { isId } from '#lib/ids'
 import { type Actor, type Member, visitor } from './actor.ts'
 import { sessionSeconds } from './session-length.ts'
 
-/** The minimum interval between updates of a session's `seenAt`. */
 const seenAtIntervalMs = 3_600_000
 
 /** A cache of recent valid session cookies, with their expiry in ms. Decrypting one takes 0.4 ms of CPU time. */
@@ -21,7 +20,6 @@ export async function sessionToken(sessionId: string): Promise<string> {
   return encode({ token: { sid: sessionId }, secret: env().secret, salt: salt(), maxAge: sessionSeconds })
 }
 
-/** The Set-Cookie line of a session. */
 export async function sessionCookie(sessionId: string): Promise<string> {
   return setCookie('session', await sessionToken(sessionId), sessionSeconds)
 }

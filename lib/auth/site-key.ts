@@ -8,7 +8,6 @@ export function sign(purpose: string, ...parts: string[]): Buffer {
   return mac.digest()
 }
 
-/** Compares two signatures in constant time. */
 export function isEqualInConstantTime(left: Buffer, right: Buffer): boolean {
   return left.length === right.length && timingSafeEqual(left, right)
 }

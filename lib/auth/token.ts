@@ -1,10 +1,7 @@
 import { isId } from '#lib/ids'
 import { isEqualInConstantTime, sign } from './site-key.ts'
 
-/**
- * The purpose of an emailed link. Each token has exactly one (rule 5). An `rsvp` link manages one RSVP, and every other
- * link performs a single action.
- */
+/** Each token has exactly one purpose (rule 5). An `rsvp` link manages one RSVP; others perform a single action. */
 export type TokenPurpose =
   | 'rsvp'
   | 'invitation'
@@ -41,7 +38,6 @@ export function makeToken(id: string, expiresAt: Date, scope: TokenScope): strin
   return `${id}.${expiry.toString(36)}.${macOf(id, expiry, scope).toString('base64url')}${tokenSuffix}`
 }
 
-/** Parses a token; null if it is malformed. */
 export function readToken(text: string): UncheckedToken | null {
   const [id, expiry, mac, more] = text.split('.')
   if (!id || !expiry || !mac || more !== undefined || !isId(id) || !/^[0-9a-z]{1,8}$/.test(expiry)) return null

@@ -18,10 +18,7 @@ const emptyClaim: Claim = { sessionId: null, guest: null }
 
 type Author = { id: Id; name: string; nameHidden: boolean }
 
-/**
- * Carries a person's own topic over from an earlier board, in the caller's transaction. The caller must hold the locks
- * on the Person and Event rows, taken in that order (rule 1). A retry with the same `id` changes nothing.
- */
+/** The caller must lock the Person row, then the Event row (rule 1). A retry with the same `id` changes nothing. */
 export async function carryOverTopicForMember(
   tx: Tx,
   { eventId, person, from, going, id }: { eventId: Id; person: Author; from: TopicRef; going: boolean; id: Id },
@@ -59,7 +56,6 @@ export async function dropTopicForMember(
   return done ?? refuse('no-such-earlier-topic')
 }
 
-/** The callbacks with which an RSVP proposes, carries over or drops a topic. */
 export const guestTopics: GuestTopics = {
   propose: proposeTopicForMember,
   bring: carryOverTopicForMember,

@@ -32,10 +32,7 @@ async function refuseWithoutSessionOrGuest(claim: Claim, boardId: Id): Promise<R
   return status === null ? refuseNoSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
 }
 
-/**
- * Joins a board, as a member or, if the board allows it, as a guest. Idempotent.
- * @param browser - hash of the cookie that identifies the browser; lets a guest retry if the response was lost
- */
+/** Idempotent. `browser` is the hash of the browser's cookie, which lets a guest retry if the response was lost. */
 export function joinBoard(
   claim: Claim,
   boardId: Id,
@@ -46,9 +43,8 @@ export function joinBoard(
 }
 
 /**
- * Proposes a topic for a member, in the caller's transaction, and adds them to the board if needed. The caller must
- * hold the locks on the Person and Event rows, taken in that order (rule 1). A refusal changes nothing, and neither
- * does a retry with the same `commandId`.
+ * Adds the member to the board if needed. The caller must hold the locks on the Person and Event rows, taken in that
+ * order (rule 1). A refusal changes nothing, and neither does a retry with the same `commandId`.
  */
 export async function proposeTopicForMember(
   tx: Tx,

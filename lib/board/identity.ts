@@ -10,7 +10,6 @@ import { isId } from '#lib/ids'
  */
 export type Claim = { sessionId: Id | null; guest: Id | null }
 
-/** How long a guest's cookie lasts, in seconds. */
 const guestSeconds = 30 * 86_400
 
 const cookieNameOf = (boardId: Id) => `guest-${boardId}`
@@ -22,7 +21,6 @@ export function guestCookie(boardId: Id, participantId: Id): string {
   return setCookie(cookieNameOf(boardId), value, guestSeconds)
 }
 
-/** The Set-Cookie header that removes a guest's cookie, because the guest has signed in or left. */
 export function clearGuestCookie(boardId: Id): string {
   return setCookie(cookieNameOf(boardId), '', 0)
 }

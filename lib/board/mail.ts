@@ -2,7 +2,6 @@ import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
 import { db } from '#lib/db/client'
 import { isolateBidi, type MailBlock } from '#lib/mail/layout'
 
-/** The most topic titles that the "Still interested?" part of an email lists. */
 const maxNamedTopics = 3
 
 /**

@@ -12,9 +12,7 @@ import { audienceLabels } from './message-labels.ts'
 
 const scope = 'message'
 
-/**
- * The form for a message to guests. Keeps its values after an error, and stores a draft in this tab until it is saved.
- */
+/** Keeps its values after an error, and stores a draft in this tab until the message is saved. */
 export function MessageForm({
   who,
   action,
@@ -29,15 +27,12 @@ export function MessageForm({
   who: string
   action: FormAction
   values: FormValues
-  /** How many people are in each audience. */
   counts: Record<Audience, number>
   /** Each tag in use, with the number of recipients who have it. */
   tags: readonly { tag: string; count: number }[]
-  /** Whether the message was never saved. */
   isNew: boolean
   /** Whether the message can be limited to in-person or online guests. */
   hasPools: boolean
-  /** The name of the event’s time zone. */
   zone: string
 }): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {

@@ -15,7 +15,6 @@ const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number 
   </>
 )
 
-/** An event's statistics: invited, going, waitlist and topics. For a past event: seats, attendance and rating. */
 export function EventStatistics({
   event,
   past,

@@ -10,7 +10,6 @@ import { seatsTakenLabel } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { StatusBadge } from './status-badge.tsx'
 
-/** One line with an event's status, time and, with `seats`, how full it is. */
 export function EventStatusLine({
   event,
   now,

@@ -12,12 +12,10 @@ import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
 
-/** Whether an upcoming online or hybrid event has no link to join yet. */
 export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
-/** A notice for an event that is a draft, skipped, canceled, or still lacks a link to join online. */
 export function EventStatusNotice({
   event,
   past,
@@ -74,7 +72,6 @@ export function EventStatusNotice({
   )
 }
 
-/** Warns that the guests' personal links won't work until the event has a link to join. */
 function MissingJoinLinkNotice({ event }: { event: ManagedEvent }): ReactNode {
   return (
     <Notice tone="warning" title="There’s no link to join yet." className="mb-5">

@@ -13,7 +13,6 @@ import { modeLabel } from '#lib/events/view'
 import { isolateBidi } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 
-/** The main facts of an event, with links to its pages. */
 export function EventSummary({
   event,
   past,

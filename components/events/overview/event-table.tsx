@@ -10,7 +10,6 @@ import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { StatusBadge } from './status-badge.tsx'
 
-/** The table of events in Organize. Each row links to the page that organizers most likely need. */
 export function EventTable({
   caption,
   events,
@@ -66,7 +65,6 @@ export function EventTable({
   )
 }
 
-/** An event in a table: its cover, its title as a link, and `children` as a line below. */
 export function EventName({ event, children }: { event: EventView; children: ReactNode }): ReactNode {
   return (
     <span className="flex items-center gap-3">
@@ -117,9 +115,7 @@ function RsvpCounts({
   )
 }
 
-/**
- * A link to the page that organizers most likely need now: Edit, Board or Notes. The title leads to the other pages.
- */
+/** Links to the page that organizers most likely need now: Edit, Board or Notes. The title leads to the others. */
 function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null

@@ -4,7 +4,6 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 
-/** Suggests the organizer's next step for a published event: approve RSVPs, open the board, or edit the notes. */
 export function NextStep({ event, edits, now }: { event: ManagedEvent; edits: boolean; now: Date }): ReactNode {
   const { toApprove } = countExpectedGuests(event.parties)
   const isSoon = +event.startsAt - +now < 2 * 3_600_000

@@ -8,7 +8,6 @@ import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { lacksJoinLink } from './event-status-notice.tsx'
 
-/** A sticky notice that marks a draft's page as a preview. */
 export function PreviewNotice({
   event,
   past,

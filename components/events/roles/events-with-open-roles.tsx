@@ -5,7 +5,6 @@ import { formatUpcomingDay } from '#lib/date-format'
 import type { EventWithOpenRoles } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
-/** Upcoming events with open roles, and links to claim one. Renders nothing if there are none. */
 export function EventsWithOpenRoles({ events }: { events: readonly EventWithOpenRoles[] }): ReactNode {
   if (events.length === 0) return null
   return (

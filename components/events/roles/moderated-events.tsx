@@ -6,7 +6,6 @@ import { paths } from '#lib/paths'
 
 type Moderated = { id: string; slug: string; title: string; startsAt: Date; timeZone: string }
 
-/** The upcoming events that the person moderates, with links to board and guests. */
 export function ModeratedEvents({ events }: { events: readonly Moderated[] }): ReactNode {
   return (
     <ul className="border-line border-t">

@@ -8,7 +8,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { eventRoles } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
 
-/** Gives someone a role at an event. */
 export function AssignRoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'role' })
   const messages = failure ? (failure.fields?.email ?? [failure.message]) : undefined

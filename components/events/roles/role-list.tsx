@@ -7,7 +7,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
-/** The server actions for a role: claim it, give it back, and show or hide the viewer's name. */
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
 /** The public list of an event's roles: who has them, and which are still open. */

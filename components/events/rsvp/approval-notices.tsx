@@ -2,12 +2,10 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
 
-/** Tells a guest that an organizer still has to approve their RSVP. */
 export function AwaitingApprovalNotice(): ReactNode {
   return <Notice title="We got your RSVP.">An organizer still has to approve it. We’ll email you.</Notice>
 }
 
-/** Tells a guest that an organizer declined or canceled their RSVP. */
 export function RsvpRejectedNotice({ state }: { state: GuestState }): ReactNode {
   return <Notice title={`An organizer ${state === 'declined' ? 'declined' : 'canceled'} your RSVP.`} />
 }

@@ -23,10 +23,7 @@ const requestDialog = {
   no: 'Keep my RSVP',
 }
 
-/**
- * The button that cancels an RSVP. Asks for confirmation, because the seat goes to the next person at once.
- * @param props.roles - the event roles that the guest also gives up
- */
+/** Asks for confirmation, because the seat goes to the next person at once. The guest also gives up `roles`. */
 export function CancelRsvpButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } =
     state === 'going' ? seatDialog : state === 'to-approve' ? requestDialog : waitlistDialog

@@ -15,7 +15,6 @@ import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fi
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
-/** Explains what the Confirm button will do: save a seat, join the waitlist, or ask for approval. */
 function explainConfirmButton(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
   if (isFull(event))
@@ -52,10 +51,7 @@ function rsvpSummaryLines({
   ].filter((parts) => parts.every(Boolean))
 }
 
-/**
- * Whether the unconfirmed RSVP has everything the event requires. Answers can be missing if it was imported, or the
- * event was edited since.
- */
+/** Answers can be missing if the RSVP was imported, or if the event was edited after the RSVP was made. */
 function hasRequiredAnswers({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
   const { questions } = event
   if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false
@@ -69,7 +65,6 @@ function canAddPlusOne({ known, event }: RsvpLinkView): boolean {
 
 type Props = { token: string; link: RsvpLinkView; draft: Draft | null; board: BoardState; signedInAs: string | null }
 
-/** The page of an RSVP that is not confirmed yet. */
 export function ConfirmRsvpPage(props: Props): ReactNode {
   const { token, link } = props
   const { known } = link

@@ -5,10 +5,7 @@ import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { useDeviceZone } from '#components/ui/local-time.tsx'
 import { formatDeadline } from '#lib/events/seats/view'
 
-/**
- * A deadline in the event’s time zone, and also in the reader’s if the local time there differs.
- * @param readerZone - the time zone in a member’s settings; null uses the device’s
- */
+/** Adds the reader’s time if it differs from the event’s. If `readerZone` is null, the device’s zone is used. */
 export function Deadline({
   until,
   timeZone,

@@ -36,10 +36,7 @@ export function KnownEmailNotice({
   )
 }
 
-/**
- * An RSVP form for a second person, with another email address. Signed-in guests can't use the one on the event's page,
- * which is hidden for them.
- */
+/** An RSVP form for a second person, since the form on the event's page is hidden for signed-in guests. */
 export function OtherEmailForm({
   link: { known, event, topic },
   open,

@@ -4,7 +4,6 @@ import { freeSeatCount } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { formatCount } from '#lib/wording'
 
-/** Asks a guest how many plus-ones they bring. Renders nothing if the event allows none. */
 export function PlusOnesField({
   most,
   seats,

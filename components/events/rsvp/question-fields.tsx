@@ -3,7 +3,6 @@ import { Select, TextInput } from '#components/ui/field.tsx'
 import { type Answer, answerTo, hasWording, type Question, questionSlots } from '#lib/events/rules-questions'
 import type { Draft } from '#lib/http/handler/form-drafts'
 
-/** The organizer’s questions for guests. */
 export function QuestionFields({
   questions,
   answers = [],
@@ -11,7 +10,6 @@ export function QuestionFields({
   draft = null,
 }: {
   questions: readonly Question[]
-  /** The guest’s answers so far. */
   answers?: readonly Answer[] | undefined
   scope?: string
   draft?: Draft | null

@@ -26,7 +26,6 @@ import { RsvpForm } from './rsvp-form.tsx'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
-/** The server actions with which a member makes, cancels or restores an RSVP. */
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
 
 export type RsvpCardProps = {
@@ -84,7 +83,6 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
   return { full, undo, upcoming, open, title: title(), isNew: open && !hasRsvp && !undo && !event.moderates }
 }
 
-/** The RSVP card on an event’s page: the seats, and either the RSVP form or the viewer’s RSVP. */
 export function RsvpCard(props: RsvpCardProps): ReactNode {
   const { event, past } = props
   const { full, undo, upcoming, open, title } = rsvpCardState(props)

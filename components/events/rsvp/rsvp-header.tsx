@@ -4,10 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-/**
- * A compact event header for a guest's personal pages, so that the main action fits on a phone's first screen.
- * `children` are the event's date and place.
- */
+/** Compact, so that the main action fits on a phone's first screen. `children` are the event's date and place. */
 export function RsvpHeader({
   kicker,
   event,

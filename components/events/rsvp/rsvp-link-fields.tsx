@@ -7,7 +7,6 @@ import type { RsvpLinkView } from '#lib/events/queries'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 
-/** A form that posts `action` for the RSVP that the link's `token` identifies. */
 export function RsvpActionForm({
   token,
   action,

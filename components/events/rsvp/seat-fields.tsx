@@ -6,7 +6,6 @@ import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 
-/** The label of the button that makes an RSVP. */
 export function rsvpButtonLabel(event: EventPageView): string {
   return event.approves ? 'Ask for a seat' : isFull(event) ? 'Join the waitlist' : 'Save my seat'
 }

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { Checkbox } from '#components/ui/field.tsx'
 
-/** Lets a guest choose whether the event’s page shows their name. */
 export function ShowNameCheckbox({ checked }: { checked: boolean }): ReactNode {
   return (
     <>

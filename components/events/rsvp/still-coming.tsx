@@ -5,9 +5,7 @@ import type { EventRole } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
-/**
- * Asks "Still coming?" the day before the event. Answering takes a button press, since email clients prefetch links.
- */
+/** Shown the day before the event. Answering takes a button press, since email clients prefetch links. */
 export function StillComingPrompt({
   token,
   roles,

@@ -12,7 +12,6 @@ import { formatSettingNames } from '#lib/events/series/rules-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 
-/** A table of a series' upcoming dates, each with its event or marked as skipped. */
 export function SeriesDates({
   seriesId,
   dates,

@@ -6,7 +6,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
 import { formatCount } from '#lib/wording'
 
-/** A notice with a button that publishes all drafts of a series. Renders nothing if there are none. */
 export function PublishSeriesDraftsNotice({
   seriesId,
   dates,

@@ -18,7 +18,6 @@ export type SeriesState = FormState & { plan?: SeriesPlan | null }
 
 export type SeriesAction = (before: SeriesState, form: FormData) => Promise<SeriesState>
 
-/** Defaults for how a new series creates and announces its events. */
 export const seriesDefaults: FormValues = { ahead: '3', publishes: 'true', inviteDays: '14' }
 
 /** Whether the new-event form is set to repeat, which creates a series. */
@@ -30,7 +29,6 @@ export function repeatPatternOfForm({ repeats: chosen, date = '' }: FormValues):
   return { ...monthly, repeat: repeats.find((one) => one === chosen) ?? monthly.repeat }
 }
 
-/** The initial form values for a saved series. */
 export function seriesToFormValues(series: ManagedSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)
   return {
@@ -45,10 +43,7 @@ export function seriesToFormValues(series: ManagedSeries): FormValues {
   }
 }
 
-/**
- * The initial form values for a new series: copied from the event to repeat (`repeated`), or else defaults from the
- * latest event.
- */
+/** Copies the values of the event to repeat (`repeated`), or else takes defaults from the latest event. */
 export function newSeriesFormDefaults(
   given: { timeZone: string; today: string; last: EventView | null },
   repeated: (ManagedEvent & { nextTitle: string }) | null,

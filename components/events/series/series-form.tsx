@@ -33,7 +33,6 @@ export function SeriesForm({
   values: FormValues
   extras: SavedCoverAndVenue
   zones: readonly Suggestion[]
-  /** The label of the button that saves. */
   button: string
 }): ReactNode {
   const fields = useForm(action, {

@@ -5,10 +5,8 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { maxEventsAhead } from '#lib/events/series/rules'
 
-/** The names of the fields in `SeriesOptions`. */
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']
 
-/** Fields for how a series creates and announces its events. */
 export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }): ReactNode {
   return (
     <>
@@ -40,7 +38,6 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
   )
 }
 
-/** A short summary of when the series invites subscribers. */
 export function describeInvitationTiming({ inviteDays }: FormValues): string {
   return inviteDays?.trim()
     ? `Invites subscribers ${inviteDays} ${inviteDays === '1' ? 'day' : 'days'} before`

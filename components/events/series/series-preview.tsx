@@ -6,7 +6,6 @@ import { formatSettingNames } from '#lib/events/series/rules-settings'
 import { previewFingerprintOf, type SeriesPlan } from '#lib/events/series/view'
 import { joinWithAnd } from '#lib/wording'
 
-/** Previews what saving a series will do: its next dates, and the changes to its existing events. */
 export function SeriesPreview({
   plan,
   again,
@@ -67,7 +66,6 @@ export function SeriesPreview({
 
 const countPhrase = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
 
-/** One sentence for each effect on the existing events. */
 function describeEffectsOnEvents({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
   const sent =
     emails > 0 ? ` We’ll send ${countPhrase(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'

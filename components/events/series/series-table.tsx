@@ -7,7 +7,6 @@ import { seriesName } from '#lib/events/series/rules-titles'
 import type { SeriesView } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 
-/** The table of series, each with its repeat pattern and its next event. */
 export function SeriesTable({ series }: { series: readonly SeriesView[] }): ReactNode {
   return (
     <Table

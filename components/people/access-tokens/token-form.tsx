@@ -11,7 +11,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 /** The state of the form that creates an access token. `token` is the new token, which is shown only once. */
 export type TokenState = FormState & { token: string | null }
 
-/** Makes an access token and shows it. */
 export function TokenForm({
   action,
 }: {

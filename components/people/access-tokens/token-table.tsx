@@ -7,7 +7,6 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#lib/people/schema-access-tokens'
 
-/** The access tokens of all organizers, with their last use. */
 export function TokenTable({
   tokens,
   zone,

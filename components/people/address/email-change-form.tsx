@@ -7,7 +7,6 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/** Requests a change of email address. */
 export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
   return (

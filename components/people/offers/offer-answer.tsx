@@ -8,7 +8,6 @@ import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 
-/** The form that emails an answer to the person who made an offer. */
 export function OfferReplyForm({
   who,
   action,
@@ -20,9 +19,7 @@ export function OfferReplyForm({
   who: string
   action: FormAction
   id: string
-  /**
-   * How many emails about the offer the page shows, so that the server can tell if another organizer sent one since.
-   */
+  /** How many emails about the offer the page shows, so the server can tell if another organizer sent one since. */
   seen: number
   replyTo: string
 }): ReactNode {

@@ -4,7 +4,6 @@ import { Card } from '#components/ui/card.tsx'
 import { paths } from '#lib/paths'
 import { offerFormFor, offerKinds } from '#lib/people/offers/view-forms'
 
-/** The three ways to get involved, with links to their forms. */
 export function GetInvolvedCards(): ReactNode {
   return (
     <ul className="grid gap-6 md:grid-cols-3">

@@ -17,7 +17,6 @@ export function OfferDetails({ kind, answers }: { kind: OfferKind; answers: Reco
   )
 }
 
-/** The label for a kind of offer, such as "Offer to speak". */
 export function OfferKindLabel({ kind, answers }: { kind: OfferKind; answers: Record<string, string> }): ReactNode {
   return <span className="block first-letter:uppercase">{offerFormFor(kind, answers).noun}</span>
 }

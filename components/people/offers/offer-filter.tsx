@@ -48,7 +48,6 @@ export function OfferFilter({
   )
 }
 
-/** Filters offered rooms by size, month and step-free access. */
 function RoomFilter({
   listQuery: { state, people, month, stepFree },
   now,
@@ -93,7 +92,6 @@ function RoomFilter({
   )
 }
 
-/** This month and the eleven after it. */
 function nextMonths(now: Date): { value: string; label: string }[] {
   return Array.from({ length: 12 }, (_, at) => {
     const first = new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + at, 1, 12))

@@ -2,9 +2,7 @@ import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 
-/**
- * Emails or notes about an offer, each with its author. `children` renders extra content for each, such as a button.
- */
+/** Emails or notes about an offer. `children` renders extra content for each, such as a button. */
 export function OfferMessages({
   messages,
   zone,

@@ -11,7 +11,6 @@ export function OfferBadge({ state }: { state: OfferState }): ReactNode {
   return <Badge tone={tones[state]}>{offerStateNames[state]}</Badge>
 }
 
-/** Moves an offer to any other state with one click. */
 export function OfferStateButtons({
   id,
   state,
@@ -39,9 +38,7 @@ export function OfferStateButtons({
 
 const nextStates: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking: 'planned', planned: 'done' }
 
-/**
- * A button that moves a listed offer to its next state. `shown` holds the list's filters, which the action preserves.
- */
+/** `shown` holds the list's filters, which the action preserves. */
 export function NextOfferStateButton({
   offer: { id, name, state },
   shown,

@@ -5,7 +5,6 @@ import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
 
-/** The offers that are planned for an event. Renders nothing if there are none. */
 export function OffersPlannedForEvent({ offers }: { offers: readonly ListedOffer[] }): ReactNode {
   if (offers.length === 0) return null
   return (

@@ -21,7 +21,6 @@ const textsByKind = {
   },
 }
 
-/** The form to publish or unpublish a requested topic or a planned talk. */
 export function PublishTalkTopicForm({
   id,
   kind,

@@ -13,7 +13,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { ReportView } from '#lib/people/conduct-reports'
 
-/** A code of conduct report, with a form for the organizers’ note. */
 export function ReportCard({
   who,
   report,

@@ -21,7 +21,6 @@ export function setTakeaway(
   return [{ type: 'line-added', lineId: id, topicId: null, authorId, position: nextPosition(board.lines), ...fields }]
 }
 
-/** Removes a participant's takeaway. Returns no events if they have none. */
 export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEvent[] {
   const own = findClosingTakeaway(board, authorId)
   return own ? [{ type: 'line-removed', lineId: own.id, at }] : []
@@ -52,9 +51,8 @@ export function dropOwnTopic(
 }
 
 /**
- * The event that copies a topic from an earlier board to this one. The sender becomes the author of the copy. The copy
- * is anonymous only if the sender carries over their own anonymous topic. The author of an anonymous original is never
- * revealed.
+ * The sender becomes the author of the copy, which is anonymous only if they carry over their own anonymous topic. The
+ * author of an anonymous original is never revealed.
  */
 export function decideCarryOverTopic(
   board: Board,

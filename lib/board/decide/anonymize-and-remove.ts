@@ -2,13 +2,11 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/state'
 import { topicsMergedInto } from '#lib/board/model/topic-order'
 
-/** The placeholder title of a topic whose author deleted their texts. */
 export const deletedTopicTitle = 'Taken back by its author'
 
 /**
- * Anonymizes participants who left the community. With `deleteTexts`, also deletes their lines and the texts of their
- * topics, including the `copies` that others carried over to this board. Anonymous topics keep their texts, since
- * deleting them would reveal the author.
+ * With `deleteTexts`, also deletes their lines and the texts of their topics, including the `copies` that others
+ * carried over to this board. Anonymous topics keep their texts, since deleting them would reveal the author.
  */
 export function anonymizeParticipants(
   board: Board,
@@ -32,9 +30,7 @@ export function anonymizeParticipants(
   ]
 }
 
-/**
- * Removes a topic with its lines. Topics that were merged into it are separated again, except those in `alsoRemoved`.
- */
+/** Also removes its lines. Topics that were merged into it are separated again, except those in `alsoRemoved`. */
 export function removeTopic(
   board: Board,
   topicId: Id,
@@ -51,9 +47,8 @@ export function removeTopic(
 }
 
 /**
- * Removes a participant and their votes. With `deleteTexts`, also removes their lines and topics, except topics under
- * discussion. Anonymous topics, and all texts under the Chatham House Rule, stay: removing them would reveal the
- * author.
+ * Also removes their votes and, with `deleteTexts`, their lines and topics, except topics under discussion. Anonymous
+ * topics, and all texts under the Chatham House Rule, stay: removing them would reveal the author.
  */
 export function removeParticipant(board: Board, participantId: Id, deleteTexts: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }

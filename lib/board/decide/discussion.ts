@@ -119,14 +119,12 @@ function eventsOfThumbVoteOutcome(
   )
 }
 
-/** Starts the topic's next timebox, with the length from the board's settings. */
 function startNextTimebox(board: Board, { topicId, timebox }: RunningTopic, id: Id, at: Instant): BoardEvent[] {
   const number = timebox.number + 1
   const next = newTimebox(id, number, timeboxSeconds(board.settings.ladder, number), at)
   return [{ type: 'topic-continued', topicId, timebox: next, at }]
 }
 
-/** The events that finish these running topics, each at its own table. */
 export function finishTopics(board: Board, running: readonly RunningTopic[], at: Instant): BoardEvent[] {
   let last = 0
   for (const topic of board.topics.values()) last = Math.max(last, topic.discussedOrder ?? 0)

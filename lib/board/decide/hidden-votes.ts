@@ -30,10 +30,7 @@ export function hasPublicEarlyVotes({ stage, voting, sealed, settings }: Board):
   return settings.votesHidden && stage === 'before' && voting && !sealed
 }
 
-/**
- * The event that hides the counts of votes cast before the meeting. Call it once the start time has passed, in any
- * phase.
- */
+/** Hides the counts of votes cast before the meeting. Call it once the start time has passed, in any phase. */
 export function hideEarlyVoteCounts(board: Board, at: Instant): BoardEvent[] {
   return hasPublicEarlyVotes(board) ? [{ type: 'votes-sealed', at }] : []
 }

@@ -90,7 +90,6 @@ export type ActKind =
   | `vote-${'continued' | 'moved-on'}`
   | 'moderator-back'
 
-/** The kind of log entry for a command: usually the command's type, sometimes refined by its fields. */
 function logEntryKindOf(command: Logged, before: Board, after: Board): ActKind {
   switch (command.type) {
     case 'set-phase':

@@ -89,9 +89,7 @@ export function joinParticipant(
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
 }
 
-/**
- * Records that a participant attends the meeting. The caller must check that the meeting is in progress. Idempotent.
- */
+/** The caller must check that the meeting is in progress. Idempotent. */
 export function markAttended(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
@@ -103,10 +101,7 @@ export function markBoardOpened(board: Board, participantId: Id, at: Instant): B
   return board.participants.get(participantId)?.listed === false ? [{ type: 'listed', participantId, at }] : []
 }
 
-/**
- * Why a new participant may not join, or null. Moderators may always join. People who were checked in may join a closed
- * board, for the closing round.
- */
+/** Moderators may always join. People who were checked in may join a closed board, for the closing round. */
 export function checkAdmission(
   board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
@@ -139,10 +134,7 @@ export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id)
   return isClaimable ? guest : undefined
 }
 
-/**
- * Records that a guest has signed in. The guest's participant becomes the member's, or is merged into it if the member
- * has joined before.
- */
+/** A guest who signs in becomes the member's participant, or is merged into it if the member has joined before. */
 export function linkGuestToMember(
   board: Board,
   command: Extract<SystemCommand, { type: 'claim-guest' }>,
@@ -161,19 +153,12 @@ export function linkGuestToMember(
 
 /** How long all moderators must be offline before a member with a confirmed RSVP may become acting moderator, in ms. */
 export const MODERATOR_AWAY_MS = 60_000
-/**
- * How long all moderators must be offline before anyone, even a guest, may become acting moderator, in ms. This keeps a
- * board from getting stuck.
- */
+/** After this long without a moderator, anyone, even a guest, may become acting moderator, so no board gets stuck. */
 export const MODERATOR_LONG_AWAY_MS = 180_000
 
-/**
- * The facts that decide who may become acting moderator. `going`: the participant has a confirmed RSVP. `awayMs`: the
- * time since a moderator was last connected, or null before the meeting starts.
- */
+/** `going`: has a confirmed RSVP. `awayMs`: the time since a moderator was connected, or null before the meeting. */
 export type TakeOverFacts = { going: boolean; awayMs: number | null }
 
-/** Why this participant may not become acting moderator, or null. */
 export function checkBecomeActingModerator(
   { going, awayMs }: TakeOverFacts,
   { deputy, participants }: Board,

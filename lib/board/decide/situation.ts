@@ -17,7 +17,6 @@ import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/b
 import { isOnlyActingModerator } from '#lib/board/rules/policy'
 import type { Situation } from '#lib/board/rules/situation'
 
-/** Collects the facts about a board and a command's sender that the checks in lib/board/rules need. */
 export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderator: boolean }): Situation {
   const me = board.participants.get(by.id)
   const { stage, phase, proposing, voting, settings, locked, clock, closedAt } = board

@@ -27,7 +27,6 @@ export function parkTopic(board: Board, topicId: Id, at: Instant): Board {
   return withTopic(left, topicId, { status: 'parked', rank: null })
 }
 
-/** Applies an event about a table's current topic, its timebox or its thumb vote. */
 export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Board {
   const { at, table = 1 } = event
   const { current } = tableOf(board, table)
@@ -87,9 +86,7 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
 
 const OPEN_ROUND = { closedAt: null, outcome: null, actsAt: null } as const
 
-/**
- * The most time after a timebox's end that still counts as discussion, in ms. Capped because a board may be left open.
- */
+/** The most time after a timebox's end that still counts as discussion. Capped because a board may be left open. */
 const MAX_OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */

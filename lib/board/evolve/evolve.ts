@@ -271,10 +271,8 @@ function withItemHidden(board: Board, what: Hideable, id: Id, hidden: boolean): 
 }
 
 /**
- * Merges a guest who has signed in into the member's participant: moves their topics, notes, actions and table, and
- * removes the guest. Each person has one ballot, so the member gets the guest's only if they are on the board and have
- * none. They get the guest's rating only if they have none. On a closed board the result is final, so if both have a
- * ballot, both stay.
+ * Each person has one ballot, so the member gets the guest's only if they are on the board and have none. They get the
+ * guest's rating only if they have none. On a closed board the result is final, so if both have a ballot, both stay.
  */
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
@@ -304,7 +302,6 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   return isFinal ? one : { ...one, ballots: withoutSelfVotes(one, memberId) }
 }
 
-/** Replaces one participant id with another in these fields of all rows. */
 function replaceParticipantId<T>(
   rows: ReadonlyMap<Id, T>,
   fields: readonly (keyof T)[],

@@ -27,9 +27,8 @@ export function mergeTopics(
 }
 
 /**
- * Separates a merged topic and moves its votes back, as far as they are still on the target topic.
- * @param whole - also restores the votes that the merge gave back to voters who are still on the board, up to their
- * limit
+ * Moves the votes back, as far as they are still on the target topic. With `whole`, also restores the votes that the
+ * merge gave back to voters who are still on the board, up to their limit.
  */
 export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   const intoId = board.topics.get(topicId)?.mergedInto ?? ''
@@ -59,20 +58,17 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   return { ...board, ballots, topics: withFields(topics, topicId, back), merged: withoutEntry(board.merged, topicId) }
 }
 
-/** How many of a topic's paper votes move to the target topic in a merge. */
 export function paperVotesMoved(board: Board, topicId: Id, intoId: Id): number {
   const votes = paperVotesOf(board, topicId)
   const room = board.settings.stacking ? votes : board.paperVoters - paperVotesOf(board, intoId)
   return Math.max(0, Math.min(votes, room))
 }
 
-/** Adds votes on a topic to a ballot, or subtracts them; never below 0. */
 export function addVotes(ballot: Ballot, topicId: Id, by: number): Ballot {
   const votes = (ballot.get(topicId) ?? 0) + by
   return votes > 0 ? withEntry(ballot, topicId, votes) : withoutEntry(ballot, topicId)
 }
 
-/** Replaces a participant's ballot, or removes it if it is empty. */
 export function withBallot(ballots: Board['ballots'], participantId: Id, ballot: Ballot): Board['ballots'] {
   return ballot.size === 0 ? withoutEntry(ballots, participantId) : withEntry(ballots, participantId, ballot)
 }

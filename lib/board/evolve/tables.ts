@@ -12,10 +12,7 @@ export function setTables(board: Board, tableCount: number): Board {
   return { ...left, tableCount, topics: withFields(board.topics, board.current?.topicId ?? '', { table: 1 }) }
 }
 
-/**
- * Moves a participant to a table. If it is another table, they lose their raised hand, their speaker role and their
- * thumb in an open vote. A later undo does not restore these.
- */
+/** Changing tables drops their raised hand, speaker role and thumb in an open vote. Undo does not restore these. */
 export function moveParticipantToTable(board: Board, id: Id, table: number | null): Board {
   const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
   const left = moves
@@ -24,7 +21,6 @@ export function moveParticipantToTable(board: Board, id: Id, table: number | nul
   return { ...left, participants: withFields(left.participants, id, moves ? { table, handAt: null } : { table }) }
 }
 
-/** Clears the speaker of a participant's table, if they are the speaker. */
 export function withoutSpeakerRole(board: Board, id: Id): Board {
   const table = tableNumberOf(board.participants.get(id))
   return tableOf(board, table).speakerId === id ? withTable(board, table, { speakerId: null }) : board

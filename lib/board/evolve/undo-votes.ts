@@ -37,10 +37,7 @@ export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData):
 const votersIn = (changes: UndoData) =>
   new Set(changes.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
 
-/**
- * Cleans up after an undo: separates topics that are merged into removed ones, and deletes the votes of participants
- * who are removed again.
- */
+/** Separates topics that are merged into removed ones, and deletes the votes of participants removed again. */
 export function cleanUpAfterUndo(board: Board, undo: UndoData): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())

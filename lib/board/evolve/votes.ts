@@ -4,13 +4,10 @@ import { openTopicIdsOf } from '#lib/board/model/topic-order'
 import { addVotes, withBallot } from './merge.ts'
 import { withoutSpeakerRole, withoutThumb } from './tables.ts'
 
-/** The parts of a board that hold votes. */
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
 
-/** The fields that are reset when a participant leaves or is removed. */
 export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
 
-/** Takes the roles of speaker and acting moderator from a participant who leaves. */
 export function withoutRoles(board: Board, participantId: Id): Board {
   return {
     ...withoutSpeakerRole(board, participantId),
@@ -24,7 +21,6 @@ export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
   return withoutThumb({ ...withoutRoles(board, participantId), ballots }, participantId)
 }
 
-/** Moves a guest's votes to the member after sign-in. */
 export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
   const ballot = before.ballots.get(guestId)
   const merged = [...now.merged].map(([topicId, people]) => {
@@ -35,9 +31,8 @@ export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestI
 }
 
 /**
- * Removes a participant's votes for their own topics, if the board forbids self-votes. Such votes arise when a guest is
- * merged with a member. Votes for anonymous topics stay, as do all votes under the Chatham House Rule, since a drop in
- * the count would reveal the author.
+ * Self-votes arise when a guest is merged with a member, and are removed if the board forbids them. Votes for anonymous
+ * topics, and all under the Chatham House Rule, stay: a drop in the count would reveal the author.
  */
 export function withoutSelfVotes(board: Board, participantId: Id): Board['ballots'] {
   const ballot = board.ballots.get(participantId)
@@ -55,15 +50,12 @@ export function withoutSelfVotes(board: Board, participantId: Id): Board['ballot
       )
 }
 
-/** Adds a participant's votes on a topic; subtracts them if `by` is negative. */
 export function withVotesAdded(board: Board, participantId: Id, topicId: Id, by: number): Board {
   const ballot = addVotes(board.ballots.get(participantId) ?? new Map(), topicId, by)
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
 
-/**
- * Resets all votes. Each topic's count is added to `interest`, its total of earlier votes. Hidden counts stay hidden.
- */
+/** Each topic's count is added to `interest`, its total of earlier votes. Hidden counts stay hidden. */
 export function resetVotes(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()

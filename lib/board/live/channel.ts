@@ -47,10 +47,7 @@ export class Channel {
     return bytes
   }
 
-  /**
-   * Drops the buffered patches up to the last one that touches any of these ids. Clients that would need them get a
-   * snapshot instead.
-   */
+  /** Drops patches up to the last one that touches these ids. Clients that would need them get a snapshot instead. */
   #dropPatchesAbout(ids: readonly Id[]): void {
     const last = this.#patches.findLastIndex(({ about }) => ids.some((id) => about.has(id)))
     this.#patches.splice(0, last + 1)
@@ -75,7 +72,6 @@ export class Channel {
   }
 }
 
-/** The ids of the list items (topics, notes, people and so on) that a patch adds or changes. */
 function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
   return new Set(
     LISTS.flatMap((list) => [...(patch[list]?.put ?? []), ...(patch[list]?.edit ?? [])].map(({ id }) => id)),

@@ -4,10 +4,7 @@ import type { ViewPatch } from '#lib/board/view/patch'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import type { BoardView, Me } from '#lib/board/view/view'
 
-/**
- * Why the server ends a stream. Clients reconnect after a random delay, except after `gone`, which means that the board
- * no longer exists or is now a draft.
- */
+/** Clients reconnect after a random delay, except after `gone`: the board no longer exists or is now a draft. */
 export type StreamEndReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
 /**
@@ -28,16 +25,14 @@ export type Frames = {
   bye: { reason: StreamEndReason }
 }
 
-/** The interval of the heartbeat that every connected client gets, in ms. */
 export const heartbeatMs = 15_000
 
 /** The interval of the faster heartbeat (`pulse`) during a meeting, in ms. */
 export const meetingHeartbeatMs = 2_000
 
 /**
- * How long to collect further changes before sending the next patch, in ms. The delay grows with the number of clients,
- * since sending each vote to every voter would take n² messages. With few clients, it grows with the number of
- * `changes` in the last patch, up to 50 ms.
+ * The delay grows with the number of clients, since sending each vote to every voter would take n² messages. With few
+ * clients, it grows with the number of `changes` in the last patch, up to 50 ms.
  */
 export function patchDelayMs(readers: number, changes: number): number {
   const least = Math.min(200, Math.max(10, readers / 10))

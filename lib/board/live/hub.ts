@@ -62,9 +62,8 @@ export class Hub {
   }
 
   /**
-   * Runs `work`, which opens a stream, and meanwhile collects the ids of people whose session or role changes. The new
-   * stream would miss those changes, since it is not registered yet. A null in the set means that anyone may be
-   * affected.
+   * While `work` opens a stream, collects the ids of people whose session or role changes, which the stream would miss
+   * since it is not registered yet. A null in the set means that anyone may be affected.
    */
   async trackChangesDuring<T>(work: (changedPeople: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
     const changedPeople = new Set<Id | null>()
@@ -185,7 +184,6 @@ export class Hub {
 
 const shared = globalThis as { __quorumHub?: Hub }
 
-/** Returns this process's single `Hub`, and creates it on first use. */
 export function liveBoardHub(): Hub {
   shared.__quorumHub ??= new Hub()
   return shared.__quorumHub

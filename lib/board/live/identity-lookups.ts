@@ -10,10 +10,7 @@ type PendingLookups = Map<Id, PromiseWithResolvers<Identity | null>>
 const batchDelayMs = { least: 3, each: 8, most: 500 }
 const secondMs = 1_000
 
-/**
- * Batches session look-ups into one query per board. It waits longer under load: after a restart, 1,000 clients
- * reconnect within milliseconds.
- */
+/** Makes one query per board. Waits longer under load: after a restart, 1,000 clients reconnect in milliseconds. */
 export function batchIdentityLookups(read: Read): Identify {
   const pendingByBoard = new Map<Id, PendingLookups>()
   /** The time of each session's last look-up, oldest first. */

@@ -21,10 +21,7 @@ export type ViewerAccess = { kind: ViewKind; moderator: boolean; participant: Pa
 /** How many bytes a reader may fall behind before it is disconnected. The client reconnects and resumes. */
 const maxBacklogBytes = 64 * 1024
 
-/**
- * What a viewer may see and do. A guest is identified by their cookie until they sign in, then by the session.
- * @param over - the meeting has ended, even if its board is still open
- */
+/** A guest is identified by cookie until they sign in. `over`: the meeting has ended, even if its board is open. */
 export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer
   const id = who ? memberIdsOf(board).get(who.personId) : guest
@@ -91,16 +88,12 @@ export class Reader {
     return false
   }
 
-  /** Tells the client why the stream ends, then ends it. */
   bye(reason: StreamEndReason): void {
     this.#sink.write(encodeFrame('bye', { reason }))
     this.#sink.end()
   }
 
-  /**
-   * A `me` frame with the reader's private view, or null if it has not changed. Compares the view's inputs first, to
-   * avoid computing it.
-   */
+  /** A `me` frame, or null if it has not changed. Compares the view's inputs first, to avoid computing it. */
   privateViewFrame(boardId: Id, board: Board): Uint8Array | null {
     const id = this.access.participant?.id
     const { moderator } = this.access

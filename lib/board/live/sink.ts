@@ -7,9 +7,8 @@ export const highWaterMark = 16 * 1024
 type Controller = ReadableStreamDefaultController<Uint8Array>
 
 /**
- * Creates the output of a board's stream. It writes through the ReadableStream at first, and directly to the connection
- * once all earlier bytes are sent. Each write through the stream costs several promises, which adds up with a thousand
- * clients.
+ * Writes through the ReadableStream at first, and directly to the connection once all earlier bytes are sent. Each
+ * write through the stream costs several promises, which adds up with a thousand clients.
  */
 export function createStreamSink(
   controller: Controller,

@@ -48,9 +48,7 @@ type PlainEvent =
   | { type: 'paper-votes-set'; topicId: Id; votes: number }
   | { type: 'clock-started'; clock: PhaseClock }
   | { type: 'clock-stopped' }
-  /**
-   * `lot` is the new seed for breaking ties. `byVotes` discards the moderator's order. Both are missing in older logs.
-   */
+  /** `lot` is the new tie-break seed. `byVotes` discards the moderator's order. Both are missing in older logs. */
   | { type: 'phase-set'; phase: Phase; stage: Stage; proposing: boolean; voting: boolean; lot?: number; byVotes?: true }
   | { type: 'tables-set'; count: number }
   | { type: 'sat'; participantId: Id; table: number }
@@ -111,7 +109,6 @@ type WithoutTexts<E> = E extends unknown ? Omit<E, TextField> : never
 /** An event as it is stored in the log: without names and texts, so that a person's data can be deleted. */
 export type LoggedEvent = WithoutTexts<BoardEvent>
 
-/** Removes names and texts from an event. */
 export function stripTexts(event: BoardEvent): LoggedEvent {
   const { name: _name, title: _title, details: _details, text: _text, ...rest } = { ...EMPTY_TEXTS, ...event }
   return rest as LoggedEvent

@@ -10,7 +10,6 @@ export function diffMaps<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V
   return { put, gone }
 }
 
-/** Returns a copy of the map with this entry added, or replaced at its current position. */
 export function withEntry<V>(map: ReadonlyMap<Id, V>, id: Id, value: V): ReadonlyMap<Id, V> {
   return new Map(map).set(id, value)
 }

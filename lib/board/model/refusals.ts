@@ -115,7 +115,6 @@ export const REFUSALS = {
 
 export type RefusalCode = keyof typeof REFUSALS
 
-/** Builds a failed result with this code, and with its kind and message from `REFUSALS`. */
 export function refuse(code: RefusalCode): Result<never> {
   const [kind, message] = REFUSALS[code]
   return fail(kind, code, message)

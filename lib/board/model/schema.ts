@@ -17,24 +17,19 @@ const oneLine = (name: string) =>
 const lineText = oneLine('The note')
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Choose a kind of note.')
 
-/** False if a note of kind `link` contains no URL. */
 function linkHasUrl(line: { kind: string; text: string }): boolean {
   return line.kind !== 'link' || findUrls(line.text).length > 0
 }
-/** False if a line that is not an action has an owner or a due date. */
 function onlyActionsAreAssigned(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
 const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
 const MISSING_URL = { path: ['text'], error: missingUrlMessage }
 
-/** An action's due date, as YYYY-MM-DD. */
 export const dueDate = z.iso.date('Write the date like 2026-11-30.')
 
-/** The name of a participant. */
 export const participantName = label('The name', 60)
 
-/** The path parameters of every board route. */
 export const boardParams = z.object({ boardId: z.uuid().toLowerCase() })
 
 /** The body for joining a board. */
@@ -89,10 +84,7 @@ const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MAX_TABLES
 const table = oneToTwelve(`Choose a table from 1 to ${MAX_TABLES}.`)
 const hideable = { id, targetId: id, what: z.enum(['topic', 'line', 'person'], 'Choose what to hide.') }
 
-/**
- * Every command that a participant can send. Unknown keys are refused. The client generates `id`, so that the server
- * can recognize a retry (rule 2).
- */
+/** Unknown keys are refused. The client generates `id`, so that the server can recognize a retry (rule 2). */
 export const boardCommand = z.discriminatedUnion(
   'type',
   [

@@ -22,10 +22,8 @@ export type Timebox = { id: Id; number: number; lengthMs: number; endsAt: Instan
 /** The topic under discussion. `clockStartedAt` is null while paused; `roundId` is its thumb vote, once time is up. */
 export type Current = { topicId: Id; timebox: Timebox; clockStartedAt: Instant | null; roundId: Id | null }
 
-/** The state of one table of people: its current topic and its current speaker. */
 export type TableState = { current: Current | null; speakerId: Id | null }
 
-/** The most tables that a board can be split into. */
 export const MAX_TABLES = 12
 
 /** The initial state of tables 2 to 12. They always exist, because undo can't handle a row that an action created. */
@@ -62,7 +60,6 @@ export type Topic = {
   hidden: boolean
   /** The author left the community and deleted their texts. The title is a placeholder. */
   takenBack: boolean
-  /** The topic that this one is merged into. */
   mergedInto: Id | null
   /** The topic's place in the moderator's manual order; null if votes decide. */
   rank: number | null
@@ -136,7 +133,6 @@ export type Participant = {
    * since they can only have joined by proposing a topic, and listing them would reveal that.
    */
   listed: boolean
-  /** The participant has said that they are done voting. */
   done: boolean
   /** When they raised their hand; null if it is down. */
   handAt: Instant | null
@@ -156,7 +152,6 @@ export type MergedVotes = { moved: number; released: number }
 /** The acting moderator, who stands in while no moderator is connected: their participant id, and since when. */
 export type Deputy = { id: Id; at: Instant }
 
-/** The status of the board's event. */
 export type EventStatus = 'draft' | 'published' | 'cancelled'
 
 /** The board's event, as pages show it. `startsAt` and `endsAt` are ISO strings. */
@@ -241,11 +236,9 @@ export type Board = {
   rounds: ReadonlyMap<Id, Round>
   lines: ReadonlyMap<Id, Line>
   participants: ReadonlyMap<Id, Participant>
-  /** The moderator log. */
   acts: ReadonlyMap<Id, Act>
 }
 
-/** A new board: collecting topics, before the meeting. */
 export function newBoard(settings: Settings, createdAt: Instant): Board {
   return {
     version: 0,
@@ -275,10 +268,7 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
   }
 }
 
-/**
- * The `stage`, `proposing` and `voting` fields for a phase. The collecting phase keeps the current stage, and allows
- * voting only before the meeting.
- */
+/** The collecting phase keeps the current stage, and allows voting only before the meeting. */
 export function flagsOfPhase(
   phase: Phase,
   stage: Stage,
@@ -326,10 +316,7 @@ export function authorsAreHidden({ phase, settings }: Pick<Board, 'phase' | 'set
   return settings.authorsHidden && !votingHasEnded(phase)
 }
 
-/**
- * How many of a participant's votes count against their limit. Votes on a discussed topic stay in its count, but no
- * longer count against the limit.
- */
+/** Votes on a discussed topic stay in its count, but no longer count against the participant's limit. */
 export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let spent = 0
   for (const [topicId, votes] of board.ballots.get(participantId) ?? []) {
@@ -370,10 +357,7 @@ export function findClosingTakeaway({ lines }: Pick<Board, 'lines'>, participant
   return byAuthor.get(participantId)
 }
 
-/**
- * Whether a participant was removed by a moderator and can be readmitted. False for guests who became members, and for
- * people who left the community.
- */
+/** Such a participant can be readmitted. False for guests who became members, and people who left the community. */
 export function isRemovedByModerator({ removedAt, personId, name }: Participant): boolean {
   return removedAt !== null && (personId !== null || name !== '')
 }
