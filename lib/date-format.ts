@@ -64,7 +64,6 @@ export function isFarAhead(at: Date, now: Date): boolean {
   return at.getTime() - now.getTime() > farAheadMs
 }
 
-/** The day of an upcoming event, with its year if it is far ahead. */
 export function formatDayWithYearIfFar(at: Date, timeZone: string, now: Date): string {
   return (isFarAhead(at, now) ? formatDay : formatUpcomingDay)(at, timeZone)
 }
@@ -87,8 +86,7 @@ export function formatMonth(at: Date, timeZone: string): string {
 
 const timeFormatOptions = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', hourCycle }) as const
 
-// Normalizes the spaces in a time, which differ between engines, so that server and browser agree. "6:00 PM" never
-// wraps.
+// Engines use different spaces in a time, but server and browser must agree. "6:00 PM" never wraps.
 function normalizeSpaces(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/ (?=[AP]M)/g, '\u00a0')
 }
@@ -128,10 +126,7 @@ export function formatDateTimeRange(
   return `${first}, ${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
 }
 
-/**
- * "Thursday, December 10, 6:00 – 7:00 PM PT", in the event's zone. Events without a recorded hour only have a day.
- * @param withYear - for past events, and wherever the year could be in doubt
- */
+/** "Thursday, December 10, 6:00 – 7:00 PM PT" in the event's zone. Only the day if no hour was recorded. */
 export function formatEventTime(
   event: { startsAt: Date; endsAt: Date; timeZone: string; hasTime: boolean },
   hourCycle: HourCycle,
@@ -148,10 +143,7 @@ export function showsSameTime(at: Date, timeZone: string, other: string): boolea
   return formatTimestamp(at, timeZone, 'h23') === formatTimestamp(at, other, 'h23')
 }
 
-/**
- * An event's time for a reader in another zone: "Your time: Friday, December 11, 3:00 – 4:00 AM (Berlin)". Null if clocks
- * there show the same time as at the event. `start` and `end` are ISO instants.
- */
+/** "Your time: Friday, December 11, 3:00 – 4:00 AM (Berlin)" from ISO instants. Null if the two zones' clocks agree. */
 export function formatViewerTime(
   start: string,
   end: string,

@@ -42,10 +42,7 @@ export function localTimeToInstant(wall: WallTime): Date | 'gap' {
   return new Date(zoned.epochMilliseconds)
 }
 
-/**
- * An error message for a local time that a daylight saving change skips or repeats. It names both times that could be
- * meant. Null for all other times.
- */
+/** Names both times that could be meant if a daylight saving change skips or repeats this time. Otherwise null. */
 export function clockChangeError({ date, time, timeZone }: WallTime): string | null {
   if (time === null) return null
   const local = Temporal.PlainDateTime.from(`${date}T${time}`)
@@ -132,8 +129,7 @@ export function parseTimeZoneInput(typed: string): { zone: string } | { cities: 
   const wanted = normalizeName(typed)
   if (['utc', 'etc/utc', 'uct', 'zulu', 'universal'].includes(wanted)) return { zone: 'UTC' }
   for (const [zone, places] of zonePlaces) if (places.some((place) => normalizeName(place) === wanted)) return { zone }
-  // Abbreviations are tried before zone names: the zone "EST" has no daylight saving time, so in July it differs from
-  // New York.
+  // Abbreviations come first: the zone "EST" has no daylight saving time, so in July it differs from New York.
   const [meant, ...others] = findZonesByCommonName(wanted)
   if (meant) return others.length === 0 ? { zone: meant.name } : { cities: suggestTimeZoneCities([meant, ...others]) }
   const named = [...timeZonesNames, ...zoneGroupByName.keys()].find((name) => normalizeName(name) === wanted)
@@ -151,16 +147,12 @@ export function parseTimeZoneInput(typed: string): { zone: string } | { cities: 
   return isTimeZone(typed.trim()) ? { zone: typed.trim() } : { cities: [] }
 }
 
-/** The current name for an old name or an alias. */
 function canonicalZoneName(name: string): string {
   const today = currentZoneName(name)
   return timeZonesNames.includes(today) ? today : (zoneGroupByName.get(name)?.name ?? today)
 }
 
-/**
- * Up to three cities to suggest. Zones with short aliases, such as "PST8PDT" or "Japan", come first: most people mean
- * those.
- */
+/** Up to three. Zones with short aliases, such as "PST8PDT" or "Japan", come first: most people mean those. */
 function suggestTimeZoneCities(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
     group.length + 10 * group.filter((name) => !name.includes('/')).length

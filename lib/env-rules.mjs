@@ -4,7 +4,6 @@ import { isIP } from 'node:net'
 
 /** @typedef {(text: string) => string | null} Rule */
 
-/** Settings that production requires, with a description. */
 const requiredInProduction = {
   NEXTAUTH_SECRET: 'the key that signs links and sessions; `openssl rand -base64 32` makes one',
   MAIL_URL: 'where mail is handed over, such as smtps://user:password@mail.example.org',

@@ -19,8 +19,8 @@ export function getPrivacy(_actor: Actor, eventId: Id): Promise<Privacy> {
 }
 
 /**
- * Changes an event's privacy, also after its board has closed. Returns whether anything changed. The caller checks
- * permissions. The change runs as a board command, so that connected clients get it at once.
+ * Works on closed boards too. Returns whether anything changed. The caller checks permissions. Runs as a board command,
+ * so that connected clients get the change at once.
  */
 export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>): Promise<boolean> {
   const before = await readPrivacy(tx, eventId)

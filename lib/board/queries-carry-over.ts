@@ -31,10 +31,7 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   return ok(await getEarlierTopicsForLoadedBoard(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }
 
-/**
- * Like `getEarlierTopics`, for a caller that has already read the board. The result is not part of the board's stream,
- * since its names and votes come from the earlier boards.
- */
+/** The result is not part of the board's stream, since its names and votes come from the earlier boards. */
 export async function getEarlierTopicsForLoadedBoard(
   claim: Claim,
   boardId: string,
@@ -111,10 +108,7 @@ export async function getCarryOverTopicsForRsvp(
   }
 }
 
-/**
- * The titles of topics that can be carried over to an event, as its board shows them to everyone. The caller has
- * checked that the actor may see the event.
- */
+/** The titles as the board shows them to everyone. The caller has checked that the actor may see the event. */
 export async function getCarryOverTopicTitles(
   _actor: Actor,
   eventId: string,

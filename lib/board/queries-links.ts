@@ -5,7 +5,6 @@ import { db } from '#lib/db/client'
 import { getUrlsUnknownToLibrary } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
 
-/** A URL found in a board's note, with the note's text, topic and event. */
 export type UrlFromNote = { url: string; text: string; topic: string; event: { slug: string; title: string } }
 
 const maxLinesRead = 200

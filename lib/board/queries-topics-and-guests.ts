@@ -4,7 +4,6 @@ import { getGuestNames } from '#lib/events/guests/queries'
 import { getPrivacy } from './privacy.ts'
 import { getPublicTopicsOfEvent, type OpenTopics } from './queries.ts'
 
-/** What pages show of an event's topics and people. */
 export type TopicsAndGuests = {
   /** Null until someone has opened the board. */
   board: OpenTopics | null

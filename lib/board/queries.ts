@@ -20,10 +20,7 @@ import { serverNow, syncServerClock } from './server-time.ts'
 
 export type { BoardPage } from '#lib/board/view/schemas'
 
-/**
- * Reads the board as this viewer sees it. Also creates it if the event has none yet, runs timer commands that are due,
- * and merges a guest who has signed in with the member.
- */
+/** Also creates a missing board, runs due timer commands, and merges a guest who has signed in with the member. */
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
@@ -57,9 +54,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   })
 }
 
-/**
- * The slug of the event with this join code. Null if there is none, or if it is a draft and the actor is no organizer.
- */
+/** Null if no event has this code, or if it is a draft and the actor is not an organizer. */
 export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<string | null> {
   const event = await findEventByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null
@@ -108,10 +103,8 @@ async function createAndReadBoard(boardId: Id, byOrganizer: boolean): Promise<St
   return readBoard(db(), boardId)
 }
 
-/** A discussed topic of a closed board, with the time that it took. */
 export type DiscussedTopic = { title: string; spentMs: number; continued: number }
 
-/** The discussed topics of a closed board, for the chart of how the time was spent. Null if there are none. */
 export async function getDiscussedTopics(actor: Actor, eventId: Id): Promise<DiscussedTopic[] | null> {
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null

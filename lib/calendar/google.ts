@@ -2,7 +2,6 @@ import type { CalendarEvent } from './ics.ts'
 
 const compactTimestamp = (at: Date) => at.toISOString().replace(/[-:]|\.\d{3}/g, '')
 
-/** A link that opens Google Calendar with the event filled in, ready to save. */
 export function googleCalendarUrl(
   event: Pick<CalendarEvent, 'title' | 'location' | 'url' | 'startsAt' | 'endsAt'>,
 ): string {

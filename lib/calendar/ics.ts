@@ -80,10 +80,7 @@ export type FeedEvent = Omit<CalendarEvent, 'url'> & { url: string | null; tenta
 /** How often calendar apps should poll the feed, in seconds. Many poll less often. */
 const refreshSeconds = 3_600
 
-/**
- * A calendar feed as iCalendar text. The output has no current time in it, so it only changes when an event does.
- * @param name - the name that calendar apps show for the feed
- */
+/** The output has no current time in it, so it changes only when an event does. Calendar apps show `name`. */
 export function toCalendarFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })
   for (const event of events)

@@ -3,17 +3,13 @@ import type { CalendarEvent } from './ics.ts'
 /** A link in two versions: for personal accounts (Outlook.com), and for work or school accounts (Microsoft 365). */
 export type OutlookLinks = { outlook: string; microsoft365: string }
 
-/** Links to a page of Outlook's calendar. */
 export function outlookLinks(page: string, query: Record<string, string>): OutlookLinks {
   // Outlook doesn't decode "+" as a space, so use "%20". A real plus sign is already encoded as "%2B".
   const path = `/calendar/0/${page}?${new URLSearchParams(query).toString().replaceAll('+', '%20')}`
   return { outlook: `https://outlook.live.com${path}`, microsoft365: `https://outlook.office.com${path}` }
 }
 
-/**
- * Links that open Outlook's calendar with the event filled in, ready to save. Times need their "Z": without it,
- * Outlook reads them in the reader's zone.
- */
+/** Times need their "Z": without it, Outlook reads them in the reader's zone. */
 export function outlookEventLinks(
   event: Pick<CalendarEvent, 'title' | 'location' | 'url' | 'startsAt' | 'endsAt'>,
 ): OutlookLinks {

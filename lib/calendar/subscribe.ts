@@ -1,6 +1,5 @@
 import { type OutlookLinks, outlookLinks } from './outlook.ts'
 
-/** The ways to subscribe to a calendar. */
 export type CalendarLinks = OutlookLinks & {
   /** The feed's URL, for copying. */
   address: string
@@ -9,7 +8,6 @@ export type CalendarLinks = OutlookLinks & {
   google: string
 }
 
-/** Links that subscribe to the calendar feed at this URL. */
 export function calendarSubscribeLinks(address: string, name: string): CalendarLinks {
   const program = address.replace(/^https?:/, 'webcal:')
   return {

@@ -12,10 +12,7 @@ export const home: string = process.env.QUORUM_HOME ?? root
 /** Whether this process runs in the container image, whose files never change. */
 export const inContainer: boolean = Boolean(process.env.QUORUM_CONTAINER)
 
-/**
- * A command as the user types it: with npm in a clone, with npx for an installed package, or as `quorum` in a
- * container.
- */
+/** A command as the user types it: with npm in a clone, npx for an installed package, or `quorum` in a container. */
 export function commandLine(command: string, rest = ''): string {
   if (inContainer) return `quorum ${command}${rest && ` ${rest}`}`
   if (home !== root) return `npx quorum ${command}${rest && ` ${rest}`}`
@@ -27,7 +24,6 @@ export function dataFolder(mode: 'local' | 'production'): string {
   return resolve(home, process.env.QUORUM_DATA || join('.data', mode))
 }
 
-/** The default folder for backups. */
 export function backupFolder(mode: 'local' | 'production'): string {
   return backupFolderOf(dataFolder(mode))
 }
@@ -35,7 +31,6 @@ export function backupFolder(mode: 'local' | 'production'): string {
 /** Whether the data folder survives a restart. In a container that takes a volume, which entrypoint.sh detects. */
 export const isDataPersistent: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
 
-/** Whether no command has used this data folder yet. */
 export function isNewDataFolder(folder: string): boolean {
   return !existsSync(join(folder, 'id'))
 }

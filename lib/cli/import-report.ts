@@ -22,7 +22,6 @@ export const optionHints = {
 export const meansOptionHint =
   'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
 
-/** Formats an import's report as text for the terminal. */
 export function formatReport(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
   const lines = [
@@ -60,10 +59,7 @@ function formatPeopleReport({ found, problems, headers, columns, statusColumns, 
   ]
 }
 
-/**
- * The report's lines about imported events, notes and other items. A dry run lists each new item; a real import lists
- * only those with a remark (`note`).
- */
+/** A dry run lists each new item; a real import lists only those with a remark (`note`). */
 function formatImportedItems(
   { canReplaceLinks, items, added, problems, boards: [board] }: Report,
   { dryRun }: ImportOptions,

@@ -107,10 +107,7 @@ async function dryRunImportWithoutDatabase(source: Source, options: ImportOption
   return plan.ok ? ok(reportOf(plan.value)) : plan
 }
 
-/**
- * Imports into the site. Loads the database code lazily, so that a dry run starts quickly and works before the first
- * build.
- */
+/** Loads the database code lazily, so that a dry run starts quickly and works before the first build. */
 async function runImportOnSite(
   lifecycle: Lifecycle,
   source: Source,

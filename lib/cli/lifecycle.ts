@@ -5,9 +5,8 @@ import { killChildProcesses } from './run.ts'
 /** Tracks the resources that a command opens, and closes them when it ends or gets a stop signal. */
 export type Lifecycle = {
   /**
-   * Opens a resource and registers how to close it. After a stop was requested it never resolves, so that the command does
-   * not continue; a resource that was just being opened is still closed.
-   * @param withinMs - time limit for closing, after which the process continues without it
+   * Never resolves after a stop was requested, so that the command does not continue; a resource that was just being
+   * opened is still closed. `withinMs` limits the wait for `close`.
    */
   open<T>(start: () => Promise<T>, close?: (opened: T) => Promise<unknown>, withinMs?: number): Promise<T>
   /** Waits for a stop signal, and makes the process exit with code 0 when it comes. Never resolves. */
@@ -16,9 +15,7 @@ export type Lifecycle = {
   closeAll(): Promise<void>
 }
 
-/**
- * Signals within this time count as one, because npm, the terminal and the bootstrap may each forward the same Ctrl-C.
- */
+/** Signals within this time count as one: npm, the terminal and the bootstrap may each forward the same Ctrl-C. */
 const SAME_SIGNAL_MS = 700
 const CLOSE_MS = 1_500
 

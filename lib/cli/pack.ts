@@ -13,14 +13,10 @@ import { printStep, runCommand } from './steps.ts'
 
 const outputFolder = join(root, packageFolder)
 
-/**
- * Packages that are left out: compilers, Next's unused image optimizer, and native binaries, which npm installs itself.
- */
+/** Compilers, Next's unused image optimizer, and native binaries, which npm installs itself. */
 const excludedPackages =
   /node_modules\/(?:@next\/(?:swc|safe-image-optimization)|@img\/sharp|caniuse-lite|prisma|typescript)\b/
-/**
- * Files in npm packages that a running site never reads. Nested packages are also skipped here, and copied separately.
- */
+/** Files that a running site never reads. Nested packages are also skipped here, and copied separately. */
 const excludedPackageFiles = [
   /\.(?:map|[cm]?ts|s?css|woff2|dev\.js|development\.js)$|(?:readme|changelog|history)\.md$|\.(?:npm|git)ignore$|.\/node_modules$/i,
   /\/query_compiler_(?:small_bg|.*(?:cockroachdb|mysql|sqlite|sqlserver))\./,
@@ -84,12 +80,10 @@ function symlinksOf(build: string): Record<string, string> {
   return Object.fromEntries(links.map((path) => [path, readlinkSync(join(root, path))]))
 }
 
-/** The name of the package in a path, such as `@prisma/client`. */
 function packageNameOf(path: string): string {
   return /^(?:@[^/]+\/)?[^/]+/.exec(path.replace(/^.*node_modules\//, ''))?.[0] ?? basename(path)
 }
 
-/** The import specifiers in a file: relative paths, `#` aliases and package names. */
 function importsOf(text: Buffer | undefined): string[] {
   const imported = /\b(?:from|import)[\s(]*['"]([@#.\w][\w./@-]*)['"]/g
   return [...(text?.toString('utf8') ?? '').matchAll(imported)].map(([, name = '']) => name)

@@ -45,7 +45,6 @@ export function runChildProgram(command: string, args: string[], options: RunOpt
   })
 }
 
-/** The npm package of each tool. */
 const packages = {
   biome: '@biomejs/biome',
   next: 'next',
@@ -63,7 +62,6 @@ export function runTool(tool: Tool, args: string[], options?: RunOptions): Promi
   return runChildProgram(process.execPath, [join(folder, bin[tool]), ...args], options)
 }
 
-/** Stops all running child programs. */
 export function killChildProcesses(): void {
   for (const child of running) child.kill('SIGTERM')
 }

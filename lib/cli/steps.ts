@@ -10,7 +10,6 @@ const startedAt = Number(process.env.QUORUM_STARTED_AT ?? Date.now())
 /** A disk with less free space counts as full: PostgreSQL needs this much for its next WAL segment. */
 const FULL_BYTES = 16 * 1024 * 1024
 
-/** Prints a step with the seconds since the command started. */
 export function printStep(text: string): void {
   const seconds = (Date.now() - startedAt) / 1000
   // With --json, standard output holds only the result.
@@ -18,10 +17,7 @@ export function printStep(text: string): void {
   print(`${seconds.toFixed(1).padStart(6)} s  ${text}`)
 }
 
-/**
- * Runs a command in the repository's folder, closes its resources and exits: with process.exitCode, or with 1 and a message.
- * `DEBUG=1` shows the stack trace.
- */
+/** Runs `work` in the repository's folder, closes its resources and exits. `DEBUG=1` shows an error's stack trace. */
 export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>): Promise<void> {
   process.chdir(root)
   const lifecycle = createShutdownHandler()
@@ -36,10 +32,7 @@ export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>):
   }
 }
 
-/**
- * The error's message, with a hint if a disk is full: failed writes rarely name their file, and PostgreSQL cannot write
- * its log then.
- */
+/** A full disk needs a hint: failed writes rarely name their file, and PostgreSQL cannot write its log then. */
 async function errorMessageWithDiskHint(error: unknown): Promise<string> {
   const disks = await Promise.all([dataFolder(modeOf(process.env)), home].map(measureDisk))
   const full = disks.find((disk) => disk && disk.free < FULL_BYTES)

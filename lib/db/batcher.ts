@@ -3,7 +3,6 @@ import { isOutage } from './outage.ts'
 type PendingItem<Item, Output> = { item: Item; resolve: (answer: Output) => void; reject: (error: unknown) => void }
 
 type Options<Item, Output> = {
-  /** The maximum number of items in one batch. */
   size: number
   /**
    * Processes the items in one transaction and returns their results in order. If it throws or returns null for a batch
@@ -30,7 +29,6 @@ export class Batcher<Item, Output> {
     this.#options = options
   }
 
-  /** How many items wait for their batch. */
   get waiting(): number {
     return this.#waiting.length
   }

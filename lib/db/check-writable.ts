@@ -9,10 +9,7 @@ type Outcome = 'up' | 'disk-full' | 'read-only'
 
 let last: { at: number; answer: Promise<Outcome> } | null = null
 
-/**
- * Whether the database accepts writes, tested with a temporary table of some hundred KB. A single row would not show a
- * full disk, because existing pages have free space. Cached for five seconds.
- */
+/** Writes some hundred KB: a single row would fit into existing pages on a full disk. Cached for five seconds. */
 export function checkWritable(): Promise<Outcome> {
   const now = performance.now()
   if (!last || now - last.at > cacheMs) last = { at: now, answer: tryTestWrite() }

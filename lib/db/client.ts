@@ -27,8 +27,7 @@ export function connectionPoolsByName(): Map<string, pg.Pool> {
 }
 
 function createPrismaClient(max: number, name: string): PrismaClient {
-  // A new connection has to load its caches and query plans again, so idle ones stay open through short pauses in
-  // traffic.
+  // A new connection must reload its caches and query plans, so idle ones stay open through pauses in traffic.
   const settings = { max, connectionTimeoutMillis: 5_000, idleTimeoutMillis: 60_000 }
   const { databaseUrl, directUrl } = env()
   const [Pool, Client] = databaseUrl === directUrl ? [PreparingPool, PreparingClient] : [RetryingPool, SequentialClient]
@@ -51,9 +50,7 @@ export function db(): PrismaClient {
   return shared.__quorumDb
 }
 
-/**
- * A small separate pool for board batches, so that a slow board cannot exhaust the connections of the rest of the site.
- */
+/** A small separate pool for board batches, so that a slow board cannot exhaust the site's other connections. */
 export function boardDb(): PrismaClient {
   shared.__quorumBoardDb ??= createPrismaClient(4, 'quorum-boards')
   return shared.__quorumBoardDb
@@ -66,7 +63,6 @@ export async function disconnect(): Promise<void> {
   delete shared.__quorumBoardDb
 }
 
-/** Whether a write failed on a unique constraint. */
 export function isUniqueViolation(error: unknown): boolean {
   return (error as { code?: string }).code === 'P2002' || sqlState(error) === '23505'
 }

@@ -46,7 +46,6 @@ export type RolePrivileges = {
   /** The role that owns our tables. Null if the current role is that role or a member of it. */
   owner: string | null
   queue: boolean
-  /** State of the pg_trgm extension. */
   trgm: 'installed' | 'available' | 'missing'
 }
 

@@ -29,10 +29,7 @@ type ConnectionOptions = Required<Pick<pg.ClientConfig, 'connectionString' | 'ap
     Client: typeof UtcClient
   }
 
-/**
- * The options for all our database connections, which must be opened through this file (rule 13). `name` is the
- * application_name in PostgreSQL.
- */
+/** All connections must be opened through this file (rule 13). `name` is the application_name in PostgreSQL. */
 export function connectionOptions(url: string, name: string): ConnectionOptions {
   return {
     connectionString: withLibpqTls(url),

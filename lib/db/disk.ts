@@ -10,7 +10,6 @@ export async function measureDisk(folder: string): Promise<Disk | null> {
   return stats?.blocks ? { folder, free: stats.bavail * stats.bsize, total: stats.blocks * stats.bsize } : null
 }
 
-/** Whether an error from the file system or from PostgreSQL means that the disk is full. */
 export function isDiskFull(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   const codes = [(error as { code?: unknown }).code, sqlState(error)]

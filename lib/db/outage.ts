@@ -51,17 +51,13 @@ export function isOutage(error: unknown): boolean {
   return false
 }
 
-/** The message for people whose request failed because of a database outage. */
 export function outageMessage(error: unknown): string {
   return isDiskFull(error)
     ? 'Our server’s disk is full, so we couldn’t save that. Try again once the person who runs the site has made room.'
     : 'We can’t reach our database. Try again in a minute.'
 }
 
-/**
- * The diagnostics channel for database outages. Subscribers run in the async context of the failed query. Channels are
- * global by name, so all of Next's bundles share this one.
- */
+/** Subscribers run in the failed query's async context. Channels are global by name, so Next's bundles share it. */
 export const outageChannel = channel('quorum:database-outage')
 
 /** Awaits the work. If it fails because of an outage, publishes the error on `outageChannel` and rethrows it. */

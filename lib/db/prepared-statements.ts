@@ -31,10 +31,7 @@ export function mayBeStalePreparedStatement(sqlState: string | null | undefined)
 const isMarkedPrepared = (args: unknown[]): args is [pg.QueryConfig] =>
   args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(preparedMarker)
 
-/**
- * A counter in every prepared statement's name. It increases when a statement is outdated, so that all connections
- * prepare their statements again.
- */
+/** Part of every prepared statement's name. Increases when one is outdated, so that all connections prepare again. */
 let generation = 0
 
 async function runAsPreparedStatement<T>(
@@ -49,10 +46,7 @@ async function runAsPreparedStatement<T>(
   }
 }
 
-/**
- * Runs queries marked with `prepared` as prepared statements inside a transaction. If one is outdated, `transaction`
- * retries.
- */
+/** Runs queries marked with `prepared` inside a transaction. If a statement is outdated, `transaction` retries. */
 export class PreparingClient extends SequentialClient {
   override query(...args: unknown[]): never {
     return (
@@ -61,9 +55,7 @@ export class PreparingClient extends SequentialClient {
   }
 }
 
-/**
- * Runs queries marked with `prepared` as prepared statements outside transactions, and retries one that is outdated.
- */
+/** Runs queries marked with `prepared` outside transactions, and retries a statement that is outdated. */
 export class PreparingPool extends RetryingPool {
   override query(...args: unknown[]): never {
     if (!isMarkedPrepared(args)) return super.query(...(args as [pg.QueryConfig])) as never

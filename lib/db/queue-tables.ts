@@ -8,10 +8,7 @@ import type { Tx } from './client.ts'
 // - A finished job is deleted. A job that has used up `max_attempts` stays.
 // - A failure sets `run_at` to the later of now and `run_at`, plus exp(least(attempts, 10)) seconds.
 
-/**
- * A subquery with one row of queue statistics; see `QueueRow` in lib/health/store.ts.
- * `oldest` ignores bulk jobs, which may wait long.
- */
+/** A subquery for one `QueueRow` (lib/health/store.ts). `oldest` ignores bulk jobs, which may wait long. */
 export const queueStatsSql = `
   SELECT count(*) FILTER (WHERE run_at <= now() AND attempts < max_attempts)::int AS "waiting",
          count(*) FILTER (WHERE attempts >= max_attempts)::int AS "failed",
@@ -44,10 +41,7 @@ export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
           FOR UPDATE SKIP LOCKED)`
 }
 
-/**
- * Adds a random delay to a failing job's retry, up to half of the backoff that graphile-worker adds afterwards. Otherwise, jobs
- * that failed together would all be retried at the same moment.
- */
+/** Adds up to half of graphile-worker's backoff, so that jobs that failed together are not all retried at once. */
 export async function addRetryJitter({ job, query }: JobHelpers): Promise<void> {
   await query(
     `UPDATE graphile_worker._private_jobs

@@ -1,10 +1,7 @@
 import type { QueryConfig } from 'pg'
 import { UtcClient } from './connection.ts'
 
-/**
- * Sets READ COMMITTED, which our row locking needs (rule 1), whatever the server's default is. Prisma's own option for
- * it would cost a second statement.
- */
+/** Our row locking needs READ COMMITTED (rule 1). Prisma's own option for it would cost a second statement. */
 const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
 
 /**

@@ -3,15 +3,12 @@ import type { Board, Current, Round, TableState } from './state.ts'
 
 // A room can be split into tables. They share phases, topics and votes; each has its own discussion.
 
-/** The parts of a board that hold its tables. */
 export type Tables = Pick<Board, 'tableCount' | 'current' | 'speakerId' | 'otherTables'>
 
-/** The state of the table with this number. */
 export function tableOf(board: Tables, table: number): TableState {
   return board.otherTables.get(String(table)) ?? board
 }
 
-/** Returns the board with a new current topic or speaker at one table. */
 export function withTable(board: Board, table: number, change: Partial<TableState>): Board {
   if (table === 1) return { ...board, ...change }
   return { ...board, otherTables: withFields(board.otherTables, String(table), change) }
@@ -22,15 +19,12 @@ export function tableNumbers({ tableCount }: Pick<Board, 'tableCount'>): number[
   return Array.from({ length: tableCount }, (_, at) => at + 1)
 }
 
-/** The table number of a participant, topic or log entry; 1 if it has none. */
 export function tableNumberOf(row: { table?: number | null } | undefined): number {
   return row?.table ?? 1
 }
 
-/** A topic under discussion, and its table. */
 export type RunningTopic = Current & { table: number }
 
-/** The topics under discussion, by table. */
 export function runningTopicsOf(board: Tables): RunningTopic[] {
   return tableNumbers(board).flatMap((table) => {
     const { current } = tableOf(board, table)
@@ -38,7 +32,6 @@ export function runningTopicsOf(board: Tables): RunningTopic[] {
   })
 }
 
-/** The thumb vote on a table's current timebox, or undefined if none has opened. */
 export function thumbVoteAtTable(board: Tables & Pick<Board, 'rounds'>, table: number): Round | undefined {
   return board.rounds.get(tableOf(board, table).current?.roundId ?? '')
 }

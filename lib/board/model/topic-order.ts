@@ -1,10 +1,7 @@
 import type { Board, Id, Topic } from './state.ts'
 import { findTopic } from './state.ts'
 
-/**
- * The votes on a topic: all of them, including paper votes, and how many are from guests. `voters` are in the order in
- * which they joined, since ballots have no order.
- */
+/** `all` includes paper votes. `voters` are in the order in which they joined, since ballots have no order. */
 export type Votes = { all: number; guests: number; voters: Id[] }
 
 /** Counts the votes on each topic, even if they are hidden. The caller must check that the viewer may see them. */
@@ -58,7 +55,6 @@ export function hasVotesOnOpenTopics(board: Board): boolean {
   return [...board.topics.values()].some(({ id, status }) => status === 'open' && votes.has(id))
 }
 
-/** The ids of the open topics, in order. */
 export function openTopicIdsOf(board: Board): Id[] {
   const open = [...board.topics.values()].filter(({ status }) => status === 'open')
   return sortTopics(open, board, countVotes(board)).map(({ id }) => id)
@@ -73,10 +69,7 @@ function authorsOfDiscussedTopics({ topics }: Pick<Board, 'topics'>): ReadonlySe
   return authors
 }
 
-/**
- * A pseudo-random number that breaks ties between topics (FNV-1a, 32 bits). The seed `lot` comes from the time at which
- * the discussion began, which no one can choose, so a crafted topic id gives no advantage.
- */
+/** FNV-1a, 32 bits. No one can choose `lot` (from the discussion's start time), so crafted ids give no advantage. */
 function tieBreakerOf(lot: number, topicId: Id): number {
   let hash = 0x811c9dc5
   for (const character of `${lot} ${topicId}`) hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193)
@@ -94,16 +87,12 @@ function compareSortKeys(a: readonly number[], b: readonly number[]): number {
   return 0
 }
 
-/** The topics that are merged into this one. */
 export function topicsMergedInto(board: Pick<Board, 'topics'>, topicId: Id): Id[] {
   const merged = [...board.topics.values()].filter((topic) => topic.status === 'merged' && topic.mergedInto === topicId)
   return merged.map(({ id }) => id)
 }
 
-/**
- * The participant who introduces a topic: the first one, not removed, who offered to introduce it or a topic merged
- * into it.
- */
+/** The first participant, not removed, who offered to introduce this topic or one that was merged into it. */
 export function introducerOf(
   { participants }: Pick<Board, 'participants'>,
   topic: Pick<Topic, 'introducerId'>,
@@ -113,7 +102,6 @@ export function introducerOf(
   return offers.find((id) => id !== null && participants.get(id)?.removedAt === null) ?? null
 }
 
-/** The `position` for a row that is appended: the highest one plus 1. */
 export function nextPosition(rows: ReadonlyMap<Id, { position: number }>): number {
   let last = 0
   for (const { position } of rows.values()) if (position > last) last = position

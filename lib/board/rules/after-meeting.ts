@@ -14,7 +14,6 @@ export function isUndiscussedTopic({ status }: { status: TopicStatus }): boolean
   return status === 'open' || status === 'parked'
 }
 
-/** Counts the undiscussed topics: those that are carried over to the next meeting, and those that are dropped. */
 export function countUndiscussedTopics(
   topics: readonly { status: TopicStatus; dropped?: boolean }[],
 ): Situation['leftovers'] {
@@ -37,17 +36,14 @@ function checkBoardClosedRecently(
   return now - closedAt > ms ? late : null
 }
 
-/** Why the meeting may not be rated now, or null. */
 export function checkRateMeeting(board: Closing, now: Instant): RefusalCode | null {
   return checkBoardClosedRecently(board, now, RATING_PERIOD_MS, 'rating-over')
 }
 
-/** Why the closing round is not open now, or null. */
 export function checkClosingRound(board: Closing, now: Instant): RefusalCode | null {
   return checkBoardClosedRecently(board, now, CLOSING_ROUND_MS, 'closing-round-over')
 }
 
-/** Why the sender may not add or change their takeaway, or null. */
 export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {
   const { me, shown } = situation
   const refused = checkClosingRound(situation, now)
@@ -56,10 +52,7 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
-/**
- * Why the sender may not change or remove their takeaway, or null. A hidden one can't be removed, since its author
- * could then add it again.
- */
+/** A hidden takeaway can't be changed or removed, since its author could then add it again. */
 export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
   if (!me?.takeaway) return 'no-such-line'
   return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null

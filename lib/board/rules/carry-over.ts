@@ -1,9 +1,7 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Board, Id } from '#lib/board/model/state'
 
-/**
- * Limits on the topics that a board offers from earlier meetings: how many (newest first), and how many months back.
- */
+/** How many topics from earlier meetings a board offers (newest first), and from how many months back. */
 export const CARRY_OVER_LIMITS = { topics: 20, months: 12 } as const
 
 /**
@@ -22,12 +20,10 @@ export type Source = {
 /** Topics of earlier boards by `earlierTopicKey`. */
 export type Sources = ReadonlyMap<string, Source>
 
-/** The key of a topic in `Sources`. */
 export function earlierTopicKey({ boardId, topicId }: { boardId: Id; topicId: Id }): string {
   return `${boardId} ${topicId}`
 }
 
-/** Why a topic of an earlier board may not be carried over to this one, or null. */
 export function checkCarryOver(
   board: Pick<Board, 'topics'>,
   from: { boardId: Id; topicId: Id },

@@ -12,9 +12,7 @@ export const BOARD_LIMITS: Amount = { topics: 1_000, lines: 5_000 }
 /** The most guests on one board. Limited because every board page lists all participants. */
 const MAX_GUESTS = 2_000
 
-/**
- * Guests cannot add topics or notes to a board of this size, so a flood of fake guests still leaves room for members.
- */
+/** Guests can't add topics or notes beyond this size, so a flood of fake guests still leaves room for members. */
 const BOARD_LIMITS_FOR_GUESTS: BoardSize = { topics: 500, lines: 2_500, text: 200_000 }
 
 /** The most topics and notes that one member may add. Withdrawn topics count, removed notes do not. */
@@ -28,7 +26,6 @@ export function participantLimitsOf({ moderator, guest }: { moderator: boolean; 
   return guest ? GUEST_LIMITS : MEMBER_LIMITS
 }
 
-/** Whether another guest may join. */
 export function hasRoomForGuest({ participants }: Pick<Board, 'participants'>): boolean {
   if (participants.size < MAX_GUESTS) return true
   let guests = 0
@@ -36,7 +33,6 @@ export function hasRoomForGuest({ participants }: Pick<Board, 'participants'>): 
   return guests < MAX_GUESTS
 }
 
-/** Why another topic or line does not fit on the board, or null. */
 export function checkBoardCapacity(
   what: keyof Amount,
   shown: BoardSize,
@@ -46,12 +42,10 @@ export function checkBoardCapacity(
   return guest && shown[what] >= BOARD_LIMITS_FOR_GUESTS[what] ? 'full-for-guests' : checkTextCapacity(shown, guest)
 }
 
-/** Why a guest may not add or edit text on a board with this much text, or null. */
 export function checkTextCapacity(shown: BoardSize, guest: boolean): 'full-for-guests' | null {
   return guest && shown.text >= BOARD_LIMITS_FOR_GUESTS.text ? 'full-for-guests' : null
 }
 
-/** How many topics this participant may still propose. */
 export function remainingTopicQuotaOf(board: BoardWith<'topics'>, participantId: Id, moderator: boolean): number {
   const { topics } = participantLimitsOf({ moderator, guest: isGuest(board, participantId) })
   return Math.max(0, topics - countByAuthor(board.topics, participantId))

@@ -6,7 +6,7 @@ import { checkControlsTable, findTableDiscussingTopic, staleCommandRefusal } fro
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>
 
-/** Why this participant may not be made the speaker, or null. A null `participantId` clears the speaker. */
+/** A null `participantId` clears the speaker. */
 export function checkCallOnSpeaker(
   situation: Situation,
   { topicId, participantId }: CommandOf<'call-on'>,
@@ -20,7 +20,6 @@ export function checkCallOnSpeaker(
   return (person.table ?? 1) === table ? null : 'sits-elsewhere'
 }
 
-/** Why this participant may not be removed from the board, or null. */
 export function checkRemoveParticipant(situation: Situation, id: Id): RefusalCode | null {
   const person = situation.person(id)
   if (!person) return 'no-such-participant'
@@ -28,7 +27,6 @@ export function checkRemoveParticipant(situation: Situation, id: Id): RefusalCod
   return person.mine ? 'not-yourself' : null
 }
 
-/** Why this participant may not become a moderator, or null. */
 export function checkMakeModerator(situation: Situation, id: Id): RefusalCode | null {
   if (situation.me?.deputy) return 'not-for-deputies'
   const person = situation.person(id)
@@ -37,7 +35,6 @@ export function checkMakeModerator(situation: Situation, id: Id): RefusalCode | 
   return person.moderates ? 'moderates-already' : null
 }
 
-/** Why this participant may not stop being a moderator, or null. */
 export function checkEndModerator(situation: Situation, id: Id): RefusalCode | null {
   if (situation.me?.deputy) return 'not-for-deputies'
   const person = situation.person(id)
@@ -45,10 +42,7 @@ export function checkEndModerator(situation: Situation, id: Id): RefusalCode | n
   return person.moderates ? null : 'does-not-moderate'
 }
 
-/**
- * Why a hand may not be raised or lowered, or null. Participants control their own hand. Moderators, and in a split
- * room the people at the table, may also raise or lower the hands of others, such as people without a device.
- */
+/** Moderators, and in a split room the people at the table, may also do this for others, who may have no device. */
 export function checkRaiseOrLowerHand(
   situation: Situation,
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,

@@ -6,14 +6,11 @@ export type ViewKind = 'public' | 'onlooker' | 'participant' | 'moderator'
 /** A person's attendance at a meeting: whether they were checked in, and their participant on its board, if any. */
 export type Attendee = { checkedIn: boolean; participant: { removedAt: number | null; attended: boolean } | null }
 
-/**
- * Whether someone took part in a meeting: they were checked in, or they joined or used its board during the meeting.
- */
+/** Whether someone was checked in at a meeting, or joined or used its board during it. */
 export function tookPart({ checkedIn, participant }: Attendee): boolean {
   return checkedIn || participant?.attended === true
 }
 
-/** Whether a meeting keeps its notes or its names private. */
 export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
   return notesHidden || chathamHouse
 }
@@ -27,10 +24,7 @@ export function isLessPrivate(before: Settings, after: Settings): boolean {
   return isPrivate(before) && !admitsNoMore
 }
 
-/**
- * The view that this viewer gets. Removed participants see the public view; moderators need not have joined.
- * @param over - the event is over, even if no one closed its board
- */
+/** Removed participants get the public view; moderators need not join. `over` may be true for an unclosed board. */
 export function viewKind(
   { stage, settings }: { stage: Stage; settings: Privacy },
   viewer: Attendee & { moderator: boolean },
@@ -47,12 +41,11 @@ export function viewKind(
 /** The kinds of view in API responses, which report an onlooker as a participant. */
 export type ApiViewKind = Exclude<ViewKind, 'onlooker'>
 
-/** The kind of view that the API reports. An onlooker appears as a participant whose view has `notesWithheld`. */
+/** An onlooker appears as a participant whose view has `notesWithheld`. */
 export function apiViewKindOf(kind: ViewKind): ApiViewKind {
   return kind === 'onlooker' ? 'participant' : kind
 }
 
-/** Whether this kind of viewer may read the board's notes. */
 export function seesNotes({ settings }: { settings: Privacy }, kind: ViewKind): boolean {
   return kind === 'moderator' || kind === 'participant' || !settings.notesHidden
 }

@@ -120,7 +120,6 @@ export type LoggedCommand = Extract<
   { type: { [T in CommandType]: (typeof ACCESS)[T] extends { logged: true } ? T : never }[CommandType] }
 >
 
-/** Whether this command is recorded in the moderator log. */
 export function isRecordedInModeratorLog(command: BoardCommand): command is LoggedCommand {
   return accessTo(command.type).logged === true
 }
@@ -155,7 +154,6 @@ function checkAccess(situation: Situation, type: CommandType): RefusalCode | nul
   return by === 'moderators' ? 'not-moderator' : null
 }
 
-/** Checks the command's own rule, after access was checked. Returns why it is refused, or null. */
 function checkCommandRule(situation: Situation, command: BoardCommand, now: Instant): RefusalCode | null {
   if ('timeboxId' in command) return checkTimeboxCommand(situation, command, now)
   switch (command.type) {
@@ -334,7 +332,6 @@ function checkChangeLine(situation: Situation, command: LineCommand<'edit-line' 
   return refused ?? checkTextCapacity(situation.shown, situation.me?.guest === true)
 }
 
-/** Why this participant may not offer to introduce a topic, or null. */
 function checkOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode | null {
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
@@ -344,7 +341,7 @@ function checkOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode |
   return topic?.introducerId ? 'introduced-already' : checkNotHidden(topic)
 }
 
-/** Why an offer to introduce a topic may not be withdrawn, or null. Moderators may withdraw anyone's. */
+/** Moderators may withdraw anyone's offer. */
 function checkWithdrawOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode | null {
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed

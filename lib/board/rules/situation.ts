@@ -16,7 +16,6 @@ export type Situation = {
   locked: boolean
   clock: { id: Id } | null
   closedAt: Instant | null
-  /** The number of undiscussed topics that are carried over to the next meeting, and the number that are dropped. */
   leftovers: { carried: number; dropped: number }
   /** The tables in order. There is only one, unless the room is split. */
   tables: readonly TableFacts[]
@@ -48,17 +47,13 @@ export type Situation = {
   votesFor(topicId: Id): number
 }
 
-/**
- * The facts about one table of people. `round` is the thumb vote on its current timebox. `undoable` is the id of its
- * last moderator log entry, if that can be undone.
- */
+/** `round`: the current timebox's thumb vote. `undoable`: the table's last moderator log entry, if it can be undone. */
 export type TableFacts = {
   current: Pick<Current, 'topicId' | 'timebox' | 'roundId'> | null
   round: { open: boolean; actsAt: Instant | null } | null
   undoable: Id | null
 }
 
-/** The facts about the sender that the rules need. */
 export type SenderFacts = {
   moderator: boolean
   /** The sender is only the acting moderator, who stands in while no moderator is connected. */
@@ -70,6 +65,5 @@ export type SenderFacts = {
   votesLeft: number
   topicsLeft: number
   linesLeft: number
-  /** The sender's takeaway in the closing round. */
   takeaway?: { id: Id } | undefined
 }

@@ -7,10 +7,7 @@ export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): nu
   return tables.findIndex(({ current }) => current?.topicId === topicId) + 1
 }
 
-/**
- * Why the sender may not control this table's discussion, or null. Moderators control every table; in a split room,
- * others control the one that they chose.
- */
+/** Moderators control every table. In a split room, others control the one that they chose. */
 export function checkControlsTable({ me, tables }: Situation, table: number): RefusalCode | null {
   if (me?.moderator) return null
   if (tables.length === 1) return 'not-moderator'
@@ -18,12 +15,10 @@ export function checkControlsTable({ me, tables }: Situation, table: number): Re
   return me.table === table ? null : 'other-table'
 }
 
-/** Why the room may not have this many tables, or null. */
 export function checkSetTables({ tables }: Situation, count: number): RefusalCode | null {
   return tables.slice(count).some(({ current }) => current) ? 'table-in-use' : null
 }
 
-/** Refuses choosing a table if the room is not split or has no table with this number. Null otherwise. */
 export function checkChooseTable({ tables }: Situation, table: number): RefusalCode | null {
   return tables.length > 1 && table <= tables.length ? null : 'no-such-table'
 }

@@ -6,14 +6,12 @@ export const OVERRULE_MS = 5_000
 
 export type Tally = Record<ThumbValue, number>
 
-/** How many of the given participants sit at the table where this timebox is running. */
 export function headCountAtTimeboxTable(board: Board, timeboxId: Id, room: readonly Id[]): number {
   const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
   return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length
 }
 
-/** Counts the thumbs by value. */
 export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
   const counts = { up: 0, sideways: 0, down: 0 }
   for (const value of round.thumbs.values()) counts[value] += 1

@@ -4,10 +4,7 @@ import { type Board, findTopic, type Id, type Settings, votesSpent } from '#lib/
 import type { Situation } from './situation.ts'
 import { checkNotHidden } from './timebox.ts'
 
-/**
- * Refuses a change that conflicts with existing votes. Server only, since the votes may be hidden. The refusal reveals
- * that there are votes, but not whose.
- */
+/** Server only, since the votes may be hidden. The refusal reveals that there are votes, but not whose. */
 export function checkConflictWithVotes(board: Board, command: BoardCommand): RefusalCode | null {
   switch (command.type) {
     case 'change-settings':
@@ -42,7 +39,6 @@ export function paperVotesOf({ topics }: Pick<Board, 'topics'>): Map<Id, number>
   return new Map(counted.map(({ id, paperVotes }) => [id, paperVotes]))
 }
 
-/** Whether this many voters could have cast these votes without exceeding the limits per person and per topic. */
 function arePaperVotesWithinLimits(
   settings: Pick<Settings, 'votesEach' | 'stacking'>,
   voters: number,
@@ -68,14 +64,12 @@ export function paperVotesAvailable(board: Pick<Board, 'topics' | 'settings' | '
   return settings.stacking ? left : Math.min(left, paperVoters)
 }
 
-/** Why this topic is not open, or null. */
 export function checkTopicOpen({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'open' ? null : 'topic-not-open'
 }
 
-/** Why this participant may not vote for this topic, or null. */
 export function checkVote(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.voting) return 'not-voting'
   const closed = checkTopicOpen(situation, topicId)
@@ -85,7 +79,6 @@ export function checkVote(situation: Situation, topicId: Id): RefusalCode | null
   return (situation.me?.votesLeft ?? 0) > 0 ? checkNotHidden(situation.topic(topicId)) : 'no-votes-left'
 }
 
-/** Why this participant may not take back a vote on this topic, or null. */
 export function checkUnvote(situation: Situation, topicId: Id): RefusalCode | null {
   if (!situation.voting) return 'not-voting'
   const topic = situation.topic(topicId)
@@ -94,14 +87,12 @@ export function checkUnvote(situation: Situation, topicId: Id): RefusalCode | nu
   return situation.votesFor(topicId) > 0 ? null : 'no-such-vote'
 }
 
-/** Why a topic may not be merged into another, or null. */
 export function checkMerge(situation: Situation, topicId: Id, intoId: Id): RefusalCode | null {
   if (topicId === intoId) return 'same-topic'
   if (situation.topic(topicId)?.others) return 'holds-others'
   return checkTopicOpen(situation, topicId) ?? checkTopicOpen(situation, intoId)
 }
 
-/** Why a merged topic may not be separated, or null. */
 export function checkUnmerge({ topic }: Situation, topicId: Id): RefusalCode | null {
   const merged = topic(topicId)
   if (!merged) return 'no-such-topic'
@@ -110,24 +101,19 @@ export function checkUnmerge({ topic }: Situation, topicId: Id): RefusalCode | n
   return !into || into.status === 'open' || into.status === 'parked' ? null : 'topic-not-open'
 }
 
-/** Why a topic may not be parked, or null. */
 export function checkParkTopic({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'open' || found.status === 'discussing' ? null : 'topic-not-open'
 }
 
-/** Why a parked topic may not be brought back, or null. */
 export function checkUnparkTopic({ topic }: Situation, topicId: Id): RefusalCode | null {
   const found = topic(topicId)
   if (!found) return 'no-such-topic'
   return found.status === 'parked' ? null : 'not-parked'
 }
 
-/**
- * Whether existing votes forbid changing to these settings. `stacking`, `selfVotes` and `votesNamed` can't change while
- * a topic on the board has votes, or while separating a merged topic would restore votes.
- */
+/** `stacking`, `selfVotes` and `votesNamed` can't change while a topic has votes, or unmerging would restore some. */
 export function votesConflictWithSettings(
   board: Pick<Board, 'ballots' | 'merged' | 'topics' | 'settings' | 'paperVoters'>,
   next: Settings,

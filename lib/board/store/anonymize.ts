@@ -8,9 +8,7 @@ export async function readBoardIdsOfPerson(tx: Tx, personId: Id): Promise<Id[]> 
   return rows.map(({ boardId }) => boardId)
 }
 
-/**
- * Guests who were merged into these participants after signing in. Their rows still have the name that they entered.
- */
+/** Guests who were merged into these participants on signing in. Their rows still have the name that they entered. */
 export async function readMergedGuests(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT DISTINCT e->>'guestId' AS "id" FROM "BoardCommand" c, jsonb_array_elements(c."events") e

@@ -7,16 +7,12 @@ import { prepared } from '#lib/db/prepared-statements'
 import { epochMsSql } from './columns.ts'
 import type { Identity } from './read.ts'
 
-/** A topic of an earlier board. */
 export type TopicRef = { boardId: Id; topicId: Id }
 
 /** SQL for `authorsAreHidden` (model/state.ts). */
 const authorsAreHidden = Prisma.sql`(b."authorsHidden" AND b."phase" IN ('collecting', 'voting'))`
 
-/**
- * SQL: whether topic `t` of event `e` is anonymous. A topic proposed under the Chatham House Rule stays anonymous on
- * later boards.
- */
+/** SQL for topic `t` of event `e`. A topic proposed under the Chatham House Rule stays anonymous on later boards. */
 const anonymous = Prisma.sql`(t."anonymous" OR e."chathamHouse") AS "anonymous"`
 
 /** SQL: topic `t` of board `b` and event `e` can be carried over to event `here`. */
@@ -45,10 +41,7 @@ type SourceRow = TopicRef & {
   taken: boolean
 }
 
-/**
- * Locks and reads the topics of earlier boards that are about to be carried over to this board. A concurrent request to
- * carry one of them to another board waits for the commit, and then finds it already carried over.
- */
+/** A concurrent request to carry one of them to another board waits for the commit, then finds it already taken. */
 export async function lockEarlierTopics(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
   if (refs.length === 0) return new Map()
   await tx.$queryRaw`
@@ -71,10 +64,7 @@ export async function lockEarlierTopics(tx: Tx, boardId: Id, refs: readonly Topi
 /** A topic that can be carried over. `personId` is its author. */
 export type WaitingRow = TopicRef & { title: string; details: string; personId: Id | null; anonymous: boolean }
 
-/**
- * The topics of earlier boards that can be carried over to this one, most votes first. If there are too many, those of
- * the latest meetings are returned. `authorId` limits them to one person's topics.
- */
+/** Most votes first. If there are too many, the latest meetings win. `authorId` limits them to one person's topics. */
 export async function readTopicsToCarryOver(tx: Tx, boardId: Id, authorId?: Id): Promise<WaitingRow[]> {
   const whose = authorId === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${authorId}::uuid`
   const latest = await tx.$queryRaw<(WaitingRow & { votes: number })[]>`
@@ -87,7 +77,6 @@ export async function readTopicsToCarryOver(tx: Tx, boardId: Id, authorId?: Id):
   return latest.toSorted((a, b) => b.votes - a.votes)
 }
 
-/** Whether this person has joined the board. */
 export async function hasJoined(tx: Tx, boardId: Id, personId: Id): Promise<boolean> {
   return (await tx.participant.count({ where: { boardId, personId } })) > 0
 }
@@ -117,10 +106,7 @@ const MAX_HISTORY_STEPS = 24
 const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AND b."voting"
   OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
 
-/**
- * The history of these topics, meeting by meeting, oldest first. Leaves out drafts, and what a board does not show:
- * hidden or removed titles, and hidden votes.
- */
+/** Oldest meeting first. Leaves out drafts, hidden or removed titles, and hidden votes. */
 export async function readTopicHistory(
   tx: Tx,
   refs: readonly TopicRef[],

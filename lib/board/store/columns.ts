@@ -17,21 +17,15 @@ import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './rows.ts'
 
-/** SQL types by column. */
 type SqlTypes = Readonly<Record<string, string>>
-/**
- * The SQL type for each field of `V`. Fields named in `Elsewhere` are left out, since they have no column of that name.
- */
+/** The SQL type for each field of `V`, except those in `Elsewhere`, which have no column of that name. */
 type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {
   readonly [Field in Exclude<keyof V, Elsewhere>]: Field extends Column
     ? string
     : 'missing in prisma/schema/board.prisma'
 }
 
-/**
- * Describes how values of type `V` are stored in an SQL table. Times are `timestamptz` columns. `row` maps a value to
- * its columns, if their names differ from its fields.
- */
+/** Times are `timestamptz` columns. `row` maps a value to its columns, if their names differ from its fields. */
 export type SqlTable<V> = {
   name: string
   columns: SqlTypes
@@ -41,7 +35,6 @@ export type SqlTable<V> = {
   writeOrder?: (value: V) => number
 }
 
-/** Formats an instant as an ISO string for SQL. */
 export const sqlTime = (at: Instant | null) => (at === null ? null : new Date(at).toISOString())
 
 export const participantTable: SqlTable<Participant> = {
@@ -255,10 +248,8 @@ export function jsonObjectSql(columns: SqlTypes, others: Record<string, string> 
   return Prisma.raw(`json_build_object(${fields.map(([name, sql]) => `'${name}', ${sql}`).join(', ')})`)
 }
 
-/** SQL: converts a timestamp column to milliseconds since 1970. */
 export const epochMsSql = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`
 
-/** Inserts or updates rows of one SQL table in one statement. */
 export async function upsertRows<V extends object>(
   tx: Tx,
   table: SqlTable<V>,
@@ -283,7 +274,6 @@ export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put
     DO UPDATE SET ${Prisma.raw(updates.join(', '))}`
 }
 
-/** Builds the UPDATE statement for the board's row in the Board table. */
 export function boardUpdateSql(boardId: Id, board: Board): Prisma.Sql {
   const columns = { ...boardColumns.own, ...boardColumns.settings, ...boardColumns.parts }
   const row = jsonRow(columns, { ...board, ...board.settings, ...flattenedColumnsOf(board) })
@@ -294,7 +284,6 @@ export function boardUpdateSql(boardId: Id, board: Board): Prisma.Sql {
     WHERE "id" = ${boardId}::uuid`
 }
 
-/** Deletes rows of a board by id. */
 export async function deleteBoardRows(
   tx: Tx,
   table: 'Line' | 'BoardAct',

@@ -2,13 +2,9 @@ import { closingRoundTitle } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { urlMarkers } from '#lib/markdown/urls'
 
-/** A line that contains a web address, with its topic and event. */
 export type LineWithUrl = { kind: string; text: string; topic: string; event: { slug: string; title: string } }
 
-/**
- * The latest lines that may contain a web address, latest meetings first. Leaves out hidden and removed lines, and boards
- * of drafts.
- */
+/** Lines that may contain a URL, latest meetings first. Leaves out hidden and removed lines, and boards of drafts. */
 export async function readLinesWithUrls(tx: Tx, limit: number): Promise<LineWithUrl[]> {
   const lines = await tx.line.findMany({
     where: {

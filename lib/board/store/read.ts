@@ -43,7 +43,6 @@ export type Identity = {
   moderator: boolean
   /** The person has a confirmed RSVP for the event. */
   going: boolean
-  /** The person was checked in at the event. */
   checkedIn?: boolean
   /** The person's RSVP still awaits an organizer's approval. */
   unapproved?: boolean
@@ -53,10 +52,7 @@ export type Identity = {
 /** The stored record of an accepted command, from which a retry gets the same answer. */
 export type AcceptedCommand = { participantId: Id | null; bodyHash: string; answer: Answer; at: Instant }
 
-/**
- * The answer to an accepted command. `participantId` is the sender, null for the site itself. `joined` is set only in
- * the first answer to a request to join, not for retries.
- */
+/** `participantId` is the sender (null for the site). `joined` is set only in a join's first answer, not on retries. */
 export type Answer = { version: number; participantId: Id | null; guest: boolean; joined?: true }
 
 /** Locks a board until commit. False if there is no such board. Every change to a board needs this lock. */
@@ -65,10 +61,7 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
   return rows.length === 1
 }
 
-/**
- * Locks the Event row of a board, for commands that may change the event's privacy or end time. Call it before locking
- * the Board row, to avoid deadlocks (rule 1).
- */
+/** For commands that may change privacy or the end time. Call it before `lockBoard` to avoid deadlocks (rule 1). */
 export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
 }
@@ -79,7 +72,6 @@ export async function readEventStatus(tx: Tx, boardId: Id): Promise<EventStatus 
   return event?.status ?? null
 }
 
-/** The event whose board has this join code. */
 export async function findEventByJoinCode(
   tx: Tx,
   joinCode: string,
@@ -122,8 +114,8 @@ const CARRIED = {
 const NAME = { name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "Participant"."personId"), "name")` }
 
 /**
- * Reads a whole board in one statement, so that it is consistent without locking. Null if there is no such board.
- * Topics and lines are in order of position, participants in the order in which they joined.
+ * One statement, so it is consistent without a lock. Topics and lines are in order of position, participants in the
+ * order in which they joined.
  */
 export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null> {
   const rows = await tx.$queryRaw<{ found: StoredBoardRow }[]>`
@@ -191,7 +183,6 @@ export async function readPeopleOfSessions(
   return new Map(rows.map(({ sessionId, ...identity }) => [sessionId, identity]))
 }
 
-/** The accepted commands among these ids. */
 export async function readAcceptedCommands(
   tx: Tx,
   boardId: Id,
@@ -204,10 +195,7 @@ export async function readAcceptedCommands(
   return new Map(rows.map(({ commandId, ...accepted }) => [commandId, accepted]))
 }
 
-/**
- * The boards on which this person's participant has the given `hidden` value, sorted by id so that locking them in
- * order can't deadlock (rule 1).
- */
+/** The boards where this person has this `hidden` value, sorted by id so that locking them can't deadlock (rule 1). */
 export async function findBoardIdsByNameVisibility(
   tx: Tx,
   personId: Id,
@@ -221,10 +209,7 @@ export async function findBoardIdsByNameVisibility(
   return rows.map(({ boardId, id: participantId }) => ({ boardId, participantId }))
 }
 
-/**
- * The boards on which this person still has an earlier name, sorted by id so that locking them in order can't deadlock
- * (rule 1).
- */
+/** Sorted by id, so that locking the boards in order can't deadlock (rule 1). */
 export async function findBoardIdsWithOutdatedName(
   tx: Tx,
   personId: Id,
@@ -286,9 +271,7 @@ export async function readEventModerators(tx: Tx, boardId: Id): Promise<Readonly
   return new Set(rows.map(({ id }) => id))
 }
 
-/**
- * The version of a board and the participants who are connected, for presence and for detecting missed notifications.
- */
+/** A board's version and its connected participants, for presence and for detecting missed notifications. */
 export type PresenceRow = {
   boardId: Id
   /** How long no moderator or deputy has been connected since the meeting started, in ms. Null before that. */
@@ -300,10 +283,7 @@ export type PresenceRow = {
   seen: [participantId: Id, agoMs: number][]
 }
 
-/**
- * Records that these participants are connected, and returns who else is, in one statement. Rows are locked in order,
- * so that two processes cannot deadlock.
- */
+/** Also returns who else is connected, in one statement. Locks rows in order, so that processes cannot deadlock. */
 export async function recordPresence(
   tx: Tx,
   boardIds: readonly Id[],

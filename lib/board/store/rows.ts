@@ -64,7 +64,6 @@ export type StoredBoardRow = {
   acts: Act[]
 }
 
-/** Builds a board from its rows. */
 export function boardFromRows({ own, settings, parts, ...rows }: StoredBoardRow): Board {
   const { topics, votes, merged, rounds, thumbs, lines, participants, acts } = rows
   const raised = toNestedMap<ThumbValue>(thumbs ?? [])
@@ -94,7 +93,6 @@ export function boardFromRows({ own, settings, parts, ...rows }: StoredBoardRow)
   }
 }
 
-/** Flattens a board's acting moderator, phase timer and tables into columns of the Board row. */
 export function flattenedColumnsOf({ deputy, clock, current, otherTables }: Board): FlattenedColumns {
   const busy = [...otherTables].flatMap(([number, table]) =>
     table.current || table.speakerId

@@ -31,7 +31,6 @@ export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board
   return given.length > 0 ? upsertSql(voteTable, boardId, withSortKeys(given)) : null
 }
 
-/** Saves the changes to the votes of merged topics (`board.merged`) between two states of a board. */
 export async function saveMergedVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
   const { put, gone } = diffNestedMaps(before.merged, after.merged)
   const back = gone.map(([topicId, participantId]) => ({ participantId, topicId }))

@@ -22,7 +22,6 @@ import {
 import type { Answer } from './read.ts'
 import { saveMergedVotes, saveVotes } from './votes.ts'
 
-/** An accepted command, as it is logged. */
 export type CommandLogEntry = {
   version: number
   commandId: Id
@@ -34,10 +33,7 @@ export type CommandLogEntry = {
   at: Instant
 }
 
-/**
- * Creates the event's board with the site's defaults, unless it exists. Does nothing if there is no such event, or if
- * it is a draft and `byOrganizer` is false. The database's column defaults must match `newBoard`.
- */
+/** Does nothing for a missing event, or for a draft unless `byOrganizer`. The column defaults must match `newBoard`. */
 export async function createBoardIfMissing(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Tries another join code if this one is taken, which is rare.
   for (let tries = 0; tries < 3; tries++) if (await tryInsertBoard(tx, eventId, byOrganizer)) return
@@ -130,10 +126,7 @@ async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [
   }
 }
 
-/**
- * Writes the votes, the command log and the board's row, and notifies other processes. This is one statement, because
- * every batch runs it while holding the board's lock.
- */
+/** Also writes the votes and the command log. One statement, because every batch runs it under the board's lock. */
 async function saveBoardRowAndNotify(
   tx: Tx,
   boardId: Id,

@@ -4,10 +4,7 @@ import type { LineView, TopicView } from './schemas.ts'
 // Under the Chatham House Rule the shared views name no one. People still need to know which items are theirs, so that
 // they can edit them.
 
-/**
- * The ids of a participant's lines, and of the topics that they offered to introduce. Empty unless the Chatham House
- * Rule applies.
- */
+/** The ids of their lines and of the topics they offered to introduce. Empty without the Chatham House Rule. */
 export function ownChathamHouseItemIds({ settings, lines, topics }: Board, participantId: Id): Id[] {
   if (!settings.chathamHouse) return []
   return [
@@ -25,10 +22,7 @@ function rowIdsOfParticipant<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, fie
   return groups.get(participantId)?.map(({ id }) => id) ?? []
 }
 
-/**
- * Adds the viewer's id to their own lines and introductions in a view without names. For their browser only, never for
- * exports.
- */
+/** Adds the viewer's id to their own lines and introductions. For their browser only, never for exports. */
 export function withOwnAuthorship<View extends { lines: LineView[]; topics: TopicView[] }>(
   view: View,
   me: { id: Id; unnamed?: Id[] } | null,

@@ -1,7 +1,6 @@
 import type { Board, Id, Line, Topic } from '#lib/board/model/state'
 import type { OwnHidden } from './schemas.ts'
 
-/** The placeholders for texts and names that a moderator has hidden. */
 export const HIDDEN_TEXT = 'Hidden by a moderator'
 export const HIDDEN_NAME = 'Someone'
 
@@ -28,10 +27,7 @@ export function ownHiddenTextsOf(board: Pick<Board, 'topics' | 'lines'>, partici
   return hidden.length > 0 ? hidden : null
 }
 
-/**
- * A cache key that changes whenever a participant's hidden texts may have changed. It is cheaper to compare than the
- * texts.
- */
+/** A cache key that changes whenever their hidden texts may have changed. It is cheaper to compare than the texts. */
 export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
   const { topics, lines } = groupHiddenItemsByAuthor(board)
   const ids = [...(topics.get(participantId) ?? []), ...(lines.get(participantId) ?? [])].map(({ id }) => id)

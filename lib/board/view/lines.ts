@@ -4,9 +4,7 @@ import { maskIfHidden } from './hidden-texts.ts'
 import type { LineView, TakeawayView } from './schemas.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
 
-/**
- * The lines as one kind of viewer sees them. Lines of a merged topic appear under the topic that it was merged into.
- */
+/** Lines of a merged topic appear under the topic that it was merged into. */
 export function viewLines(board: Board, kind: ViewKind): LineView[] {
   if (!seesNotes(board, kind)) return []
   const named = seesNames(board, kind)

@@ -1,16 +1,12 @@
 import type { Board, Current, Id, Instant } from '#lib/board/model/state'
 import { runningTopicsOf, type Tables } from '#lib/board/model/tables'
 
-/**
- * A table's next timer and when it fires: the end of the timebox, the end of the thumb vote, or the moment when the
- * vote's outcome takes effect.
- */
+/** A timer fires when the timebox ends, when the thumb vote ends, or when the vote's outcome takes effect. */
 export type NextTimer =
   | { type: 'time-up'; at: Instant; timeboxId: Id }
   | { type: 'round-up'; at: Instant; roundId: Id }
   | { type: 'outcome-due'; at: Instant; roundId: Id }
 
-/** The parts of a board that its timers depend on. */
 export type TimerState = Tables & Pick<Board, 'rounds'>
 
 /** The next timer of each table, earliest first. */
@@ -20,7 +16,6 @@ export function nextTimers(board: TimerState): NextTimer[] {
     .toSorted((a, b) => a.at - b.at)
 }
 
-/** The board's earliest timer, or null. */
 export function nextTimer(board: TimerState): NextTimer | null {
   return nextTimers(board)[0] ?? null
 }

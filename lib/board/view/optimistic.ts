@@ -18,10 +18,7 @@ import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'
 /** A browser's state: the view for its kind of viewer, and its private view (null before joining). */
 export type ClientState = { view: BoardView; me: Me | null }
 
-/**
- * Whether the server would accept this command, as far as the browser can tell, by the same rules. `now` is an estimate
- * of the server's time.
- */
+/** Applies the server's rules, as far as the browser can. `now` is an estimate of the server's time. */
 export function checkCommandInBrowser(
   view: BoardView,
   me: Me | null,
@@ -48,7 +45,6 @@ export function applyPendingCommands(
   )
 }
 
-/** The table that the viewer chose, or null. */
 export function tableChosen({ view, me }: ClientState): number | null {
   return (view.tables && view.people.find(({ id }) => id === me?.id)?.table) ?? null
 }
@@ -217,7 +213,6 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
 type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (state: ClientState, _command: { type: NotOptimistic }): ClientState => state
 
-/** Replaces the participant's takeaway at its position in the list, or appends it if they have none. */
 function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {
   const takeaway = { id: me.takeaway?.id ?? command.id, text: command.text }
   const next = { ...me, takeaway, linesLeft: me.linesLeft - (me.takeaway ? 0 : 1) }
@@ -331,16 +326,12 @@ function withoutOwnSecretTopic({ secrets, ...me }: Me, topicId: Id): Me {
   return left.length > 0 ? { ...me, secrets: left } : me
 }
 
-/** Removes deleted items from the viewer's own hidden texts. */
 function withoutOwnHiddenTexts({ hidden, ...me }: Me, ids: readonly Id[]): Me {
   const left = hidden?.filter(({ id }) => !ids.includes(id)) ?? []
   return left.length > 0 ? { ...me, hidden: left } : me
 }
 
-/**
- * Updates a topic's vote count, if counts are shown. Does not reorder the topics, so they don't move while people
- * click.
- */
+/** Only if counts are shown. Does not reorder the topics, so that they don't move while people click. */
 function withVoteCountChanged(view: BoardView, topicId: Id, by: 1 | -1): BoardView {
   const votes = view.topics.find((topic) => topic.id === topicId)?.votes
   return votes === undefined ? view : withTopicChange(view, topicId, { votes: votes + by })
@@ -360,13 +351,11 @@ function withoutTopicIntroducer(view: BoardView, topicId: Id): BoardView {
   return { ...view, topics }
 }
 
-/** Applies `change` to the thumb vote of each table. */
 function mapThumbVotes(view: BoardView, change: (round: RoundView) => RoundView | null): BoardView {
   const changed = <T extends { round: RoundView | null }>(at: T): T => ({ ...at, round: at.round && change(at.round) })
   return { ...changed(view), ...(view.tables && { tables: view.tables.map(changed) }) }
 }
 
-/** Sets the viewer's thumb at their table, or takes it back. */
 function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientState {
   const own = (view.tables?.[(tableChosen({ view, me }) ?? 1) - 1] ?? view).round
   const counted = (round: RoundView): RoundView => {
@@ -380,9 +369,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
   return { me: { ...me, thumb: value }, view: shown }
 }
 
-/**
- * Moves the viewer to a table, which lowers their hand and removes their thumb. The server updates the tables' counts.
- */
+/** Also lowers the viewer's hand and removes their thumb. The server updates the tables' counts. */
 function withTableChosen(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHandRaisedOrLowered(view, me.id, false), me, null) : { view, me }

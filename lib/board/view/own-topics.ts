@@ -1,9 +1,6 @@
 import type { BoardView, Me } from './view.ts'
 
-/**
- * Adds the texts of the viewer's own topics that are hidden from others until voting starts, since the shared view has
- * only placeholders. Other topics keep their object reference.
- */
+/** Fills in the viewer's secret topics, which the shared view hides. Other topics keep their object reference. */
 export function withOwnTopics<V extends Pick<BoardView, 'topics'>>(view: V, me: Pick<Me, 'secrets'> | null): V {
   if (!me?.secrets) return view
   const own = new Map(me.secrets.map((topic) => [topic.id, topic]))

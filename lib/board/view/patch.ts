@@ -32,9 +32,7 @@ export type ViewPatch = {
   set?: Partial<Omit<BoardView, keyof Lists | 'version'>>
 } & { [L in keyof Lists]?: ListPatch<Lists[L]> }
 
-/**
- * Computes the patch between two views of the same kind: `applyPatch(before, diffViews(before, after))` equals `after`.
- */
+/** For two views of the same kind, `applyPatch(before, diffViews(before, after))` equals `after`. */
 export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   const patch: ViewPatch = { from: before.version, to: after.version }
   const set = changedFields(withoutLists(before), withoutLists(after))
@@ -58,10 +56,7 @@ export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   }
 }
 
-/**
- * Applies a patch. Returns the same view if it already contains the patch, and `gap` if patches in between are missing;
- * then fetch the view again.
- */
+/** Returns the same view if it already has the patch, and `gap` if patches are missing; then fetch the view again. */
 export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap' {
   if (patch.to <= view.version) return view
   if (patch.from !== view.version) return 'gap'
@@ -80,7 +75,6 @@ export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap'
   }
 }
 
-/** A view with these takeaways of the closing round. The field is missing if there are none. */
 export function withClosingRound({ closing: _before, ...view }: BoardView, closing: TakeawayView[]): BoardView {
   return closing.length > 0 ? { ...view, closing } : view
 }
@@ -137,7 +131,6 @@ function applyListPatch<T extends { id: Id }>(list: readonly T[], patch: ListPat
   return patch.order.flatMap((id) => items.get(id) ?? [])
 }
 
-/** The fields of `after` whose values differ from those of `before`, or null if none do. */
 function changedFields<T extends object>(before: T, after: T): Partial<T> | null {
   const changes: Partial<T> = {}
   for (const key of Object.keys(after) as (keyof T)[])

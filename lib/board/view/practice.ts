@@ -15,10 +15,8 @@ import { openTopicIdsOf } from '#lib/board/model/topic-order'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
-/** A command of a simulated participant, before it has an id. */
 export type SimulatedCommand = WithoutId<BoardCommand>
 
-/** The participant id of the person who moderates the practice board. */
 export const practiceModeratorId: Id = practiceIdOf(0)
 
 const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
@@ -59,7 +57,6 @@ const lines: readonly [LineKind, string][] = [
   ['note', 'The second half of the talk is about this.'],
 ]
 
-/** The takeaways that the first few simulated participants add in the closing round. */
 const takeaways = [
   'I’ll restore one of our backups this week.',
   'We aren’t the only team with this problem.',
@@ -90,10 +87,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
 
 const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
 
-/**
- * The next command of a simulated participant, or null if they wait. The rules may still refuse it.
- * @param random - returns a number from 0 up to 1, like Math.random
- */
+/** Null if they wait. The rules may still refuse the command. `random` works like `Math.random`. */
 export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
@@ -145,10 +139,7 @@ function emptiestTable(board: Board): number {
   return tableNumbers(board).toSorted((a, b) => peopleAt(board, a).length - peopleAt(board, b).length)[0] ?? 1
 }
 
-/**
- * The command that starts or finishes a topic at a table of simulated people, if one is due. Null for the moderator's
- * table.
- */
+/** For tables of simulated people. Null if nothing is due, and for the moderator's table. */
 function simulateStartOrFinishTopic(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)

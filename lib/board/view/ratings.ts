@@ -6,7 +6,6 @@ export type { Ratings } from './schemas.ts'
 /** Fewer ratings than this are not shown: with two, each person could work out the other's. */
 export const MIN_RATINGS = 3
 
-/** The ratings of a meeting, as everyone sees them. */
 export function viewRatings({ participants }: Pick<Board, 'participants'>): Ratings {
   const values = [0, 0, 0, 0, 0]
   for (const { rating } of participants.values())
@@ -20,7 +19,6 @@ export function ratingsFromCounts(values: number[]): Ratings {
   return { count, values: count < MIN_RATINGS ? null : values }
 }
 
-/** The mean rating, or null if ratings are not shown. */
 export function averageRatingOf({ count, values }: Ratings): number | null {
   if (!values || count === 0) return null
   return values.reduce((sum, often, at) => sum + often * (at + 1), 0) / count

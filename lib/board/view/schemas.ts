@@ -113,7 +113,6 @@ const line = z.strictObject({
 export type LineView = z.infer<typeof line> & { pending?: true }
 
 const takeaway = line.pick({ id: true, text: true, authorId: true, hidden: true })
-/** A takeaway of the closing round. */
 export type TakeawayView = z.infer<typeof takeaway> & { pending?: true }
 
 const person = z.strictObject({

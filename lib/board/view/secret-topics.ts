@@ -4,7 +4,6 @@ import type { OwnSecret } from './schemas.ts'
 /** The placeholder for texts that only their author and moderators may read until voting starts. */
 export const SECRET_TEXT = 'Hidden until voting starts'
 
-/** A participant's own topics that others may not read yet, or null if there are none. */
 export function ownSecretTopicsOf(
   board: Pick<Board, 'stage' | 'settings' | 'topics'>,
   authorId: Id,

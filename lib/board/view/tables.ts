@@ -7,7 +7,6 @@ import { viewThumbVote } from './thumb-vote.ts'
 
 export type { TableView } from './schemas.ts'
 
-/** The tables as one kind of viewer sees them. */
 export function viewTables(board: Board, kind: ViewKind): TableView[] {
   const people = [...board.participants.values()].filter(({ removedAt }) => removedAt === null)
   return tableNumbers(board).map((number) => {

@@ -4,7 +4,6 @@ import type { ViewKind } from '#lib/board/rules/policy'
 import { tallyOf } from '#lib/board/rules/thumb-vote'
 import type { RoundView } from './schemas.ts'
 
-/** A table's current or latest thumb vote, as one kind of viewer sees it. Null if there is none. */
 export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {
   const last = lastThumbVote(board, table)
   if (!last || !findTopic(board, last.topicId)) return null
@@ -24,10 +23,7 @@ export function viewThumbVote(board: Board, kind: ViewKind, table: number): Roun
   }
 }
 
-/**
- * The thumb vote on a table's current timebox, or else its latest one. If two opened at the same time, the higher id
- * wins.
- */
+/** The vote on the current timebox, or else the latest one. If two opened at the same time, the higher id wins. */
 function lastThumbVote(board: Board, table: number): Round | undefined {
   let last = thumbVoteAtTable(board, table)
   if (last) return last

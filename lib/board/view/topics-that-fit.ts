@@ -1,13 +1,9 @@
 import { type Current, type Id, type Instant, timeboxSeconds } from '#lib/board/model/state'
 import type { TopicView } from './view.ts'
 
-/**
- * The open topics that still fit into the meeting, in order, and the expected time per topic. `waiting` counts all open
- * topics.
- */
+/** `fits` has the open topics that still fit into the meeting, in order. `waiting` counts all open topics. */
 export type TopicsThatFit = { fits: Id[]; waiting: number; perTopicMs: number }
 
-/** The parts of a board's view that are needed to estimate which topics still fit into the meeting. */
 export type Queue = {
   topics: readonly Pick<TopicView, 'id' | 'status' | 'hidden' | 'elsewhere' | 'spentMs'>[]
   current: Current | null
@@ -28,8 +24,8 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
 }
 
 /**
- * Estimates which open topics can still be discussed before the meeting ends at `until`. The current topic takes at
- * least the time left on its timer. Null if the end is unknown or more than 12 hours from now.
+ * The current topic takes at least the time left on its timer. Null if the meeting's end (`until`) is unknown or more
+ * than 12 hours from now.
  */
 export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant | null): TopicsThatFit | null {
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null
@@ -40,7 +36,6 @@ export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant
   return { fits: waiting.slice(0, count).map(({ id }) => id), waiting: waiting.length, perTopicMs }
 }
 
-/** How long the current topic will still take, in ms. */
 function currentTopicLeftMs({ topics, current }: Queue, perTopicMs: number, now: Instant): number {
   if (!current) return 0
   const { topicId, timebox, clockStartedAt } = current

@@ -11,10 +11,7 @@ export function normalizeBoardCode(typed: string): string {
   return typed.toUpperCase().replaceAll(/[\s-]/g, '')
 }
 
-/**
- * Derives a board's secret admission code from `codeNumber`: 10 characters from an alphabet of 30, or 49 bits. The code
- * is not stored.
- */
+/** The secret code is derived, not stored: 10 characters from an alphabet of 30, or 49 bits. */
 export function admissionCode(boardId: Id, codeNumber: number): string {
   const mac = sign('board-admission', boardId, String(codeNumber))
   let rest = mac.readBigUInt64BE()
@@ -26,14 +23,11 @@ export function admissionCode(boardId: Id, codeNumber: number): string {
   return code
 }
 
-/** Whether this is the board's admission code. */
 export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string): boolean {
   return isEqualInConstantTime(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(normalizeBoardCode(typed)))
 }
 
-/**
- * What this participant alone sees (`privateView`). Moderators also get the admission code, if the board requires one.
- */
+/** Only moderators get the admission code, and only if the board requires one. */
 export function privateViewWithCode(boardId: Id, board: Board, participantId: Id, moderator: boolean): Me | null {
   const me = privateView(board, participantId, moderator)
   if (!me || !moderator || board.settings.admission !== 'code') return me

@@ -1,6 +1,5 @@
 import type { Board, Id } from '#lib/board/model/state'
 
-/** Called with each new state of every board. */
 type Listener = (boardId: Id, board: Board) => void
 
 // Stored on globalThis, because each Next.js bundle has its own copy of this module.

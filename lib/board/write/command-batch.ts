@@ -42,10 +42,7 @@ type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: rea
 /** A board as it was read while its row was locked. */
 export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
 
-/**
- * Decides commands on a locked board in memory, one after another, each on the result of the previous one. Does no IO:
- * store/write.ts saves `before`, `board` and `entries`.
- */
+/** Decides commands in memory, each on the previous one's result. The board is locked; store/write.ts saves it. */
 export class CommandBatch {
   readonly before: Board
   readonly entries: CommandLogEntry[] = []
@@ -60,10 +57,7 @@ export class CommandBatch {
   #board: Board
   #sources: Sources = new Map()
 
-  /**
-   * @param known - the commands that were accepted before, by id
-   * @param extraFacts - read from the database only if a command needs them
-   */
+  /** `known` has the commands accepted before. `extraFacts` are read only if a command needs them. */
   constructor(
     boardId: Id,
     { board, status, now, started = false, over = false }: LockedBoard,
@@ -106,10 +100,7 @@ export class CommandBatch {
     }
   }
 
-  /**
-   * Decides a participant's command. A member who has not joined the board is added with their first command. A guest
-   * who has signed in is first merged with the member.
-   */
+  /** A member's first command adds them to the board. A guest who has signed in is first merged with the member. */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
     const hash = commandHashOf(command)
     const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#senderIdsOf(who, claim))
@@ -144,10 +135,7 @@ export class CommandBatch {
     return done
   }
 
-  /**
-   * Whether only people who took part in the meeting may send this command. That includes `take-over` after a private
-   * meeting, since an acting moderator could read the notes of a board that no one closed.
-   */
+  /** Includes `take-over` after a private meeting, since an acting moderator could read an unclosed board's notes. */
   #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
@@ -198,7 +186,7 @@ export class CommandBatch {
     return ok(this.#answer(here.id))
   }
 
-  /** Whether the meeting is in progress. A moderator may start it early. */
+  /** A moderator may start the meeting early. */
   #isMeetingInProgress(): boolean {
     const { stage } = this.#board
     return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
@@ -212,10 +200,7 @@ export class CommandBatch {
     return checkEventStatus(this.#status, null) ?? this.system(counted, hash, null)
   }
 
-  /**
-   * Adds the member to the board, then runs the callback. If the callback's command is refused, the join is rolled
-   * back.
-   */
+  /** Adds the member to the board, then runs `work`. If its command is refused, the join is rolled back. */
   #withAutoJoin(who: Identity, work: (participantId: Id) => Result<Answer>): Result<Answer> {
     const board = this.#board
     const length = this.entries.length
@@ -267,10 +252,7 @@ export class CommandBatch {
     return who?.moderator && !member ? [...mine, null] : mine
   }
 
-  /**
-   * Detects a retry. Returns the first answer if this command was accepted before, a refusal if its id was used for
-   * another command, or null if the id is new.
-   */
+  /** The first answer for a retry, a refusal if the id was used for another command, or null if the id is new. */
   #earlierAnswer(id: Id, hash: string, mine: readonly (Id | null)[]): Result<Answer> | null {
     const known = this.#known.get(id)
     if (!known) return null
@@ -278,10 +260,7 @@ export class CommandBatch {
     return fail('conflict', 'id-reused', 'This id already stands for something else. Reload the page and try again.')
   }
 
-  /**
-   * Decides a command, applies its events and adds it to the log.
-   * @param countsAsAttendance - the participant sent it themselves, so during the meeting it counts as taking part
-   */
+  /** `countsAsAttendance`: the participant sent it themselves, so during the meeting it counts as taking part. */
   #decide(
     command: BoardCommand | SystemCommand,
     by: BoardActor,
@@ -297,8 +276,7 @@ export class CommandBatch {
     const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
     const attended =
       countsAsAttendance && participantId && this.#isMeetingInProgress() ? markAttended(next, participantId, at) : []
-    // Voting adds the participant to the list of people, since it shows only that they are present, not what they
-    // wrote.
+    // Voting lists the participant, since it shows only that they are present, not what they wrote.
     const listed =
       command.type === 'vote' && participantId && this.#isMeetingInProgress()
         ? markBoardOpened(next, participantId, at)
@@ -318,10 +296,7 @@ export class CommandBatch {
     return { version: this.#board.version, participantId, guest: participant?.personId === null }
   }
 
-  /**
-   * The timestamp for a command. Each join gets a distinct one, so that sorting by `joinedAt` gives the order of
-   * joining.
-   */
+  /** Each join gets a distinct timestamp, so that sorting by `joinedAt` gives the order of joining. */
   #timestampFor(command: BoardCommand | SystemCommand): Instant {
     return command.type === 'join' ? Math.max(this.#now, this.#board.lastAt + 1) : this.#now
   }

@@ -5,10 +5,7 @@ import { db } from '#lib/db/client'
 /** How long a participant counts as connected after they were last seen, in ms. Must match the SQL in store/read.ts. */
 const presenceTimeoutMs = 20_000
 
-/**
- * The participants of one board. `here` counts their open streams in this process. `seenUntil` says until when the
- * others count as connected.
- */
+/** `here` counts each participant's streams in this process. `seenUntil`: until when the others count as connected. */
 type BoardPresence = { here: Map<Id, number>; seenUntil: Map<Id, number> }
 
 /**
@@ -73,13 +70,11 @@ export class Presence {
 
 const shared = globalThis as { __quorumPresence?: Presence }
 
-/** Returns this process's single `Presence` tracker, and creates it on first use. */
 export function presence(): Presence {
   shared.__quorumPresence ??= new Presence()
   return shared.__quorumPresence
 }
 
-/** The participants who have an open stream to this board in this process. */
 export function participantsConnectedLocally(boardId: Id): Id[] {
   return presence().here(boardId)
 }

@@ -17,10 +17,7 @@ const maxCachedIds = 4_096
 /** How long the last state of an idle board is cached, in ms. */
 const idleCacheMs = 60_000
 
-/**
- * The queue of one board in this process. Waiting requests are decided in batches, each in one transaction under the
- * board's lock.
- */
+/** One board's requests in this process. They are decided in batches, each in one transaction under its lock. */
 class BoardQueue {
   #cached: Board | null = null
   readonly #acceptedIds = new Set<Id>()
@@ -80,7 +77,6 @@ class BoardQueue {
   }
 }
 
-/** Holds the request queue of each board in this process, and applies the rate limits. */
 export class BoardQueues {
   readonly #queues = new Map<Id, BoardQueue>()
   readonly #rateLimiter = new CommandRateLimiter()
@@ -118,7 +114,6 @@ export class BoardQueues {
 
 const shared = globalThis as { __quorumBoardQueues?: BoardQueues }
 
-/** Returns this process's single `BoardQueues`, and creates it on first use. */
 export function boardQueues(): BoardQueues {
   shared.__quorumBoardQueues ??= new BoardQueues(publishBoardChange)
   return shared.__quorumBoardQueues

@@ -6,10 +6,7 @@ import { lockPerson } from '#lib/people/store'
 import { commandHashOf } from './request.ts'
 import { runCommandsOnLockedBoard } from './run-batch.ts'
 
-/**
- * Updates a person's name on all their boards, each in its own transaction, and notifies the readers. Idempotent, even
- * if several processes do it.
- */
+/** Uses one transaction per board, and notifies the readers. Idempotent, even if several processes do it. */
 export async function renamePersonOnBoards(personId: Id): Promise<void> {
   for (const { boardId } of await findBoardIdsWithOutdatedName(db(), personId))
     await transaction(async (tx) => {

@@ -59,7 +59,6 @@ export function moderationAuditEntryOf(
   }
 }
 
-/** The command that adds a participant. */
 export function joinCommandOf(
   boardId: Id,
   { codeNumber }: Pick<Board, 'codeNumber'>,
@@ -118,10 +117,7 @@ export function hiddenNameField(who: Identity | null): { hidden?: true } {
   return who?.nameHidden ? { hidden: true } : {}
 }
 
-/**
- * Adds the number of people at the table to a `time-up` command, for the thumb vote's quorum. Other commands are
- * returned unchanged.
- */
+/** Adds the number of people at the table to a `time-up` command, for the thumb vote's quorum. */
 export function withHeadCount(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
   return command.type === 'time-up'
     ? { ...command, headCount: headCountAtTimeboxTable(board, command.timeboxId, room) }
@@ -143,7 +139,6 @@ export function earlierTopicRefsOf(
   return [...live]
 }
 
-/** Whether a request may change the event's own row: its privacy, or its end time. */
 export function mayChangePrivacyOrEndTime(request: BoardRequest): boolean {
   if (request.type !== 'command') return false
   const { command } = request

@@ -24,14 +24,9 @@ import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { participantsConnectedLocally } from './presence.ts'
 import { type BoardRequest, earlierTopicRefsOf, mayChangePrivacyOrEndTime, requestIdOf } from './request.ts'
 
-/** The result of a batch: an answer for each request, and the board after the commit. */
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 
-/**
- * Decides several requests for one board in the caller's transaction: locks the board, reads the senders and earlier
- * answers, decides in memory, and writes once.
- * @param cached - the last state that this process knows; used if the version in the database is the same
- */
+/** Locks the board, decides in memory and writes once. `cached` is used only if its version is still current. */
 export async function runBatch(
   tx: Tx,
   boardId: Id,
@@ -67,9 +62,8 @@ export async function runBatch(
 }
 
 /**
- * Runs commands on a board in the caller's transaction: locks and reads the board, passes a command batch to `work`,
- * and saves the result. Null if there is no board. The caller must lock the Person and Event rows first (rule 1).
- * @param ids - ids of the commands that `work` may send, so that a repeated one gets its first answer
+ * Locks the board, runs `work` and saves. Null if there is no board. The caller must lock the Person and Event rows
+ * first (rule 1). `ids` are the commands that `work` may send, so that a repeated one gets its first answer.
  */
 export async function runCommandsOnLockedBoard<T>(
   tx: Tx,
@@ -119,10 +113,7 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
-/**
- * The name of the job that updates the meeting's draft notes after this change, or null if none is needed. An open
- * board has no draft notes, and ratings don't affect them.
- */
+/** Null if the draft notes need no update: an open board has none, and ratings don't affect them. */
 function draftNotesJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const

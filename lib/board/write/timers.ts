@@ -13,7 +13,6 @@ const slackMs = 5
 const retryMs = 1_000
 const longestWaitMs = 2 ** 31 - 1
 
-/** The command that a timer sends, and when it is due. */
 export type ScheduledCommand = { at: Instant; command: DueCommand }
 
 /**
@@ -82,8 +81,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
     timer = setTimeout(() => void fire(), Math.min(Math.max(0, ms), longestWaitMs))
   }
   const fire = async () => {
-    // Retries only if the first command fails. If it succeeds, the new board state reschedules the other tables'
-    // timers.
+    // Retries only if the first command fails. Otherwise the new board state reschedules the other tables' timers.
     const [result] = await sendDueTimerCommands(boardId, board, Math.max(due.at, serverNow())).catch(
       (error: unknown) => {
         log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
@@ -101,10 +99,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   }
 }
 
-/**
- * Ends the acting moderator's role because a moderator is connected. If this fails, the next moderator's stream
- * retries.
- */
+/** Called when a moderator is connected. If this fails, the next moderator's stream retries. */
 export function endActingModeratorRole(boardId: Id, { id: deputyId, at }: Deputy): void {
   const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()

@@ -70,7 +70,6 @@ const helpByCommand = {
   },
 }
 
-/** The names of the commands for operators. */
 export const operatorCommands = Object.keys(helpByCommand)
 
 /**

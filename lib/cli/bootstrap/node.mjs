@@ -14,7 +14,6 @@ const isNodeAtLeast = (version) => process.versions.node.localeCompare(version, 
 /** Some releases of Node 22 to 25 decode Windows-1252 as Latin-1. */
 const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
 
-/** Whether the running Node is new enough for the site, and decodes Windows-1252 correctly. */
 export function isSupportedNode() {
   return isNodeAtLeast(minimumNodeVersion) && readsWindows1252()
 }

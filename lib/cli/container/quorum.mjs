@@ -28,9 +28,7 @@ async function run() {
   await import(`../${command}.js`)
 }
 
-/**
- * Switches from root to the data folder's owner. Some platforms open consoles as root, whose files the site can't read.
- */
+/** Switches to the data folder's owner. Some platforms open consoles as root, whose files the site can't read. */
 function dropRootPrivileges() {
   const owner = statSync(process.env.QUORUM_DATA ?? '', { throwIfNoEntry: false })
   if (process.getuid?.() !== 0 || !owner) return

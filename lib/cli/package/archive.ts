@@ -8,10 +8,7 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 /** File contents by path. Paths use forward slashes. */
 export type Files = Map<string, Buffer>
 
-/**
- * Adds the files in the folder `from` to `files`, under the path `to`.
- * @param isWanted - filters files and folders by their path below `from`, which begins with a slash
- */
+/** `isWanted` filters files and folders by their path below `from`, which begins with a slash. */
 export function addFolder(files: Files, from: string, to: string, isWanted: (path: string) => boolean): void {
   const walk = (folder: string): void => {
     for (const entry of readdirSync(join(from, folder), { withFileTypes: true })) {
@@ -35,7 +32,6 @@ export function archiveOf(files: Files): Buffer {
   return brotliCompressSync(Buffer.concat([Buffer.from(`${JSON.stringify(list)}\n`), ...files.values()]), { params })
 }
 
-/** Writes the files of an archive into a folder. */
 export function unpackArchive(archive: Buffer, to: string): void {
   const all = brotliDecompressSync(archive)
   let at = all.indexOf('\n') + 1

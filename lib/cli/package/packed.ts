@@ -3,7 +3,6 @@ import { dirname, join } from 'node:path'
 import { root } from '#lib/cli/data-folder'
 import { unpackArchive } from './archive.ts'
 
-/** The metadata that `npm pack` writes into the package. */
 export type PackageMetadata = {
   /** The path of the build's folder in the package. */
   build: string
@@ -14,10 +13,8 @@ export type PackageMetadata = {
 /** The folder in the repository into which the package is written. */
 export const packageFolder: string = join('.next', 'package')
 
-/** The path of the metadata file in the package. */
 export const metadataFile = 'packed.json'
 
-/** The path of the archive of the site's files in the package. */
 export const archiveFile = 'site.br'
 
 /** Reads the metadata of the installed package that this process runs from. Returns null in a clone. */
@@ -26,7 +23,6 @@ export function readPackageMetadata(): PackageMetadata | null {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as PackageMetadata) : null
 }
 
-/** Extracts the site from the package in `from` into the folder `to`, and recreates its symlinks. */
 export function unpackSite(from: string, { links }: PackageMetadata, to: string): void {
   unpackArchive(readFileSync(join(from, archiveFile)), to)
   for (const [path, target] of Object.entries(links)) {

@@ -1,9 +1,6 @@
 import { createHash, hkdfSync } from 'node:crypto'
 
-/**
- * The salt from which Next derives a server action's id, along with its file and name. Unlike Next's default, it is the
- * same for every build, so that forms opened before an upgrade still work.
- */
+/** Next derives action ids from this salt. It is the same for every build, so that open forms survive an upgrade. */
 export const actionSalt: string = createHash('sha256').update('quorum server actions').digest('base64')
 
 /** The key that encrypts the closures of server actions. It is derived from the site's secret, so all servers agree. */

@@ -3,7 +3,6 @@ import { renderUnicodeCompact } from 'uqr'
 import type { Env } from '#lib/env'
 import { lanSiteUrl } from '#lib/http/shareable-url'
 
-/** The startup message of `npm start`: the site's URL and, in local mode, the sign-in links. */
 export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {
   return [siteLinks(env, networks), '  Ctrl-C stops it.', ''].join('\n')
 }
@@ -17,7 +16,6 @@ export function containerBanner(env: Env): string {
   return ['', `  Quorum is at  ${env.siteUrl}`, ...(env.mode === 'local' ? sample : []), ''].join('\n')
 }
 
-/** The site's URL and, in local mode, the sign-in links. */
 export function siteLinks(env: Env, networks?: typeof networkInterfaces): string {
   const rows: [string, string][] = [['Quorum is at', env.siteUrl]]
   if (env.mode === 'local') {

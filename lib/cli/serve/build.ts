@@ -41,10 +41,7 @@ export function currentBuildFolder(): string {
   return join(BUILDS, currentSourcesHash().slice(0, 16))
 }
 
-/**
- * Builds the current sources for production, unless that was done before. Earlier builds are kept. Returns the folder,
- * relative to the repository.
- */
+/** Returns the folder of the production build, relative to the repository. Earlier builds are kept. */
 export async function ensureBuild(): Promise<string> {
   const packed = readPackageMetadata()
   if (packed) return packed.build
@@ -83,10 +80,7 @@ function copyExistingBuild(build: string, hash: string): void {
     cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
 }
 
-/**
- * False for what a running site adds to its build's folder (process markers, compile cache), which may change during a
- * copy.
- */
+/** False for what a running site adds (process markers, compile cache), which may change during a copy. */
 export function isBuildOutput(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)
 }

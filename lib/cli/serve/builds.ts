@@ -11,13 +11,11 @@ const STAMP = 'quorum-stamp'
 const USERS = 'quorum-users'
 const COMPILED = 'quorum-compiled'
 
-/** Whether the folder holds a complete build of the sources with this hash, according to the stamp file inside it. */
 export function isBuilt(folder: string, hash: string): boolean {
   const stamp = join(folder, STAMP)
   return existsSync(stamp) && readFileSync(stamp, 'utf8') === hash
 }
 
-/** Marks a build as complete. */
 export function markBuildComplete(folder: string, hash: string): void {
   writeFileSync(join(folder, STAMP), hash)
 }
@@ -29,18 +27,14 @@ export function markBuildInUse(folder: string): void {
   utimesSync(join(folder, STAMP), new Date(), new Date())
 }
 
-/**
- * Keeps compiled code in the build's folder, which saves the next start of this build a third of its CPU time. Call it
- * before loading the server. Without write access, Node compiles as usual.
- */
+/** Saves the next start a third of its CPU time, if the folder is writable. Call it before loading the server. */
 export function enableBuildCompileCache(folder: string): void {
   enableCompileCache(join(folder, COMPILED))
 }
 
 /**
- * Deletes builds that no process uses, except for the current and the previous one, whose files open pages still request.
- * Runs in the background, because a build has many files. Deletes the stamp first, so that a partly deleted build does not
- * count as complete.
+ * Keeps builds in use, and the current and the previous one, whose files open pages still request. Runs in the
+ * background, as builds are large. Deletes the stamp first, so that a partly deleted build does not count as complete.
  */
 export async function deleteOldBuilds(builds: string, current: string): Promise<void> {
   const others = readdirSync(builds)

@@ -3,9 +3,8 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * A hash of the contents and names of files and folders below `base`. Missing ones are allowed. Does not depend on
- * modification times, so that clones of the same sources agree.
- * @param without - paths below `base` to exclude
+ * Hashes names and contents but not modification times, so that clones of the same sources agree. `names` and `without`
+ * are files or folders below `base`; missing ones are allowed.
  */
 export function hashOfFiles(base: string, names: readonly string[], without: readonly string[] = []): string {
   const hash = createHash('sha256')

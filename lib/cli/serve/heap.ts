@@ -7,7 +7,6 @@ const growthPercent = 30
 /** From this many open board streams on, V8's default applies: a full GC triples the p99 latency of 500 voters. */
 const largeMeetingStreams = 50
 
-/** Whether the operator has given Node a limit for its heap. */
 function hasHeapLimit(): boolean {
   const options = [process.env.NODE_OPTIONS ?? '', ...process.execArgv]
   return options.some((option) => /--max[-_](?:old[-_]space|heap)[-_]size/.test(option))

@@ -1,15 +1,9 @@
 import { type Env, setEnv } from '#lib/env'
 
-/**
- * How long a server with a new data folder waits for an existing server to store its instance id in the database. This
- * matters when both are upgraded at the same time.
- */
+/** How long a server with a new data folder waits for another, upgraded at the same time, to store its instance id. */
 const INSTANCE_WAIT_MS = 15_000
 
-/**
- * Switches a public site to the instance id in its database. Cookie names contain that id, so all servers then
- * recognize the same sessions. Local mode keeps the id from its data folder.
- */
+/** A public site uses the id in its database. Cookie names contain it, so all servers recognize the same sessions. */
 export async function adoptInstallationId(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env
   // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.

@@ -4,13 +4,9 @@ import { dataFolder, home } from '#lib/cli/data-folder'
 import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 
-/**
- * A running site: its build, and the process signatures (id and start time) of itself and its supervisor (`keeper`,
- * null if the site cannot be upgraded).
- */
+/** A signature is a process id and start time. `keeper` is the supervisor's, null if the site cannot be upgraded. */
 export type RunningSite = { signature: string; keeper: string | null; build: string }
 
-/** The running site for this data folder and port; null if there is none. */
 export function findRunningSite(port: number): RunningSite | null {
   try {
     const site = JSON.parse(readFileSync(runningSiteFileOf(port), 'utf8')) as RunningSite
@@ -39,10 +35,7 @@ export function registerRunningSite(port: number, build: string): () => void {
   }
 }
 
-/**
- * Records the site for later commands that lack its settings (bootstrap/settings.mjs). Stores setting names, never
- * values.
- */
+/** For later commands that lack the site's settings (bootstrap/settings.mjs). Stores setting names, never values. */
 function saveSiteInfoForCli(signature: string, port: number): void {
   const settings = environmentNames.filter((name) => process.env[name])
   const folder = join(home, '.data', 'sites')
@@ -51,7 +44,6 @@ function saveSiteInfoForCli(signature: string, port: number): void {
   writeFileSync(join(folder, `${port}.json`), JSON.stringify(note))
 }
 
-/** The process id in a process signature, which has the form `PID-STARTTIME`. */
 export function pidOf(signatureText: string): number {
   return Number.parseInt(signatureText, 10)
 }

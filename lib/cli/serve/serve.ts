@@ -50,8 +50,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
         ...(!dev && { builds: dirname(currentVersionFolder(serving.build)) }),
         ...(after && { takesOver: () => stopOldVersion(after) }),
       })
-      // Retries the waiting emails a second time: until now, the old version's worker could try them with its old
-      // settings.
+      // Retries the waiting emails again: until now, the old version's worker could try them with its old settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
       return { worker, server, unregister: dev || inContainer ? undefined : finishStartup(env, serving.build) }
     } catch (error) {
@@ -83,9 +82,7 @@ function nextConfigOf({ build, after }: BuildToServe): string {
   return JSON.stringify({ ...config, experimental, outputFileTracingRoot: root, turbopack: { root } })
 }
 
-/**
- * Called once the site responds. Marks the build as used, deletes old ones, and registers the site for the next `npm start`.
- */
+/** Runs once the site responds. Marks the build as used, deletes old ones, and registers the site for `npm start`. */
 function finishStartup(env: Env, build: string): () => void {
   const folder = currentVersionFolder(build)
   markBuildInUse(folder)
@@ -97,9 +94,7 @@ function finishStartup(env: Env, build: string): () => void {
   return registerRunningSite(env.port, build)
 }
 
-/**
- * The folder that belongs to this version only: its build, or the copy that run-packed.ts made of an installed package.
- */
+/** The folder of this version only: its build, or the copy that run-packed.ts made of an installed package. */
 export function currentVersionFolder(build: string): string {
   return readPackageMetadata() && !inContainer ? dirname(root) : join(root, build)
 }
@@ -112,7 +107,6 @@ export async function startHealthChecks(lifecycle: Lifecycle, options: { hasWork
   )
 }
 
-/** Starts the job worker with the task handlers of all domains, after retrying waiting emails. */
 export async function startJobWorker(): Promise<{ stop(): Promise<void> }> {
   const [{ startWorker }, { workers }, { closeTransport }, { retryWaitingMails }] = await Promise.all([
     import('#lib/jobs/worker'),

@@ -12,10 +12,7 @@ import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
 import { formatCount } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
 
-/**
- * Checks the whole environment and an external database before any slow step.
- * @throws Refusal with all problems, or DatabaseError
- */
+/** Also checks an external database, before any slow step. Throws a Refusal with all problems, or DatabaseError. */
 export async function checkEnvironment(): Promise<Env> {
   const env = readEnvOrThrow(null)
   if (env.databaseUrl) await assertDatabaseUsable(env.databaseUrl, 'DATABASE_URL')
@@ -23,7 +20,6 @@ export async function checkEnvironment(): Promise<Env> {
   return env
 }
 
-/** The hint in error messages about how to choose another site. */
 export const otherSiteHint =
   'If you meant another site, pass its settings: --env-file=/etc/quorum.env, or QUORUM_DATA and DATABASE_URL.'
 
@@ -33,10 +29,7 @@ export function describeDatabase({ mode, databaseUrl }: Env): string {
   return databaseLabel(databaseUrl, 'DATABASE_URL')
 }
 
-/**
- * Fails if there is no site yet, so that a command for an existing site does not create an empty database.
- * @throws Refusal with how to specify the site
- */
+/** Throws a Refusal if there is no site yet, so that the command does not create an empty database. */
 export function requireExistingSite(env: Env): void {
   const folder = dataFolder(env.mode)
   if (env.databaseUrl || ['postgres', 'postgres-elsewhere'].some((name) => existsSync(join(folder, name)))) return

@@ -12,13 +12,9 @@ import { findRunningSite, pidOf, type RunningSite } from './running.ts'
 import { connectAndMigrateDatabase } from './site.ts'
 
 const POLL_MS = 50
-/** How long the new version may take to start. */
 const START_TIMEOUT_MS = 90_000
 
-/**
- * Upgrades a running site to a finished build: migrates the database, then has the supervisor start the new version.
- * The old version serves until the new one responds, and continues if anything fails.
- */
+/** Migrates first. The old version serves until the new one responds, and continues if anything fails. */
 export async function upgradeRunningSite(
   lifecycle: Lifecycle,
   env: Env,

@@ -22,10 +22,7 @@ export type BackupFooter = { sequences: { name: string; value: string }[]; table
 /** Marks the end of a table's rows. No row can look like it. */
 export const endOfRows = '\\.'
 
-/**
- * Writes a consistent snapshot of the database while the site runs: our tables, and the job queue with its waiting
- * jobs. The site key is not included, as it is not in the database. Returns the number of rows.
- */
+/** A consistent snapshot of our tables and the job queue, without the site key. Returns the number of rows. */
 export async function writeBackup(databaseUrl: string, out: Writable): Promise<number> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

@@ -18,9 +18,8 @@ const partialSuffix = '.partial'
 const backupNamePattern = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
 
 /**
- * Makes a backup in a folder and deletes the oldest ones of its kind. It is written under a temporary name, flushed to
- * disk, then renamed, so that a file with the final name is complete. Only its owner can read it, because it contains
- * email addresses.
+ * Also deletes the oldest backups of its kind. A file with the final name is complete. Only its owner can read it,
+ * because it contains email addresses.
  * @param before - the name of the migration about to run; null for `npm run backup`
  * @throws BackupError with what to do
  */
@@ -30,10 +29,7 @@ export function saveBackup(folder: string, databaseUrl: string, before: string |
   )
 }
 
-/**
- * Like `saveBackup`, for the worker's daily backup. Fails rather than leave the database less than `spare` bytes of
- * disk space.
- */
+/** Fails rather than leave the database less than `spare` bytes of disk space. */
 export function saveDailyBackup(
   folder: string,
   databaseUrl: string,
@@ -110,10 +106,7 @@ async function writeAndRename(folder: string, name: string, fill: (out: Writable
   }
 }
 
-/**
- * Flushes a folder to disk, which makes a rename in it durable. Ignores errors, because some systems cannot open a
- * folder.
- */
+/** Makes a rename in the folder durable. Ignores errors, because some systems cannot open a folder. */
 async function flushFolder(folder: string): Promise<void> {
   const handle = await open(folder, 'r').catch(() => null)
   await handle?.sync().catch(() => undefined)

@@ -5,7 +5,6 @@ import { type BackupFooter, type BackupHeader, endOfRows, type TableHeader } fro
 
 const newLine = 0x0a
 
-/** Reads a backup sequentially. */
 export class BackupLines {
   readonly #file: string
   readonly #lines: AsyncGenerator<Buffer>

@@ -8,10 +8,7 @@ const hour = 3_600_000
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 
-/**
- * Records a successful backup and when the next is due. Avoids Prisma, because `npm run backup` doesn't generate its
- * client.
- */
+/** Also records when the next one is due. Avoids Prisma, because `npm run backup` doesn't generate its client. */
 export async function recordBackup(databaseUrl: string, by: 'worker' | 'command', now: Date): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 
-/** The folder for backups in a data folder. */
 export function backupFolderOf(dataFolder: string): string {
   return join(dataFolder, 'backups')
 }
@@ -10,17 +9,12 @@ export type BackupService = { folder: string; save: (before: string) => Promise<
 
 const shared = globalThis as { __quorumBackups?: BackupService }
 
-/**
- * Registers the backup service for pages. It is global, because Next bundles pages separately from the command that
- * knows the data folder.
- */
+/** The service is global, because Next bundles pages separately from the command that knows the data folder. */
 export function setBackupService(backupService: BackupService): void {
   shared.__quorumBackups = backupService
 }
 
-/**
- * The service that `setBackupService` registered. Throws if the process was not started with `npm start` or `npm run dev`.
- */
+/** Throws if the process was not started with `npm start` or `npm run dev`. */
 export function backupService(): BackupService {
   if (!shared.__quorumBackups) throw new Error('There is no folder for backups; start with npm start or npm run dev.')
   return shared.__quorumBackups

@@ -19,9 +19,8 @@ const USUAL_FOLDERS = [
 ]
 
 /**
- * Finds PostgreSQL's programs. Prefers the version that we download on first use, and falls back to the newest on this
- * machine.
- * @param major - the version of an existing database, whose files no other major version can open
+ * Prefers the version that we download on first use, and falls back to the newest on this machine. `major` is the
+ * version of an existing database, whose files no other major version can open.
  */
 export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Promise<Binaries> {
   let failure = ''
@@ -43,7 +42,6 @@ export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Pro
   throw new EmbeddedError(failure + advice)
 }
 
-/** The paths of the programs in a `bin` folder. */
 export function binariesIn(folder: string): Binaries {
   const path = (name: string) => join(folder, process.platform === 'win32' ? `${name}.exe` : name)
   return { initdb: path('initdb'), postgres: path('postgres'), pgCtl: path('pg_ctl') }

@@ -10,10 +10,7 @@ export function clusterFolderOf(launchConfig: LaunchConfig): string {
   return join(launchConfig.home, 'postgres')
 }
 
-/**
- * The database password, generated once and readable only by us. It is needed because every account of this machine can
- * connect to 127.0.0.1.
- */
+/** Generated once and readable only by us. Needed because every account of this machine can connect to 127.0.0.1. */
 export async function ensureDatabasePassword(dataDir: string): Promise<string> {
   const file = join(dataDir, 'postgres-password')
   if (!existsSync(file)) {
@@ -48,10 +45,7 @@ export async function ensureCluster(launchConfig: LaunchConfig, password: string
   }
 }
 
-/**
- * The locale options for initdb. Search needs a locale that knows the letters of all scripts, which "C" does not.
- * Windows and older versions of macOS have no C.UTF-8.
- */
+/** Search needs a locale that knows all alphabets, which "C" does not. Windows and older macOS have no C.UTF-8. */
 function localeOptions(): string[] {
   if (process.platform === 'darwin') return ['--locale=C', '--lc-ctype=en_US.UTF-8']
   if (process.platform === 'win32') return ['--locale=C', '--lc-ctype=en-US']

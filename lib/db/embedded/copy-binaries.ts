@@ -4,9 +4,7 @@ import { cp, mkdtemp, readFile, realpath, rename, rm, writeFile } from 'node:fs/
 import { basename, dirname, join } from 'node:path'
 import { type Binaries, binariesIn } from './binaries.ts'
 
-/**
- * Folders with C headers, manuals and terminal data. They hold most of the files, and the server reads none of them.
- */
+/** C headers, manuals and terminal data. They are most of the files, and the server reads none of them. */
 const unusedFolders = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
 
 /** Copies conda-forge's PostgreSQL to the folder `to`, readable by every account, unless it is already there. */

@@ -52,10 +52,7 @@ export async function binariesFor(dataDir: string): Promise<Binaries> {
   return findBinaries(existsSync(version) ? Number(readFileSync(version, 'utf8')) : undefined)
 }
 
-/**
- * The folder that contains the database. Releases up to 0.2.0 moved it out of a data folder that only root can enter,
- * and left the new path in a file.
- */
+/** Releases up to 0.2.0 moved the database out of a root-only data folder, and left its new path in a file. */
 function databaseHomeOf(dataDir: string): string {
   const note = join(dataDir, 'postgres-elsewhere')
   if (!existsSync(note)) return dataDir

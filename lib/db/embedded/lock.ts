@@ -6,10 +6,7 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 
 const LOCK_TIMEOUT_MS = 60_000
 
-/**
- * Runs `work` while holding the lock `file`. Takes over the lock of a dead process; waits for a live one, by default
- * for a minute.
- */
+/** Takes over the lock of a dead process; waits for a live one, by default for a minute. */
 export async function withLock<T>(
   file: string,
   work: () => Promise<T>,
@@ -27,18 +24,14 @@ export async function withLock<T>(
   }
 }
 
-/**
- * Tries to acquire the lock. Writes the owner to a temporary file and links that into place, so a lock is never
- * half-written.
- */
+/** Writes the owner to a temporary file and links that into place, so that a lock is never half-written. */
 async function tryAcquireLock(file: string): Promise<boolean> {
   const draft = `${file}.${process.pid}.${Math.random().toString(36).slice(2)}`
   const owner = processSignature(process.pid)
   try {
     await writeFile(draft, owner).then(
       () => link(draft, file),
-      // On a full disk, use a short symbolic link, which needs no disk block. A backup to another disk can then still
-      // take its locks.
+      // A short symbolic link fits on a full disk, so a backup to another disk can still take its locks.
       (error) => (isDiskFull(error) ? symlink(owner, file) : Promise.reject(error)),
     )
     return true
@@ -53,9 +46,7 @@ async function tryAcquireLock(file: string): Promise<boolean> {
 
 const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
-/**
- * Removes the lock if its owner is dead. Renames it first, so that two processes can't delete each other's new lock.
- */
+/** Stale means that its owner is dead. Renames it first, so that two processes can't delete each other's new lock. */
 async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)

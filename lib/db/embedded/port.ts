@@ -14,7 +14,6 @@ export async function choosePort(dataDir: string, refused: ReadonlySet<number>):
   return port
 }
 
-/** Whether a server could listen on this port now. */
 export function isPortFree(port: number, host = '127.0.0.1'): Promise<boolean> {
   return new Promise((resolve) => {
     const server = createServer()

@@ -43,9 +43,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   return undefined
 }
 
-/**
- * Starts PostgreSQL in its own process group, so that Ctrl-C reaches only us, and waits until it accepts connections.
- */
+/** Uses a separate process group, so that Ctrl-C reaches only us. Waits until PostgreSQL accepts connections. */
 export async function startPostmaster(
   launchConfig: LaunchConfig,
   dataDir: string,
@@ -87,7 +85,6 @@ export async function acceptsConnectionsSoon({ pid, port }: Postmaster, password
   return false
 }
 
-/** Whether the database accepts a connection with this password. */
 export async function acceptsConnections(port: number, password: string): Promise<boolean> {
   const client = new Client({ ...clientOptions(port), password, connectionTimeoutMillis: 2_000 })
   client.on('error', () => undefined)

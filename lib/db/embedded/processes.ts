@@ -17,15 +17,12 @@ export function processSignature(pid: number): string {
   return `${pid}-${readProcessStat(pid)?.startedAt ?? 0}`
 }
 
-/** Whether the process with this signature is alive. */
 export function isSignatureAlive(written: string): boolean {
   const pid = Number.parseInt(written, 10)
   return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }
 
-/**
- * Processes whose working directory is `folder`, as it is for a postmaster and its children. Undefined without /proc.
- */
+/** A postmaster and its children have their data folder as their working directory. Undefined without /proc. */
 export function processesWorkingInFolder(folder: string): number[] | undefined {
   return allProcessIds()?.filter((pid) => workingFolderOfProcess(pid) === folder)
 }
@@ -38,10 +35,7 @@ function allProcessIds(): number[] | undefined {
     .map(Number)
 }
 
-/**
- * A dummy PostgreSQL setting that shows the data folder's real path on the server's command line, where `-D` may be
- * only a file descriptor.
- */
+/** A dummy setting that shows the real path on PostgreSQL's command line, where `-D` may be only a file descriptor. */
 export function dataFolderMarkerSetting(folder: string): string {
   return `quorum.folder=${join(realpathSync(dirname(folder)), basename(folder))}`
 }

@@ -4,7 +4,6 @@ import type { Client } from 'pg'
 import { newClient } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 
-/** A file's name and its SQL. */
 export type Script = readonly [name: string, sql: string]
 
 /** The files of prisma/sql in alphabetical order: the database's functions and triggers. */
@@ -61,10 +60,7 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
   }
 }
 
-/**
- * Lists our SQL functions and triggers. First recreates each trigger from the definition that PostgreSQL prints,
- * because that changes how its condition is printed, and the texts are compared.
- */
+/** First recreates each trigger from its printed definition: that changes the condition's text, which is compared. */
 async function listSqlFunctionsAndTriggers(client: Client): Promise<Definition[]> {
   const { rows } = await client.query<Definition>(catalogQuery)
   for (const { drop, create } of rows) if (drop.startsWith('DROP TRIGGER')) await client.query(`${drop}; ${create}`)

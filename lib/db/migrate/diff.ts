@@ -5,10 +5,7 @@ import { applyMigrations } from './migrate.ts'
 import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
 import { emptySchemaFilter, withSchemaEngine } from './schema-engine.ts'
 
-/**
- * The SQL that turns prisma/migrations into prisma/schema and prisma/sql; null if they match.
- * @param scratchUrl - an empty database to try the SQL in
- */
+/** The SQL from prisma/migrations to prisma/schema and prisma/sql, or null. `scratchUrl` must be an empty database. */
 export async function diffSchema(scratchUrl: string): Promise<string | null> {
   await applyMigrations(scratchUrl)
   const files = (await readSchema()).map(([path, content]) => ({ path, content }))

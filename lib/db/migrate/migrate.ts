@@ -38,10 +38,7 @@ export async function migrate(
   })
 }
 
-/**
- * Checks whether `migrate` would succeed, without changing anything.
- * @throws DatabaseError with what to do first
- */
+/** Changes nothing. Throws a DatabaseError with what to do first, if `migrate` would fail. */
 export async function checkMigratable(databaseUrl: string): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-migrate')
   await client.connect()
@@ -95,17 +92,12 @@ export async function appliedMigrations(client: Client): Promise<string[]> {
   return rows.map(({ name }) => name)
 }
 
-/** Creates the history table that `prisma migrate` uses. */
 const createHistory = `CREATE TABLE IF NOT EXISTS public._prisma_migrations (
   id varchar(36) PRIMARY KEY, checksum varchar(64) NOT NULL, finished_at timestamptz, migration_name varchar(255) NOT NULL,
   logs text, rolled_back_at timestamptz, started_at timestamptz NOT NULL DEFAULT now(),
   applied_steps_count integer NOT NULL DEFAULT 0)`
 
-/**
- * Applies our missing migrations, without those of the job queue.
- * @param only - the names to apply; default all
- * @throws DatabaseError with PostgreSQL's message
- */
+/** Leaves out the job queue's migrations. Throws a DatabaseError with PostgreSQL's message. */
 export async function applyMigrations(databaseUrl: string, only?: readonly string[]): Promise<string[]> {
   const client = newClient(databaseUrl, 'quorum-migrate')
   await client.connect()
@@ -120,10 +112,7 @@ export async function applyMigrations(databaseUrl: string, only?: readonly strin
   }
 }
 
-/**
- * Runs a migration and records it in one transaction, unlike Prisma's engine, so that a failed or killed one can run
- * again.
- */
+/** Runs and records it in one transaction, unlike Prisma's engine, so that a failed or killed one can run again. */
 async function applyMigration(client: Client, name: string, script: string): Promise<void> {
   try {
     await client.query('BEGIN; SET LOCAL statement_timeout = 0')
@@ -146,7 +135,6 @@ async function applyMigration(client: Client, name: string, script: string): Pro
   }
 }
 
-/** Creates or updates the tables of the job queue. */
 export async function migrateJobQueueTables(databaseUrl: string): Promise<void> {
   const pool = newPool(databaseUrl, 'quorum-migrate', 1)
   try {

@@ -13,7 +13,6 @@ export async function migrationNames(): Promise<string[]> {
   return names.filter((name) => existsSync(join(migrationsFolder, name, 'migration.sql'))).sort()
 }
 
-/** The SQL of a migration. */
 export function readMigrationSql(name: string): Promise<string> {
   return readFile(join(migrationsFolder, name, 'migration.sql'), 'utf8')
 }

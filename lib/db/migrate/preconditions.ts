@@ -14,11 +14,7 @@ export function databaseLabel(url: string, variable: string): string {
   return `the database of ${variable} (${hostname}:${port || 5432}${pathname})`
 }
 
-/**
- * Connects once, to check the connection, the server's version and the time zone.
- * @param variable - the setting with the database's URL
- * @throws DatabaseError with what to do
- */
+/** Checks the connection, version and time zone, or throws a DatabaseError. `variable` is the setting with the URL. */
 export async function assertDatabaseUsable(url: string, variable: string): Promise<void> {
   const where = databaseLabel(url, variable).replace('the', 'The')
   let client: Client | undefined
@@ -36,10 +32,7 @@ export async function assertDatabaseUsable(url: string, variable: string): Promi
   }
 }
 
-/**
- * Checks that the connection uses UTC and ISO dates, because some poolers ignore the requested settings. Tests a winter
- * and a summer date, because London is on UTC in winter.
- */
+/** Some poolers ignore the requested settings. Tests winter and summer, because London is on UTC in winter. */
 async function assertUtc(client: Client, where: string): Promise<void> {
   const { rows } = await client.query<{ zone: string; style: string; role: string }>(
     `SELECT current_setting('TimeZone') AS zone, current_setting('DateStyle') AS style,
@@ -56,7 +49,6 @@ async function assertUtc(client: Client, where: string): Promise<void> {
   )
 }
 
-/** @throws DatabaseError if this version is too old for our tables */
 export function assertSupportedVersion(version: string, where: string): void {
   if (Number.parseInt(version, 10) >= oldestMajorVersion) return
   throw new DatabaseError(
@@ -64,10 +56,7 @@ export function assertSupportedVersion(version: string, where: string): void {
   )
 }
 
-/**
- * Checks that the connection keeps its session between transactions, which locks, LISTEN and prepared statements need.
- * @throws DatabaseError behind a pooler in transaction mode
- */
+/** Locks, LISTEN and prepared statements need a session that lasts between transactions. Throws a DatabaseError. */
 export async function assertNoTransactionPooler(client: Client, url: string): Promise<void> {
   const mark = randomUUID()
   const isMarked = async (asked: Client) => {
@@ -111,9 +100,7 @@ export async function assertPrivileges(client: Client): Promise<void> {
   await assertPgTrgmOnSearchPath(client)
 }
 
-/**
- * Checks that pg_trgm is on the role's search path. Managed databases often put it in a separate schema for extensions.
- */
+/** Managed databases often put pg_trgm in a separate schema for extensions. */
 async function assertPgTrgmOnSearchPath(client: Client): Promise<void> {
   const { rows } = await client.query<{ schema: string; role: string; database: string }>(
     `SELECT quote_ident(n.nspname) AS schema, quote_ident(current_user) AS role, quote_ident(current_database()) AS database

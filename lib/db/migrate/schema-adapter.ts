@@ -17,10 +17,7 @@ export type SchemaAdapter = SqlMigrationAwareDriverAdapterFactory & { close(): P
 
 type Query = (...args: unknown[]) => Promise<{ fields?: pg.FieldDef[] }>
 
-/**
- * Prisma's adapter for the schema engine, with a workaround (7.10.1): it cannot read "char" columns of the catalog, which
- * every diff needs.
- */
+/** Has a workaround: Prisma's adapter (7.10.1) cannot read the catalog's "char" columns, which every diff needs. */
 export function schemaAdapter(databaseUrl: string): SchemaAdapter {
   const opened: Adapter[] = []
   const open = async (connecting: Promise<Adapter>) => {
@@ -38,10 +35,7 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
   }
 }
 
-/**
- * Patches the adapter to read "char" columns. It can read "char" arrays, so such columns are declared as arrays, and
- * their type is corrected in the result.
- */
+/** The adapter can read "char" arrays, so such columns are declared as arrays, and corrected in the result. */
 function patchCharColumns(adapter: Adapter): SqlDriverAdapter {
   const pool = adapter.underlyingDriver()
   const query = pool.query.bind(pool) as Query

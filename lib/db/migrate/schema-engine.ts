@@ -7,13 +7,9 @@ import { schemaAdapter } from './schema-adapter.ts'
 /** Prisma's schema engine, as used by `prisma migrate`, but in WebAssembly, so that nothing is downloaded. */
 export type SchemaEngine = bindings.SchemaEngine
 
-/** Excludes nothing from a diff. */
 export const emptySchemaFilter: bindings.SchemaFilter = { externalTables: [], externalEnums: [] }
 
-/**
- * Runs `work` with a schema engine connected to the database.
- * @param files - the Prisma schema as [name, content] pairs, if the work needs it
- */
+/** `files` is the Prisma schema as [name, content] pairs, if the work needs it. */
 export async function withSchemaEngine<T>(
   databaseUrl: string,
   work: (engine: SchemaEngine) => Promise<T>,
@@ -41,9 +37,7 @@ function loadEngineOnce(): Promise<void> {
   return shared.__quorumSchemaEngine
 }
 
-/**
- * Loads the WebAssembly module as the package's own entry does for bundlers: Node needs a flag to import .wasm files.
- */
+/** Loads the module as the package's own entry does for bundlers: Node needs a flag to import .wasm files. */
 async function instantiateEngine(): Promise<void> {
   // Called when the engine panics.
   const registry = { set_message: (message: string) => throwEnginePanic(message) }
@@ -58,10 +52,7 @@ async function instantiateEngine(): Promise<void> {
   if (typeof start === 'function') start()
 }
 
-/**
- * Wraps the engine's `setTimeout` to unref its timers. It never clears its 10 s lock timeout, which would keep the
- * process alive.
- */
+/** The engine never clears its 10-second lock timeout, which would keep the process alive. */
 function unrefTimers([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
   if (!name.startsWith('__wbg_setTimeout')) return [name, value]
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]

@@ -64,7 +64,6 @@ export async function correctShiftedTimes(client: Client, serverZone: string): P
   log().info({ zone, events: shifted.length }, 'corrected times that were stored in the time zone of the database')
 }
 
-/** Whether the stored time differs from the correct one by an amount that could be a time zone offset. */
 function differsByZoneOffset({ stored, right }: Sample): boolean {
   const minutes = Math.abs(stored.getTime() - right.getTime()) / 60_000
   return minutes > 0 && minutes <= 14 * 60 && minutes % 15 === 0
@@ -90,10 +89,7 @@ async function readEventTimeSamples(client: Client): Promise<EventSample[]> {
   })
 }
 
-/**
- * Reads the latest sign-in request's stored and correct creation time, for sites without events. The correct one is ten
- * minutes before its expiry, which the database's clock set.
- */
+/** For sites without events. The latest sign-in request was made ten minutes before its expiry, set by the database. */
 async function readSignInTimeSamples(client: Client): Promise<Sample[]> {
   const { rows } = await client.query<Sample>(
     `SELECT "createdAt" AS "stored", "createdAt" + interval '15 minutes'
@@ -114,10 +110,7 @@ async function inferZoneFromTimeShifts(client: Client, samples: Sample[], likely
   return rows[0]?.name ?? 'UTC'
 }
 
-/**
- * Throws if the earlier release still runs. After the correction, it would email wrong times and store shifted ones
- * again.
- */
+/** After the correction, the earlier release would email wrong times and store shifted ones again. */
 async function assertOldReleaseStopped(client: Client): Promise<void> {
   // Only look for direct connections. A pooler keeps its own open after the site has stopped.
   const { rowCount } = await client.query(

@@ -72,10 +72,7 @@ export async function startAllDueAnnouncements(): Promise<void> {
     })
 }
 
-/**
- * The job `announce-event`. Each batch of emails is queued in the same transaction as the job's progress, so an
- * interrupted job resumes without duplicates.
- */
+/** The job `announce-event`. Each batch commits with the job's progress, so the job resumes without duplicates. */
 export async function queueAnnouncementMails(eventId: string): Promise<void> {
   while (await queueAnnouncementMailBatch(eventId));
 }

@@ -27,17 +27,13 @@ const tokenScopeOf = (eventId: string, email: string): TokenScope => ({
   generation: 0,
 })
 
-/** The token of one subscriber's invitation to one event. */
 export function invitationToken(event: { id: string; endsAt: Date }, { id, email }: Recipient): string {
   return `${event.id}.${makeToken(id, rsvpLinkExpiry(event.endsAt), tokenScopeOf(event.id, email))}`
 }
 
 type Invited = { eventId: string; subscriptionId: string; email: string; name: string }
 
-/**
- * Resolves an invitation token to its event and subscriber; null if it is invalid. Expiry is ignored, because the event
- * may have moved, and it refuses RSVPs anyway once it is over.
- */
+/** Null if invalid. Ignores expiry, because the event may have moved, and it refuses RSVPs anyway once it is over. */
 async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
@@ -46,9 +42,7 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
-/**
- * The signed-in member if the invitation is addressed to someone else, otherwise null. The RSVP is then the member's.
- */
+/** The signed-in member, if the invitation is addressed to someone else. The RSVP is then the member's. */
 const forwardedMemberOf = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 

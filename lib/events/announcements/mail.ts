@@ -24,9 +24,7 @@ export function rsvpButton(event: Event, recipient: Recipient | null): { link: M
   return { link: { label: rsvpButtonLabel(event), url } }
 }
 
-/**
- * The organizer's note as Markdown, or as plain text if it can't be parsed: earlier releases didn't limit its nesting.
- */
+/** Falls back to plain text if the Markdown can't be parsed: earlier releases didn't limit its nesting. */
 function organizerNoteBlock(note: string): MailBlock {
   const rendered = renderMarkdown(note)
   return rendered.ok ? { markdown: rendered.value.tree, siteUrl: env().siteUrl } : { text: note }
@@ -89,9 +87,7 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
   })
 }
 
-/**
- * The announcement to a subscriber. Not sent if they have unsubscribed or RSVP’d meanwhile, or the event is canceled.
- */
+/** Not sent if the subscriber has unsubscribed or RSVP’d meanwhile, or the event is canceled. */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)

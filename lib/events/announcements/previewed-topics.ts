@@ -7,9 +7,7 @@ import type { MailBlock } from '#lib/mail/layout'
 
 const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
 
-/**
- * The email's list of topics for a preview, and their hashes. Saving those as `Event.inviteTopics` approves the topics.
- */
+/** `topics` has the hashes of the listed topics. Saving it as `Event.inviteTopics` approves them. */
 export async function previewAnnouncementTopics(
   event: { id: string },
   teaser: TopicTeaser,

@@ -13,10 +13,7 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { checkMayAnnounceEvent } from './rules.ts'
 
-/**
- * The invitation to an event as plain text, for sites such as LinkedIn. Null for drafts, for canceled and past events, and for
- * everyone but organizers.
- */
+/** The invitation as plain text, for organizers only. Null for drafts, and for canceled and past events. */
 export async function getSocialMediaPost(actor: Actor, id: string): Promise<string | null> {
   const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
   if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null

@@ -13,7 +13,6 @@ import { previewAnnouncementTopics, readApprovedTopicBlocks } from './previewed-
 import { checkMayAnnounceEvent } from './rules.ts'
 import { countRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
 
-/** Whether an event was announced to subscribers, or can be. */
 export type AnnouncementState =
   /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
   | { state: 'open'; recipients: number; sendsAt?: Date | undefined }

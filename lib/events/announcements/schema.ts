@@ -14,7 +14,6 @@ export const inviteDays = z
     'How many days before an event subscribers are invited. Blank or null turns that off. If omitted, the saved value stays.',
   )
 
-/** A request to send, test or save an event's announcement. */
 export const announcementBody = z.object({
   action: z.enum(['send', 'send-late', 'save', 'try']),
   note: prose('The note', 1000).optional(),
@@ -27,7 +26,6 @@ export const announcementBody = z.object({
 })
 export type AnnouncementAction = z.output<typeof announcementBody>
 
-/** The RSVP form on an invitation's page. */
 export const invitationBody = z.object({
   name: optional(label('Your name', 60)).describe('Ignored if the subscriber already has a name.'),
   ...seatChoiceFields,

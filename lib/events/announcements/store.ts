@@ -14,7 +14,6 @@ const recipientsOf = (eventId: string) => Prisma.sql`
 const uninvitedRecipientsOf = (eventId: string) =>
   Prisma.sql`${recipientsOf(eventId)} AND NOT ${eventId}::uuid = ANY(s."invitedTo")`
 
-/** The number of subscribers who would get the announcement now. */
 export async function countRecipients(tx: Tx, eventId: string): Promise<number> {
   const rows = await tx.$queryRaw<
     { count: number }[]
@@ -56,7 +55,6 @@ export async function listUnannouncedEvents(
      ORDER BY e."startsAt"`
 }
 
-/** Saves the note, the topics and the time of an event's invitation. */
 export async function saveInvitation(
   tx: Tx,
   id: string,
@@ -65,14 +63,12 @@ export async function saveInvitation(
   await tx.event.update({ where: { id }, data })
 }
 
-/** Whether this subscriber should still get the announcement. */
 export async function shouldReceiveAnnouncement(eventId: string, { id, email }: Recipient): Promise<boolean> {
   const rows = await db().$queryRaw<unknown[]>`
     SELECT 1 FROM ${recipientsOf(eventId)} AND s."id" = ${id}::uuid AND s."email" = ${email}`
   return rows.length > 0
 }
 
-/** An event’s announcement; null if it was not announced. */
 export async function findAnnouncement(eventId: string): Promise<Announcement | null> {
   return db().announcement.findUnique({ where: { eventId } })
 }
@@ -88,10 +84,7 @@ export async function lockAnnouncement(tx: Tx, eventId: string): Promise<Announc
   return tx.announcement.findUnique({ where: { eventId } })
 }
 
-/**
- * Saves the progress of an announcement after a batch of emails.
- * @param batch - `reached` is the id of the batch's last subscription, or null if no recipients are left
- */
+/** `batch.reached` is the id of the batch's last subscription, or null if no recipients are left. */
 export async function saveAnnouncementProgress(
   tx: Tx,
   eventId: string,

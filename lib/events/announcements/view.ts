@@ -8,7 +8,6 @@ export type InvitationView = {
   email: string
   /** Empty if the guest's name is unknown. */
   name: string
-  /** Null if the guest has no RSVP. */
   state: 'going' | 'waitlisted' | 'to-approve' | 'ended' | null
   /** The message that says why RSVPs are no longer possible; null while they are. */
   closed: string | null

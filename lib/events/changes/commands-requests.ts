@@ -22,15 +22,14 @@ import { readDependentRecordKinds } from './store-dependencies.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
 
-/** An organizer's request to edit an event or change its status. */
 export type ChangeRequest =
   | Edit
   | { action: 'publish' | 'unpublish' | 'restore' }
   | { action: 'cancel'; reason: string }
 
 /**
- * Locks an event and its series, and returns the changes that a request causes: first to the event, then the
- * renumbering of other events in its series. Empty if the event already has the requested status. Writes nothing.
+ * Locks the series too, and writes nothing. Returns the event's change, then the renumbering of others in its series.
+ * Empty if the event already has the requested status.
  */
 export async function lockAndComputeEventChanges(
   tx: Tx,

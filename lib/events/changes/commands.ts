@@ -21,9 +21,7 @@ import { type Change, type Consequences, consequencesOf } from './rules.ts'
 import type { Choices } from './schema.ts'
 import * as store from './store.ts'
 
-/**
- * Options for a transaction that applies changes. With thousands of guests, a small server exceeds the default timeout.
- */
+/** With thousands of guests, applying changes on a small server exceeds the default timeout. */
 export const longTransaction = { timeout: 60_000 }
 
 /** Computes the consequences of a change without writing anything. `actor` is null for a job. */
@@ -54,8 +52,7 @@ export async function applyChanges(
   const mails: (readonly UnlimitedMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
-    // Locks out the announcement job, which could otherwise invite more people to the old date after the invitees are
-    // read.
+    // Locks out the announcement job, which could otherwise go on inviting people to the old date.
     if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
     const plan = await computeChangeConsequences(tx, actor, change, now, choices)
     done.push(plan)
@@ -147,10 +144,7 @@ function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }
   })
 }
 
-/**
- * Merges all emails to the same person into one. A calendar app may read only an email's first attachment, so the other
- * calendar invitations are sent again shortly before their events.
- */
+/** A calendar app may read only the first attachment, so the others are sent again shortly before their events. */
 async function mergeMailsByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
   const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]
   const later = byRecipient.flatMap(([, parts]) =>

@@ -33,7 +33,6 @@ const deletedEventText = (title: string) => `${isolateBidi(title)} won’t take 
 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
-/** Collects the event's old values and the organizers' notes from the payloads of these emails. */
 function oldValuesAndOrganizerNotesOf(parts: readonly MailPart[]): { edits: EventBefore[]; notes: string[] } {
   const edits = parts.flatMap(({ payload }) => ('before' in payload && payload.before) || [])
   return { edits, notes: [...new Set(parts.flatMap(({ payload }) => ('note' in payload && payload.note) || []))] }
@@ -81,7 +80,6 @@ export function roleHolderUpdateMail(
   return changeMails['role-news']({ ...extraPayload, eventId, news }, person.email)
 }
 
-/** Emails about what an organizer changed. */
 export const changeMails: Pick<
   MailTemplates,
   'event-changed' | 'event-cancelled' | 'event-restored' | 'event-deleted' | 'role-news'
@@ -186,10 +184,7 @@ async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   return { event, reader: invitee, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
-/**
- * Combines one person's emails about several events of a series. Each part is first rendered alone, to check that it is
- * still current and to get its calendar file.
- */
+/** Each part is first rendered alone, to check that it is still current and to get its calendar file. */
 export async function mergedSeriesMail(
   templates: MailTemplates,
   { parts }: MailPayloads['series-changed'],

@@ -46,7 +46,6 @@ export async function previewEditOrStatusChange(
   })
 }
 
-/** Previews deleting a draft, or unpublishing an event that isn't a draft. Returns the effects or the refusal. */
 export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Promise<Result<Confirmation>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'

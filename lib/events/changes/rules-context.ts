@@ -7,7 +7,6 @@ export type EventVersion = Omit<Event, 'summaryTree'>
 /** An RSVP that is not canceled. */
 export type Guest = Rsvp & { person: { email: string } }
 
-/** One role of a person at the event. */
 export type RoleHolder = { email: string; role: EventRole }
 
 /**
