@@ -7,10 +7,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { useFormData } from './use-form-data.ts'
 
-/**
- * Checkboxes for the board's privacy: who can read its notes, and the Chatham House Rule. `typed` has the form's
- * values.
- */
+/** Sets who can read the board's notes, and whether the Chatham House Rule applies. `typed` has the form's values. */
 export function BoardPrivacyFields({
   scope,
   record,

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
-/** A button for each sign-in provider. */
 export function SignInProviderButtons({
   providers,
   to = '',

@@ -2,9 +2,7 @@ import type { ReactNode } from 'react'
 
 export type TopicTime = { label: string; ms: number; extensions: number }
 
-/**
- * One topic's arc in the ring chart, with a notch for each time extension. All values are thousandths of the circle.
- */
+/** One topic's arc, with a notch for each time extension. All values are thousandths of the circle. */
 export type RingArc = { from: number; length: number; notches: number[] }
 
 // The gap between two arcs, in thousandths of the circle.
@@ -39,7 +37,6 @@ export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): nu
   return whole.map((minutes, at) => (up.has(at) ? minutes + 1 : minutes))
 }
 
-/** A ring chart of the time spent on each topic of an event, with a legend. */
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
   const minutes = roundToWholeMinutes(parts)
   const total = minutes.reduce((sum, each) => sum + each, 0)

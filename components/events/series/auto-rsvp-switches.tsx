@@ -4,7 +4,6 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularSeriesView } from '#lib/events/queries'
 
-/** Lists the community's series, each with a button that turns the member's automatic RSVPs on or off. */
 export function AutoRsvpSwitches({
   series,
   action,

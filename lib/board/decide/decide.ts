@@ -96,10 +96,7 @@ export function decide(
   return ok(removesOthers ? withLogEntry(board, command, by.id, events, at) : events)
 }
 
-/**
- * Why an acting moderator may not make this change, or null. Compares the boards before and after the change, so that
- * an undo can't bypass the check.
- */
+/** Compares the boards before and after the change, so that an undo can't bypass the check. */
 function checkActingModeratorLimits(
   before: Board,
   after: Board,
@@ -115,7 +112,6 @@ function checkActingModeratorLimits(
   return (before.locked && !after.locked) || [...before.participants.values()].some(isBack) ? 'stays-private' : null
 }
 
-/** Checks the rules that need data from the database in addition to the board. */
 function checkRulesNeedingStoredData(
   board: Board,
   command: BoardCommand,
@@ -187,7 +183,6 @@ function decideSystemCommand(board: Board, command: SystemCommand, at: Instant):
   }
 }
 
-/** Builds the events for a command that has passed all checks. */
 function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: ParticipantActor, at: Instant): BoardEvent[] {
   const { id: participantId } = by
   if ('timeboxId' in command) return decideTimebox(board, command, participantId, at)
@@ -326,10 +321,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
   }
 }
 
-/**
- * The event that reopens a board: in the discussion phase if a topic was discussed and the meeting has started, else in
- * the collecting phase.
- */
+/** Reopens in the discussion phase if a topic was discussed and the meeting has started, else in collecting. */
 function boardReopenedEventOf(board: Board, started: boolean, at: Instant): BoardEvent {
   const resumesDiscussion = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
   const phase = resumesDiscussion ? 'discussing' : 'collecting'
@@ -379,10 +371,7 @@ function withdrawOfferToIntroduce(board: Board, topicId: Id, at: Instant): Board
     .map(({ id }) => ({ type: 'intro-withdrawn', topicId: id, at }))
 }
 
-/**
- * Returns a topic to the queue. If the moderator has ordered the queue during the discussion, the topic goes before the
- * first one with fewer votes.
- */
+/** If the moderator ordered the queue during the discussion, the topic goes before the first with fewer votes. */
 function requeueTopic(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
   const after = evolveWithHiddenVotes(board, event)
   const { topicId, at } = event

@@ -9,7 +9,6 @@ import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.
 
 /** How many log entries keep their undo data, for the whole board and for each table. */
 const MAX_UNDOABLE = 20
-/** How many entries the moderator log keeps. */
 const MAX_LOG_ENTRIES = 300
 
 /** The board's maps in which undo compares each row field by field. Names and texts are never undone. */
@@ -30,9 +29,7 @@ const SCALARS = Object.keys({
 
 type AnyFields = Record<string, unknown>
 
-/**
- * The fields that differ between two board states, with their old and new values. Omits texts and the moderator log.
- */
+/** The fields that differ, with their old and new values. Omits texts and the moderator log. */
 export function undoDataOf(before: Board, after: Board): UndoData {
   const changes: { path: string[]; from: unknown; to: unknown }[] = []
   const record = (path: string[], from: unknown, to: unknown) => {
@@ -71,9 +68,8 @@ function recordRowChanges(
 }
 
 /**
- * Whether an action can be undone: the values that it changed are still the same, no one would exceed their vote limit,
- * and the votes still fit the voting rules. Votes that have changed since do not prevent an undo, because a refusal
- * would reveal them. The exception is undoing a reset of the votes.
+ * Requires that the values the action changed are still the same, and that the votes fit the limits and voting rules.
+ * Votes changed since do not prevent an undo, as a refusal would reveal them, except when undoing a reset of the votes.
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
@@ -93,10 +89,7 @@ const isVoteChange = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY a
 const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
   canonicalJson(boardValueAtPath(board, path)) === canonicalJson(to)
 
-/**
- * Serializes a value with its fields and entries sorted, for comparison. Votes are read from the database in any order,
- * and jsonb reorders fields.
- */
+/** Sorts fields and entries, because votes are read from the database in any order, and jsonb reorders fields. */
 function canonicalJson(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   // Lists of pairs come from maps (see `toJsonValue`), so their order does not matter.
@@ -116,7 +109,6 @@ function boardValueAtPath(board: Board, [key = '', id, field]: readonly string[]
   return toJsonValue(row) ?? null
 }
 
-/** Sets each field in `undo` back to the value that it had before the action. */
 function restoreOldValues(board: Board, undo: UndoData): Board {
   const next = { ...board } as unknown as Record<string, ReadonlyMap<Id, unknown>>
   for (const { path, from } of undo) {
@@ -132,7 +124,6 @@ function restoreOldValues(board: Board, undo: UndoData): Board {
   return next as unknown as Board
 }
 
-/** Turns a map into a list of entries, for JSON. */
 function toJsonValue(value: unknown): unknown {
   return value instanceof Map ? [...value] : value
 }
@@ -181,20 +172,16 @@ export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id
   return markUndone(enforceVoteLimits(back, returned, whole ? votesSpent : votesCast), actId, by)
 }
 
-/** Marks a log entry as undone, and drops its undo data. */
 export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board {
   return { ...board, acts: withFields(board.acts, actId, { undone: true, undoneBy, undo: null }) }
 }
 
-/**
- * The kinds of log entries that are only informational. They are never undone, and don't block undoing earlier ones.
- */
+/** Log entries of these kinds are never undone, and don't block undoing earlier ones. */
 const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
 
 /**
- * The moderator log entry that can be undone now. Entries are undone in reverse order, separately for each table.
+ * Entries are undone in reverse order, separately for each table. With `table`, returns that table's own last entry.
  * Becoming acting moderator (`take-over`) cannot be undone once that role has ended.
- * @param table - returns this table's own last entry, instead of the last one of the whole board
  */
 export function lastUndoableAction({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
   const isSkipped = ({ kind, at: since, undo, undone: isUndone }: Act) =>
@@ -204,7 +191,6 @@ export function lastUndoableAction({ acts, deputy }: Pick<Board, 'acts' | 'deput
   return last?.undo && (table === undefined || last.table === table) ? last : undefined
 }
 
-/** The id of the log entry that can be undone now, or null. */
 export function undoableActionId(board: Board, table?: number): Id | null {
   return lastUndoableAction(board, table)?.id ?? null
 }

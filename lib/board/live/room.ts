@@ -13,10 +13,7 @@ import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type Stream
 import { LiveBoard } from './live-board.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
 
-/**
- * How long to wait after a Postgres NOTIFY before reloading the board, in ms. This process's own commits arrive in
- * memory within that time, and need no reload.
- */
+/** The wait between a Postgres NOTIFY and a reload. This process's own commits arrive by then, and need no reload. */
 const readDelayMs = 5
 const retryMs = 1_000
 const presenceDelayMs = 1_000
@@ -36,9 +33,7 @@ export class Room {
   #flushedVersion = 0
   #pulsing = false
   #wasOver = false
-  /**
-   * The board as last sent to clients. Null if the next flush must recompute every client's access and private view.
-   */
+  /** The board as last sent. Null if the next flush must recompute every client's access and private view. */
   #lastSent: Board | null = null
   #clearTimers: () => void = () => undefined
   #present = 0
@@ -55,10 +50,7 @@ export class Room {
     this.#presence = presence
   }
 
-  /**
-   * Adds a client. Sends it the changes since `position` or the whole view, and then every further change. The caller
-   * must first load the board with `live.ready()`.
-   */
+  /** Sends the changes since `position`, or the whole view. The caller must first load the board (`live.ready()`). */
   enter(viewer: Viewer, sink: Sink, position: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
@@ -99,14 +91,12 @@ export class Room {
     return this.live.status !== 'draft'
   }
 
-  /** Removes a reader whose stream has ended. */
   leave(reader: Reader): void {
     this.readers.get(reader)?.depart()
     if (!this.readers.delete(reader)) return
     if (this.readers.size === 0) this.#clearTimers()
   }
 
-  /** Ends a reader's stream. */
   dismiss(reader: Reader, reason: StreamEndReason): void {
     if (!this.readers.has(reader)) return
     this.leave(reader)
@@ -148,7 +138,6 @@ export class Room {
     this.#scheduleOnce('count', presenceDelayMs, () => this.#sendPresence())
   }
 
-  /** Hides the counts of early votes if the meeting has started. */
   hideEarlyVotesIfStarted(): void {
     const { boardId, board, meeting } = this.live
     if (!board || !meeting) return
@@ -191,10 +180,7 @@ export class Room {
     return this.live.meeting === null || meetingHasEnded(this.live.meeting, serverNow())
   }
 
-  /**
-   * Whether the meeting is in progress: the board is open, and it is in the discussion phase or within the event's
-   * hours.
-   */
+  /** True if the board is open, and it is in the discussion phase or within the event's hours. */
   #isMeetingInProgress(): boolean {
     const { board, meeting, status } = this.live
     if (!board || board.stage === 'closed' || status === 'cancelled') return false
@@ -225,8 +211,8 @@ export class Room {
   }
 
   /**
-   * Handles a new status of the event. A canceled event's board looks different at the same version, so all readers get
-   * a new snapshot. Only organizers may read drafts.
+   * A canceled event's board looks different at the same version, so all readers get a new snapshot. Only organizers
+   * may read drafts.
    */
   #onStatus(status: EventStatus): void {
     this.#channels.clear()
@@ -268,10 +254,7 @@ export class Room {
     )
   }
 
-  /**
-   * Schedules sending the board's changes to clients. The first change goes out right after the response to its sender;
-   * later ones are batched (`patchDelayMs`).
-   */
+  /** The first change goes out right after the response to its sender; later ones are batched (`patchDelayMs`). */
   #flushSoon(): void {
     this.#scheduleOnce('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
   }
@@ -319,9 +302,7 @@ export class Room {
     else this.#handleModeratorReturn(reader, board)
   }
 
-  /**
-   * The channel for a kind of view. Updates it to `board`, unless it has clients and a scheduled flush will do that.
-   */
+  /** Updates the channel to `board`, unless it has clients and a scheduled flush will do that. */
   #channel(kind: ViewKind, board: Board): Channel {
     const channel = this.#channels.get(kind) ?? new Channel(kind, board, this.live.status === 'cancelled')
     this.#channels.set(kind, channel)
@@ -361,10 +342,7 @@ export class Room {
   }
 }
 
-/**
- * The participants whose votes differ between two states, or null if anything else differs too. A vote changes no one's
- * access, and only the voter's private view.
- */
+/** Null if anything besides votes differs. A vote changes no one's access, and only the voter's private view. */
 function changedVotersOf(before: Board, after: Board): ReadonlySet<Id> | null {
   const voted: Board = { ...before, version: after.version, lastAt: after.lastAt, ballots: after.ballots }
   if ((Object.keys(after) as (keyof Board)[]).some((key) => voted[key] !== after[key])) return null
