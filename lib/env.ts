@@ -9,13 +9,9 @@ export type SignInProvider = { name: string; clientId: string; clientSecret: str
   | { id: 'google' | 'oidc'; issuer: string }
 )
 
-/**
- * This server's data folder. `lasts` is whether it is persistent, which is false in a container without a volume.
- * `embedded` is whether it holds the database.
- */
+/** `lasts`: it is persistent, which is false in a container without a volume. `embedded`: it holds the database. */
 export type DataFolder = { folder: string; lasts: boolean; embedded: boolean }
 
-/** The site's settings, read from environment variables and validated. */
 export type Env = {
   mode: 'local' | 'production'
   /** Origin without a trailing slash. */
@@ -59,10 +55,7 @@ export function modeOf(source: Record<string, string | undefined>): Env['mode'] 
   return source.SITE_URL ? 'production' : 'local'
 }
 
-/**
- * Checks the environment. Lists all problems at once, each with what to do.
- * @param defaults - key, instance and embedded database of the data folder; null to check only for problems
- */
+/** Lists all problems at once, each with what to do. Pass null for `defaults` to check only for problems. */
 export function readEnv(
   source: Record<string, string | undefined>,
   defaults: EnvDefaults | null,

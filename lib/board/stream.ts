@@ -15,7 +15,6 @@ import { mergeSignedInGuest } from './commands.ts'
 import type { Claim } from './identity.ts'
 import { syncServerClock } from './server-time.ts'
 
-/** The parameters of a stream. */
 export type StreamRequest = {
   claim: Claim
   boardId: Id
@@ -66,7 +65,6 @@ async function tryOpenStream(
   return counted.ok ? ok(streamOf(room, viewer, opening, counted.value)) : counted
 }
 
-/** Creates the event's board if it has none, and loads it into the room. */
 async function createAndLoadBoard(room: Room, byOrganizer: boolean): Promise<Board | null> {
   await createBoardIfMissing(db(), room.live.boardId, byOrganizer)
   return room.live.ready()

@@ -1,6 +1,5 @@
 import ICAL from 'ical.js'
 
-/** A guest's reply to an invitation, sent by their calendar app. */
 export type CalendarReply = {
   uid: string
   email: string
@@ -21,8 +20,7 @@ const answers: Readonly<Record<string, CalendarReply['answer']>> = {
 const maxReplyLength = 65_536
 
 /**
- * A property's raw value. Parsing it as a time would make ical.js evaluate the time zone that the sender defined, and a
- * malicious one can have a rule that repeats every second.
+ * Parsing a time would make ical.js evaluate the sender's time zone, whose rule may maliciously repeat every second.
  */
 function rawValueOf(component: ICAL.Component, name: string): string {
   return String(component.getFirstProperty(name)?.toJSON()[3] ?? '').trim()

@@ -23,16 +23,12 @@ export type Health = {
   lastBackupAt: string | null
 }
 
-/**
- * A worker polls every two seconds. If a job has waited this many seconds and none was started, the worker counts as
- * down.
- */
+/** Workers poll every two seconds. They count as down if a job has waited this long and none was started. */
 const workerIdleSeconds = 60
 
 /** The timeout in ms for health checks that no load balancer is waiting for. */
 export const longHealthTimeoutMs = 10_000
 
-/** The input of the health checks, and the queue and backup rows that `Health` also reports. */
 type Readings = { facts: HealthFacts; queue: QueueRow | undefined; backup: BackupFacts | null }
 
 /** Reads the state of the database, disk, queue and backups, without retries. A database slower than `timeoutMs` counts as down. */
@@ -86,7 +82,6 @@ export async function getHealthProblems(actor: Actor): Promise<Problem[]> {
 /** Whether the site makes daily backups, and when the last successful one was made. Only organizers get the time. */
 export type BackupStatus = { daily: boolean; madeAt: Date | null }
 
-/** The status of backups, for the privacy page and the settings. */
 export async function getBackupStatus(actor: Actor, now = new Date()): Promise<BackupStatus> {
   const backup = await readBackupStatus()
   return {

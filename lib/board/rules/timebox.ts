@@ -7,10 +7,8 @@ import { checkControlsTable, staleCommandRefusal } from './tables.ts'
 /** The most time that a timebox may have left. */
 export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
 
-/** A command about the current timebox or its thumb vote. */
 export type TimeboxCommand = Extract<BoardCommand, { timeboxId: Id }>
 
-/** Why a command about a table's timebox is refused, or null. */
 export function checkTimeboxCommand(situation: Situation, command: TimeboxCommand, now: Instant): RefusalCode | null {
   const table = situation.tables.findIndex(({ current }) => current?.timebox.id === command.timeboxId) + 1
   const facts = situation.tables[table - 1]
@@ -23,12 +21,10 @@ export function checkTimeboxCommand(situation: Situation, command: TimeboxComman
   return refused ?? checkTimeboxState(facts, facts.current, command, now)
 }
 
-/** Refuses a command about a topic or line that a moderator has hidden. */
 export function checkNotHidden(item: { hidden: boolean } | undefined): RefusalCode | null {
   return item?.hidden ? 'hidden-by-moderator' : null
 }
 
-/** Why this topic may not be discussed next at this table, or null. */
 export function checkStartTopic(situation: Situation, topicId: Id, table: number): RefusalCode | null {
   const facts = situation.tables[table - 1]
   if (!facts) return 'no-such-table'

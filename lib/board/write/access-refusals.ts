@@ -22,7 +22,6 @@ export function refuseNotJoined(claim: Claim): Result<never> {
     : refuseSignedOut()
 }
 
-/** The refusal for clients whose session has ended. */
 export function refuseSignedOut(): Result<never> {
   return fail('unauthenticated', 'signed-out', 'You are signed out. Sign in again, or join as a guest.')
 }

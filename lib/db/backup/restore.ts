@@ -15,10 +15,7 @@ import { unlockAllJobs } from '#lib/db/queue-tables'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './line-reader.ts'
 
-/**
- * The result of a restore. `migrated` lists the migrations applied afterwards. `tokens` lists the backup's access
- * tokens, which work again even if they were revoked after the backup.
- */
+/** `migrated`: the migrations applied afterwards. `tokens` work again, even if they were revoked after the backup. */
 export type RestoreResult = { madeAt: string; rows: number; migrated: string[]; tokens: RestoredToken[] }
 type RestoredToken = { name: string; owner: string }
 
@@ -97,10 +94,7 @@ async function assertEmptyDatabase(client: Client, head: BackupHeader): Promise<
   )
 }
 
-/**
- * Loads all tables in one transaction. Foreign keys are dropped first and added again at the end, which checks all
- * rows.
- */
+/** Uses one transaction. Foreign keys are dropped first and added again at the end, which checks all rows. */
 async function restoreTables(client: Client, file: string, known: TableHeader[]): Promise<void> {
   await client.query("SET LOCAL search_path = ''; SET LOCAL timezone = 'UTC'; SET LOCAL datestyle = 'ISO'")
   const { rows: keys } = await client.query<{ table: string; name: string; definition: string }>(
@@ -122,8 +116,7 @@ async function restoreTables(client: Client, file: string, known: TableHeader[])
     await lines.close()
   }
   await revokeSessionsAndAuthLinks(client, known)
-  // These two tables describe the machine that made the backup. Once they are empty, the worker makes a backup right
-  // away.
+  // These tables describe the machine that made the backup. Once they are empty, the worker makes a backup at once.
   for (const { table } of known)
     if (['public."BackupState"', 'public."SiteProblem"'].includes(table)) await client.query(`DELETE FROM ${table}`)
   for (const key of keys) await client.query(`ALTER TABLE ${key.table} ADD CONSTRAINT ${key.name} ${key.definition}`)

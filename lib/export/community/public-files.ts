@@ -70,7 +70,6 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   }
 }
 
-/** Maps the site's fixed paths, and the ids of resources, to their exported files. */
 function mapSitePathsToExportFiles(library: readonly StaticPage[], { smallPrint }: PageLayout): Map<string, string> {
   const resources = library.flatMap(({ path, sections }) =>
     sections
@@ -89,7 +88,6 @@ function mapSitePathsToExportFiles(library: readonly StaticPage[], { smallPrint 
   ])
 }
 
-/** Resolves the `[[links]]` in a page's texts to the paths of their targets. */
 async function withResolvedLinks(tx: Tx, staticPage: StaticPage): Promise<StaticPage> {
   const sections = await Array.fromAsync(staticPage.sections, async (section) => {
     if (!('text' in section)) return section
@@ -131,9 +129,7 @@ function pictureIdsOf(staticPage: StaticPage): string[] {
   return [staticPage.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])
 }
 
-/**
- * All events as iCalendar, with their existing UIDs. It omits the site's URL, since the export may outlive the site.
- */
+/** Keeps the events' existing UIDs. Omits the site's URL, since the export may outlive the site. */
 function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<string> {
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))

@@ -21,7 +21,6 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   params?: P
   query?: Q
   body?: B
-  /** Valid request bodies, shown as examples in the OpenAPI document. */
   examples?: readonly object[]
   /** The schemas of successful responses by status. `stream` means Server-Sent Events. */
   answers: Partial<Record<200 | 201 | 202 | 503, z.ZodType | 'stream' | Files>>

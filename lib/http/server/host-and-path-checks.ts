@@ -2,7 +2,6 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
 import { findProxyHeader } from './proxies.ts'
 
-/** The decision on a request before Next sees it: pass, redirect, or refuse with a message. */
 export type Verdict =
   | { go: true }
   | { redirect: string }
@@ -13,10 +12,7 @@ const pass: Verdict = { go: true }
 const hostName = (host: string) => (host.startsWith('[') ? host.slice(1, host.indexOf(']')) : host.replace(/:\d+$/, ''))
 const isLoopbackName = (name: string) => name === '127.0.0.1' || name === 'localhost' || name === '::1'
 
-/**
- * The host in the browser's address bar, from Origin or Referer. Null unless the browser marks the request as
- * same-origin.
- */
+/** The host in the address bar, from Origin or Referer. Null unless the browser marks the request as same-origin. */
 function browserHostOf(headers: IncomingHttpHeaders): string | null {
   const source = headers['sec-fetch-site'] === 'same-origin' ? (headers.origin ?? headers.referer) : undefined
   return source && URL.canParse(source) ? new URL(source).host : null

@@ -16,10 +16,7 @@ class BoundedIterator extends ical.RecurIterator {
   }
 }
 
-/**
- * Lists the days of a recurrence rule from `first` to `last` (or to the rule's COUNT), or returns why it can't.
- * `goesOn` is true if the rule continues after `last`.
- */
+/** Lists the days up to `last` or the rule's COUNT, or says why it can't. `goesOn` means it continues after `last`. */
 export async function expandRecurrence(
   written: ical.Recur,
   first: string,

@@ -90,7 +90,6 @@ export async function decideItemsToImport(
   return verdicts
 }
 
-/** Merges a duplicate's additional details into the first item. */
 function mergeDuplicate(first: Item, again: Item): void {
   const both = (one = '', other = '') =>
     one.length > 100_000 || one.includes(other) ? one : `${one}\n\n${other}`.trim()

@@ -33,7 +33,6 @@ const labels = {
   created: /^created(?: time| at| on)?$/i,
 }
 
-/** Words in a title that name a meeting. */
 export const meetingWords =
   /\b(?:meet-?ups?|meetings?|minutes|coffee ?(?:chat|ops)|lean coffee|stammtisch|treffen|session \d)/i
 export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?/i
@@ -41,9 +40,7 @@ export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun
 /** Matches the start of a line whose date is not this meeting's, such as "Next" or "Last edited". */
 const unrelatedDateLabel = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
-/**
- * Finds the date, time and place at the top of a text, in lines, list items or table rows like "When: March 2, 2024".
- */
+/** Looks at the top of a text, in lines, list items or table rows like "When: March 2, 2024". */
 export function findLabeledDateTimeAndPlace(blocks: readonly RootContent[]): LabeledFacts {
   const facts: LabeledFacts = {}
   const top = blocks.slice(0, 8)
@@ -130,7 +127,6 @@ function findDayInContext(text: string, { year, date }: DateContext): FoundDate 
   return [0, -1, 1].map((step) => findDateWithoutYear(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
 }
 
-/** Whether a line has nothing but a date and times. */
 function isOnlyDate({ text, written }: DateLine): boolean {
   const rest = text.replace(written.text, ' ').replace(weekday, ' ')
   return !/\p{L}{4}/u.test(rest.replace(findTimes(rest, '2000-01-01')?.text ?? '', ''))
@@ -165,10 +161,7 @@ export type Meetings = {
   within: Map<Section, number>
 }
 
-/**
- * Finds the meetings in a text. A dated section is one meeting, unless it consists mostly of subsections with other
- * dates.
- */
+/** A dated section is one meeting, unless it consists mostly of subsections with other dates. */
 export async function findMeetings(document: Document): Promise<Meetings> {
   const { root, data, reading } = document
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }
@@ -206,7 +199,6 @@ export async function findMeetings(document: Document): Promise<Meetings> {
   return { dated: new Map(await walk(root, isOfAll ? ofFile : null, { year })), years, within }
 }
 
-/** The headings with a day and month but no year. */
 export function headingsWithoutYear({ root }: Document): Section[] {
   return sectionsIn(root).filter(({ title }) => findDateWithoutYear(title, 2000) && !findDate(title))
 }
