@@ -8,13 +8,9 @@ import { Button } from '#components/ui/button.tsx'
 // Every page loads this file, so form recovery starts here: if a submit throws, the typed text can be restored.
 startFormRecovery()
 
-export default function ErrorPage({
-  error,
-  reset,
-}: {
-  error: Error & { digest?: string }
-  reset: () => void
-}): ReactNode {
+type Props = { error: Error & { digest?: string }; reset: () => void }
+
+export default function ErrorPage({ error, reset }: Props): ReactNode {
   const [typed, setTyped] = useState<TypedField[]>([])
   useEffect(() => setTyped(storeFailedForm()), [])
   // A form opened before a site upgrade works again only after a reload, which also restores the typed text.

@@ -99,19 +99,9 @@ export function Board({
   )
 }
 
-function BoardShell({
-  event: first,
-  idea,
-  notice,
-  afterward,
-  actions,
-}: {
-  event: BoardEvent
-  idea: string
-  notice: ReactNode
-  afterward: ReactNode
-  actions: ReactNode
-}): ReactNode {
+type BoardShellProps = { event: BoardEvent; idea: string; notice: ReactNode; afterward: ReactNode; actions: ReactNode }
+
+function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShellProps): ReactNode {
   const event = useLiveEvent(first)
   const phase = useBoard((state) => state.view.phase)
   const cancelled = useBoard((state) => state.view.cancelled)
@@ -198,16 +188,10 @@ function useJoinDialog(slug: string, idea: string): void {
   }, [asked])
 }
 
+type ProposeAndVoteLayoutProps = { idea: string; isCancelled: boolean; actions: ReactNode }
+
 /** The board while people propose and vote. The sidebar comes first, because there may be hundreds of topics. */
-function ProposeAndVoteLayout({
-  idea,
-  isCancelled,
-  actions,
-}: {
-  idea: string
-  isCancelled: boolean
-  actions: ReactNode
-}): ReactNode {
+function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayoutProps): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const hidden = useBoard((state) => state.view.votesHidden)
   const named = useBoard(({ view }) => view.settings.votesNamed && !view.settings.chathamHouse)

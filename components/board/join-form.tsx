@@ -55,15 +55,9 @@ function joinFormLeadTextOf({ phase, proposing, settings }: BoardView, idea: str
   return `Everyone proposes topics and votes, then we discuss the favorites for ${durationText(settings.ladder[0] ?? 300)} each.`
 }
 
-function CannotJoinReason({
-  refused,
-  slug,
-  signIn,
-}: {
-  refused: string
-  slug: string
-  signIn: string | null
-}): ReactNode {
+type CannotJoinReasonProps = { refused: string; slug: string; signIn: string | null }
+
+function CannotJoinReason({ refused, slug, signIn }: CannotJoinReasonProps): ReactNode {
   if (refused === 'board-locked') return 'The moderator locked this board, so no one new can join.'
   if (refused === 'rsvps-only')
     return (

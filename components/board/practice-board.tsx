@@ -11,21 +11,17 @@ import type { BoardEvent } from './board-header.tsx'
 
 const practiceMinutes = 15
 
-/** A board to practice on alone, with simulated people. Nothing is saved. */
-export function PracticeBoard({
-  name,
-  settings,
-  now,
-  timeZone,
-  logoUrl,
-}: {
+type Props = {
   name: string
   settings: Settings
   /** The time when the page was rendered, which is also the start of the practice event. */
   now: Instant
   timeZone: string
   logoUrl: string | null
-}): ReactNode {
+}
+
+/** A board to practice on alone, with simulated people. Nothing is saved. */
+export function PracticeBoard({ name, settings, now, timeZone, logoUrl }: Props): ReactNode {
   const [board] = useState(() => newPracticeBoard(name, settings, now))
   const event: BoardEvent = {
     id: practiceModeratorId,

@@ -20,13 +20,9 @@ export type EditorActions = {
 
 const Context = createContext<EditorActions | null>(null)
 
-export function EditorActionsProvider({
-  actions,
-  children,
-}: {
-  actions: EditorActions
-  children: ReactNode
-}): ReactNode {
+type Props = { actions: EditorActions; children: ReactNode }
+
+export function EditorActionsProvider({ actions, children }: Props): ReactNode {
   return <Context value={actions}>{children}</Context>
 }
 

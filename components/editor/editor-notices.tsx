@@ -18,15 +18,7 @@ const mergeOutcomeTexts = {
   separate: 'This is how their text differs from yours. If you save yours, theirs stays under Versions.',
 }
 
-/** The top of the form for notes or a page: errors, merge and version notices, and the form's hidden fields. */
-export function EditorNotices({
-  draft,
-  scope,
-  state,
-  typed,
-  history,
-  saveIntent,
-}: {
+type Props = {
   /** The user's id and the form's name, which together form the storage key for unsaved changes in this tab. */
   draft: { who: string; name: string }
   scope: string
@@ -35,7 +27,10 @@ export function EditorNotices({
   history: TextHistory
   /** The `intent` value of the Save button. */
   saveIntent: string
-}): ReactNode {
+}
+
+/** The top of the form for notes or a page: errors, merge and version notices, and the form's hidden fields. */
+export function EditorNotices({ draft, scope, state, typed, history, saveIntent }: Props): ReactNode {
   const { failure, compared, merge, isRestored, values } = state
   const answer = useRef<HTMLDivElement>(null)
   // Focus the result, because the button that was pressed may be far down the page.

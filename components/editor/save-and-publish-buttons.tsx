@@ -4,16 +4,10 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 /** The `intent` value that the Save button submits. The server refuses "draft" if the text has been published since. */
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')
 
+type Props = { isPublished: boolean; mayPublish?: boolean; unpublish: string }
+
 /** The save and publish buttons for notes or a page. `unpublish` is the `intent` value of the unpublish button. */
-export function SaveAndPublishButtons({
-  isPublished,
-  mayPublish = true,
-  unpublish,
-}: {
-  isPublished: boolean
-  mayPublish?: boolean
-  unpublish: string
-}): ReactNode {
+export function SaveAndPublishButtons({ isPublished, mayPublish = true, unpublish }: Props): ReactNode {
   return (
     <div className="flex flex-wrap gap-3">
       <SubmitButton

@@ -19,18 +19,10 @@ export function boardLinkLabel(board: BoardState): string {
   return board.proposing ? 'Propose a topic' : 'See the topics'
 }
 
+type Props = { slug: string; board: BoardState; variant?: 'secondary'; wide?: boolean }
+
 /** The link to an event’s board. Use it once per page. */
-export function BoardLink({
-  slug,
-  board,
-  variant,
-  wide = false,
-}: {
-  slug: string
-  board: BoardState
-  variant?: 'secondary'
-  wide?: boolean
-}): ReactNode {
+export function BoardLink({ slug, board, variant, wide = false }: Props): ReactNode {
   return (
     <ButtonLink href={paths.board(slug)} variant={variant} wide={wide}>
       {boardLinkLabel(board)}

@@ -14,16 +14,10 @@ import {
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 
+type EventDateTimeProps = { event: EventTimes; past?: boolean; readerZone?: string | null }
+
 /** Shows the time in the event’s zone and in `readerZone`, a member’s setting that defaults to the device’s zone. */
-export function EventDateTime({
-  event,
-  past = false,
-  readerZone = null,
-}: {
-  event: EventTimes
-  past?: boolean
-  readerZone?: string | null
-}): ReactNode {
+export function EventDateTime({ event, past = false, readerZone = null }: EventDateTimeProps): ReactNode {
   const { timeZone, hasTime } = event
   const times = { startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt), timeZone, hasTime }
   const withYear = past || isFarAhead(times.startsAt, new Date())
@@ -42,18 +36,10 @@ export function EventDateTime({
   )
 }
 
+type DateTimeRowProps = { event: EventTimes; past?: boolean; readerZone: string | null; children?: ReactNode }
+
 /** An event’s date and time beside a calendar icon, with the reader’s local time below. `children` follow the time. */
-export function DateTimeRow({
-  event,
-  past = false,
-  readerZone,
-  children,
-}: {
-  event: EventTimes
-  past?: boolean
-  readerZone: string | null
-  children?: ReactNode
-}): ReactNode {
+export function DateTimeRow({ event, past = false, readerZone, children }: DateTimeRowProps): ReactNode {
   const { timeZone, hasTime } = event
   const times = { startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt), timeZone, hasTime }
   const withYear = past || isFarAhead(times.startsAt, new Date())

@@ -17,16 +17,10 @@ function splitVenueNameAndAddress(place: string): { name: string; address?: stri
   return { name, ...(address && { address }) }
 }
 
+type Props = { event: EventPageView; url: string; community: string }
+
 /** Structured data about the event for search engines (schema.org Event). */
-export function EventJsonLd({
-  event,
-  url,
-  community,
-}: {
-  event: EventPageView
-  url: string
-  community: string
-}): ReactNode {
+export function EventJsonLd({ event, url, community }: Props): ReactNode {
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
   const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href

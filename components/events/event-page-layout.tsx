@@ -6,16 +6,7 @@ import { CoverTint, EventCover } from './event-cover.tsx'
 /** Longer titles get a smaller font, so that more of the page fits above the fold. */
 const longTitleLength = 44
 
-/** On wide screens, the cover, `people` and `aside` form a side column. Phones follow the order of these props. */
-export function EventPageLayout({
-  event,
-  compact = false,
-  kicker,
-  facts,
-  people,
-  children,
-  aside,
-}: {
+type Props = {
   event: EventView
   /** On a phone, puts the cover beside the title, which leaves room for a form. */
   compact?: boolean
@@ -24,7 +15,10 @@ export function EventPageLayout({
   people: ReactNode
   children: ReactNode
   aside: ReactNode
-}): ReactNode {
+}
+
+/** On wide screens, the cover, `people` and `aside` form a side column. Phones follow the order of these props. */
+export function EventPageLayout({ event, compact = false, kicker, facts, people, children, aside }: Props): ReactNode {
   const { cover, title, status } = event
   // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1

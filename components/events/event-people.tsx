@@ -9,17 +9,14 @@ import { peopleText, rsvpCountText } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
-export function EventPeople({
-  event,
-  site,
-  gathering: { names, showsAvatars },
-  past,
-}: {
+type Props = {
   event: EventView
   site: SiteView
   gathering: Pick<TopicsAndGuests, 'names' | 'showsAvatars'>
   past: boolean
-}): ReactNode {
+}
+
+export function EventPeople({ event, site, gathering: { names, showsAvatars }, past }: Props): ReactNode {
   const count = event.status === 'cancelled' ? '' : attendanceText(event, past)
   return (
     <div className="event-people">

@@ -12,16 +12,10 @@ import { paths } from '#lib/paths'
 
 const ratingValues = [1, 2, 3, 4, 5]
 
+type Props = { token: string; link: FeedbackLink; draft: Draft | null }
+
 /** Asks a guest to rate the event, and offers emails about the next ones. Plain forms, which work without JavaScript. */
-export function FeedbackCard({
-  token,
-  link,
-  draft,
-}: {
-  token: string
-  link: FeedbackLink
-  draft: Draft | null
-}): ReactNode {
+export function FeedbackCard({ token, link, draft }: Props): ReactNode {
   const { rating, comment, subscribed, email, next } = link
   const when = next ? 'about future events' : 'when we announce one'
   return (

@@ -6,16 +6,10 @@ import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/schema-ve
 import type { PictureView } from '#lib/site/pictures/rules'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
+type Props = { event: { mode: EventMode; place: string | null }; words: string; map: boolean }
+
 /** An event's location beside an icon. `words` is the label, which begins with `place`. `map` adds a map link. */
-export function LocationRow({
-  event: { mode, place },
-  words,
-  map,
-}: {
-  event: { mode: EventMode; place: string | null }
-  words: string
-  map: boolean
-}): ReactNode {
+export function LocationRow({ event: { mode, place }, words, map }: Props): ReactNode {
   const [name, separator, rest] = splitPlaceLabel(words, place)
   return (
     <div className="tile-row">

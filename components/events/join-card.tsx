@@ -12,18 +12,10 @@ import { AutoRefresh } from './auto-refresh.tsx'
 import { EventDateTime } from './event-date-time.tsx'
 import { OnlineJoinDetails } from './getting-there.tsx'
 
+type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined }
+
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
-export function JoinOnlineMeetingCard({
-  token,
-  link,
-  now,
-  failure,
-}: {
-  token: string
-  link: JoinView
-  now: Date
-  failure: Failure | undefined
-}): ReactNode {
+export function JoinOnlineMeetingCard({ token, link, now, failure }: Props): ReactNode {
   const { barrier, name, details, overAt } = link
   // Some meetings have only a dial-in number, and others get their link late. So show the details and keep polling.
   if (barrier === 'no-address' && details)

@@ -12,18 +12,15 @@ export const homeRsvpFormId = 'save-a-seat'
 export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
-export function NextEventButtons({
-  next,
-  state,
-  later,
-  form,
-}: {
+type Props = {
   next: EventPageView
   state: RsvpState | undefined
   later: readonly EventView[]
   /** Whether this page has the RSVP form. */
   form: boolean
-}): ReactNode {
+}
+
+export function NextEventButtons({ next, state, later, form }: Props): ReactNode {
   const free = later.find((event) => !isFull(event))
   if (isActiveRsvp(state)) return <ButtonLink href={rsvpFormUrl(next)}>View my RSVP</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={rsvpFormUrl(next)}>Event details</ButtonLink>

@@ -9,14 +9,13 @@ import type { Teaser } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
 
-export function PastEvents({
-  events,
-  teasers,
-}: {
+type Props = {
   events: readonly EventView[]
   /** Each event's photo, first topic and number of topics, by event id. */
   teasers: ReadonlyMap<string, Teaser>
-}): ReactNode {
+}
+
+export function PastEvents({ events, teasers }: Props): ReactNode {
   return (
     <ul className="past-events">
       {events.map((event) => {

@@ -6,14 +6,10 @@ import { formatCount } from '#lib/wording'
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
 export type DisplayedTopic = { id: string; title: string; votes?: number; mine: boolean }
 
+type Props = { topics: readonly DisplayedTopic[]; waiting: readonly { id: string; title: string }[] }
+
 /** Like the public view of a board, it shows no authors. `waiting` are topics left over from earlier events. */
-export function TopicStickyNotes({
-  topics,
-  waiting,
-}: {
-  topics: readonly DisplayedTopic[]
-  waiting: readonly { id: string; title: string }[]
-}): ReactNode {
+export function TopicStickyNotes({ topics, waiting }: Props): ReactNode {
   return (
     <ol className="topic-notes">
       {topics.map(({ id, title, votes, mine }) => (

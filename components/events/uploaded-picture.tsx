@@ -2,20 +2,17 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
-/** An uploaded picture, uncropped. Its space is reserved while it loads. */
-export function UploadedPicture({
-  picture,
-  tallest = 26,
-  lazy = false,
-  className,
-}: {
+type Props = {
   picture: PictureView
   /** The maximum height, in rem. */
   tallest?: number
   /** Loads the picture lazily. Use it for pictures below the fold. */
   lazy?: boolean
   className?: string
-}): ReactNode {
+}
+
+/** An uploaded picture, uncropped. Its space is reserved while it loads. */
+export function UploadedPicture({ picture, tallest = 26, lazy = false, className }: Props): ReactNode {
   const { url, alt, width, height } = picture
   const widest = `${((tallest * width) / height).toFixed(2)}rem`
   return (

@@ -19,19 +19,16 @@ const focus = (element: HTMLElement | null) => element?.focus()
 /** `asked` also keeps the questions of earlier previews of this upload. */
 type ShownReport = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
-/** Imported people become guests of `eventId`, or subscribers if there is no event. */
-export function ImportForm({
-  eventId,
-  separateSeats,
-  timeZone,
-  zones,
-}: {
+type Props = {
   eventId: string | undefined
   separateSeats: boolean
   /** The site's time zone, suggested for times that have none. */
   timeZone: string
   zones: string[]
-}): ReactNode {
+}
+
+/** Imported people become guests of `eventId`, or subscribers if there is no event. */
+export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): ReactNode {
   const [options, setOptions] = useState<ImportOptions>({ eventId })
   const [shown, setShown] = useState<ShownReport | null>(null)
   const [failure, setFailure] = useState<Failure | null>(null)

@@ -7,13 +7,9 @@ import { paths } from '#lib/paths'
 import { SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeopleByImportResult } from './preview.tsx'
 
-export function ImportSummary({
-  report,
-  options: { consent, eventId },
-}: {
-  report: Report
-  options: ImportOptions
-}): ReactNode {
+type Props = { report: Report; options: ImportOptions }
+
+export function ImportSummary({ report, options: { consent, eventId } }: Props): ReactNode {
   const { added, counts, items, boards } = report
   const isPeople = items.length === 0
   const asks = isPeople && consent === 'ask'

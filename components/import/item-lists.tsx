@@ -12,17 +12,9 @@ import {
 
 const ItemText = lazy(() => import('./item-text.tsx'))
 
-export function CollapsibleList({
-  title,
-  count,
-  open = false,
-  children,
-}: {
-  title: string
-  count?: number
-  open?: boolean
-  children: ReactNode
-}): ReactNode {
+type CollapsibleListProps = { title: string; count?: number; open?: boolean; children: ReactNode }
+
+export function CollapsibleList({ title, count, open = false, children }: CollapsibleListProps): ReactNode {
   return (
     <details className="fold fold-head min-w-0" open={open}>
       <summary>
@@ -71,17 +63,9 @@ function ItemPreview({ item: { title, texts = [] } }: { item: ReportItem }): Rea
   )
 }
 
-function ItemCheckbox({
-  label,
-  checked,
-  onChange,
-  item,
-}: {
-  label: string
-  checked: boolean
-  onChange: () => void
-  item?: ReportItem
-}): ReactNode {
+type ItemCheckboxProps = { label: string; checked: boolean; onChange: () => void; item?: ReportItem }
+
+function ItemCheckbox({ label, checked, onChange, item }: ItemCheckboxProps): ReactNode {
   return (
     <li className="min-w-0">
       <label className="checkbox">
@@ -104,15 +88,9 @@ export function countSelectedItemsByKind({ added, items }: Report, skip: readonl
   return chosen
 }
 
-export function NewItems({
-  report,
-  skip = [],
-  onSkip,
-}: {
-  report: Report
-  skip: string[] | undefined
-  onSkip: (skip: string[]) => void
-}): ReactNode {
+type NewItemsProps = { report: Report; skip: string[] | undefined; onSkip: (skip: string[]) => void }
+
+export function NewItems({ report, skip = [], onSkip }: NewItemsProps): ReactNode {
   const chosen = countSelectedItemsByKind(report, skip)
   const kinds = itemKinds.filter((kind) => report.added[kind] > 0)
   return kinds.map((kind) => {

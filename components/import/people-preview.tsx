@@ -7,22 +7,17 @@ import { ConsentFields } from './consent-fields.tsx'
 import { ColumnMappingFields, PeopleByImportResult } from './preview.tsx'
 import { StatusMappingFields } from './status-mapping-fields.tsx'
 
-/** Both `onChange` and `onText` update the options, but only `onChange` requests a new preview. */
-export function PeoplePreview({
-  report,
-  options,
-  errors,
-  separateSeats,
-  onChange,
-  onText,
-}: {
+type Props = {
   report: Report
   options: ImportOptions
   errors: Record<string, string[]> | undefined
   separateSeats: boolean
   onChange: (part: ImportOptions) => void
   onText: (part: ImportOptions) => void
-}): ReactNode {
+}
+
+/** Both `onChange` and `onText` update the options, but only `onChange` requests a new preview. */
+export function PeoplePreview({ report, options, errors, separateSeats, onChange, onText }: Props): ReactNode {
   const canAsk = report.statusColumns.some(({ values }) => values.some(({ means }) => means === 'unconfirmed'))
   return (
     <>

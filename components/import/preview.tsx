@@ -12,16 +12,10 @@ import {
 } from '#lib/import/view'
 import { CollapsibleList } from './item-lists.tsx'
 
+type Props = { report: Report; chosen: ColumnChoice | undefined; onChange: (columns: ColumnChoice) => void }
+
 /** Dropdowns to pick the columns that hold the email address, name and status. */
-export function ColumnMappingFields({
-  report: { headers, columns },
-  chosen,
-  onChange,
-}: {
-  report: Report
-  chosen: ColumnChoice | undefined
-  onChange: (columns: ColumnChoice) => void
-}): ReactNode {
+export function ColumnMappingFields({ report: { headers, columns }, chosen, onChange }: Props): ReactNode {
   if (headers.length === 0) return null
   const numbered = headers.map((header, at) => ({ header, column: at + 1 }))
   return (

@@ -22,18 +22,15 @@ const valueLabels = new Map([
 
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
-/** Maps each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out". */
-export function StatusMappingFields({
-  columns,
-  decisions = [],
-  forGuests,
-  onChange,
-}: {
+type Props = {
   columns: StatusColumn[]
   decisions: Decision[] | undefined
   forGuests: boolean
   onChange: (decisions: Decision[]) => void
-}): ReactNode {
+}
+
+/** Maps each value in a spreadsheet's status columns to an outcome, such as "Import" or "Leave out". */
+export function StatusMappingFields({ columns, decisions = [], forGuests, onChange }: Props): ReactNode {
   const id = useId()
   if (columns.length === 0) return null
   const open = columns.filter(hasUnknown)

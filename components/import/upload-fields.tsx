@@ -10,13 +10,9 @@ const peopleFiles = {
 }
 const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
 
-export function UploadFields({
-  onlyPeople,
-  onFiles,
-}: {
-  onlyPeople: boolean
-  onFiles: (files: File[]) => Promise<void>
-}): ReactNode {
+type Props = { onlyPeople: boolean; onFiles: (files: File[]) => Promise<void> }
+
+export function UploadFields({ onlyPeople, onFiles }: Props): ReactNode {
   const pasted = useRef<HTMLTextAreaElement>(null)
   // The controls are disabled until hydration, since nothing would handle a file or a click before then.
   const [ready, setReady] = useState(false)

@@ -4,16 +4,14 @@ import { EmptyCup } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { Page } from './page.tsx'
 
-/** `code` identifies the error in the server log. `typed` shows a failed form's text, so that it is not lost. */
-export function ErrorView({
-  action,
-  code,
-  typed = [],
-}: {
+type Props = {
   action?: ReactNode
   code?: string | undefined
   typed?: readonly { name: string; label: string; value: string }[]
-}): ReactNode {
+}
+
+/** `code` identifies the error in the server log. `typed` shows a failed form's text, so that it is not lost. */
+export function ErrorView({ action, code, typed = [] }: Props): ReactNode {
   return (
     <Page width="narrow">
       <div role="alert" className="grid justify-items-center gap-6 py-8 text-center sm:py-14">

@@ -1,19 +1,9 @@
 import type { ReactNode } from 'react'
 
+type Props = { kicker: ReactNode; title: ReactNode; lead: ReactNode; actions: ReactNode; figure: ReactNode }
+
 /** The top of the home page. `figure` is beside the title and intro, or follows the title on a phone. */
-export function Hero({
-  kicker,
-  title,
-  lead,
-  actions,
-  figure,
-}: {
-  kicker: ReactNode
-  title: ReactNode
-  lead: ReactNode
-  actions: ReactNode
-  figure: ReactNode
-}): ReactNode {
+export function Hero({ kicker, title, lead, actions, figure }: Props): ReactNode {
   return (
     <div className="grid grid-cols-1 gap-x-16 gap-y-3 sm:gap-y-6 lg:grid-cols-[minmax(0,1fr)_30rem]">
       <div className="self-end">

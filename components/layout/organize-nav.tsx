@@ -95,15 +95,9 @@ function SectionNav({ open, children }: { open: string | null; children: ReactNo
   )
 }
 
-function PageLinks({
-  label,
-  pages,
-  active,
-}: {
-  label: string
-  pages: readonly OrganizePage[]
-  active: string
-}): ReactNode {
+type PageLinksProps = { label: string; pages: readonly OrganizePage[]; active: string }
+
+function PageLinks({ label, pages, active }: PageLinksProps): ReactNode {
   return (
     <ul aria-label={label}>
       {pages.map(({ key, label: words, href }) => (

@@ -2,19 +2,16 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { contentId } from './skip-link.tsx'
 
-/** The widths are `text` for reading, `narrow` for a form, and `organize` for the organizers’ pages. */
-export function Page({
-  width = 'wide',
-  tight = false,
-  className,
-  children,
-}: {
+type PageProps = {
   width?: 'wide' | 'text' | 'narrow' | 'organize'
   /** Reduces the top padding, for pages that start with a picture. */
   tight?: boolean
   className?: string
   children: ReactNode
-}): ReactNode {
+}
+
+/** The widths are `text` for reading, `narrow` for a form, and `organize` for the organizers’ pages. */
+export function Page({ width = 'wide', tight = false, className, children }: PageProps): ReactNode {
   const classes = cx(
     'frame flex-1 pb-20 has-[>.organize-side]:pt-1.5 min-[75rem]:has-[>.organize-side]:pt-6',
     tight ? 'pt-2 sm:pt-6' : 'pt-10 sm:pt-14',
@@ -27,20 +24,16 @@ export function Page({
   )
 }
 
-/** The header of a page: a short line above the title, the title, an introduction, and buttons. */
-export function PageHeader({
-  kicker,
-  title,
-  lead,
-  actions,
-  className,
-}: {
+type PageHeaderProps = {
   kicker?: ReactNode
   title: ReactNode
   lead?: ReactNode
   actions?: ReactNode
   className?: string
-}): ReactNode {
+}
+
+/** The header of a page: a short line above the title, the title, an introduction, and buttons. */
+export function PageHeader({ kicker, title, lead, actions, className }: PageHeaderProps): ReactNode {
   return (
     <header
       className={cx(
@@ -64,19 +57,9 @@ export function PageHeader({
   )
 }
 
-export function Section({
-  title,
-  aside,
-  id,
-  className,
-  children,
-}: {
-  title: ReactNode
-  aside?: ReactNode
-  id?: string
-  className?: string
-  children: ReactNode
-}): ReactNode {
+type SectionProps = { title: ReactNode; aside?: ReactNode; id?: string; className?: string; children: ReactNode }
+
+export function Section({ title, aside, id, className, children }: SectionProps): ReactNode {
   return (
     <section id={id} className={cx('mt-12 first:mt-0 sm:mt-16 [.organize-side~&]:mt-10', className)}>
       <div className="mb-5 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">

@@ -7,20 +7,16 @@ import { paths } from '#lib/paths'
 import { SubscribeForm } from './subscribe-form.tsx'
 import { type ThemeName, ThemeSwitch } from './theme-switch.tsx'
 
-export function SiteFooter({
-  name,
-  logoUrl,
-  contactEmail,
-  theme,
-  member,
-}: {
+type Props = {
   name: string
   logoUrl: string | null
   contactEmail: string | null
   theme: ThemeName
   /** Whether a member is signed in. Members get a link to their settings instead of the subscribe form. */
   member: boolean
-}): ReactNode {
+}
+
+export function SiteFooter({ name, logoUrl, contactEmail, theme, member }: Props): ReactNode {
   return (
     <footer className="site-footer">
       <div className="frame grid gap-x-16 gap-y-8 py-10 md:grid-cols-[minmax(0,1fr)_auto]">

@@ -23,16 +23,10 @@ const pages = [
   { label: 'About', href: paths.about() },
 ]
 
+type Props = { name: string; logoUrl: string | null; person: HeaderPerson | null }
+
 /** The site’s name and menu. Below 1024 pixels, the menu opens as an overlay, also without JavaScript. */
-export function SiteHeader({
-  name,
-  logoUrl,
-  person,
-}: {
-  name: string
-  logoUrl: string | null
-  person: HeaderPerson | null
-}): ReactNode {
+export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
   return (
     <header className="site-header">
       <div className="frame flex min-h-15 items-center justify-between gap-4 py-2 sm:min-h-18 sm:gap-8">

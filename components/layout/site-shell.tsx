@@ -6,17 +6,14 @@ import { SiteFooter } from './site-footer.tsx'
 import { SiteHeader } from './site-header.tsx'
 import type { ThemeName } from './theme-switch.tsx'
 
-export function SiteShell({
-  actor,
-  site,
-  theme,
-  children,
-}: {
+type Props = {
   actor: Actor
   site: { name: string; contactEmail: string | null; logoVersion: number | null }
   theme: ThemeName
   children: ReactNode
-}): ReactNode {
+}
+
+export function SiteShell({ actor, site, theme, children }: Props): ReactNode {
   const person = actor.kind === 'member' ? { name: actor.name, organizer: actor.role === 'organizer' } : null
   const logoUrl = site.logoVersion === null ? null : paths.logo(site.logoVersion)
   return (

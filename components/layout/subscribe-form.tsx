@@ -38,15 +38,14 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
   )
 }
 
-/** Offers the mailing list: the form for visitors, a link to the settings for members, and nothing for subscribers. */
-export function SubscribePrompt({
-  subscribed,
-  source,
-}: {
+type Props = {
   /** Whether the member is subscribed. Null for a visitor. */
   subscribed: boolean | null
   source: FormSource
-}): ReactNode {
+}
+
+/** Offers the mailing list: the form for visitors, a link to the settings for members, and nothing for subscribers. */
+export function SubscribePrompt({ subscribed, source }: Props): ReactNode {
   if (subscribed === null) return <SubscribeForm source={source} />
   return subscribed ? null : (
     <ButtonLink href={`${paths.settings()}#invitations`} variant="secondary">

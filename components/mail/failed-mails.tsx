@@ -11,15 +11,9 @@ import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
 import { formatCount } from '#lib/wording'
 
-export function FailedMails({
-  mails,
-  zone,
-  again,
-}: {
-  mails: readonly FailedMail[]
-  zone: string
-  again: FormAction
-}): ReactNode {
+type Props = { mails: readonly FailedMail[]; zone: string; again: FormAction }
+
+export function FailedMails({ mails, zone, again }: Props): ReactNode {
   return (
     <Table
       caption={`${formatCount(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}

@@ -32,16 +32,10 @@ function LinkedText({ text }: { text: string }): ReactNode {
 
 const timeOf = ({ createdAt }: LocalMailView) => `${createdAt.toISOString().slice(11, 19)}\u00a0UTC`
 
+type Props = { mails: readonly LocalMailView[]; chosen: unknown; href: (id: string) => string }
+
 /** The mailbox of local mode: a list of emails next to the `chosen` one, or else the newest. */
-export function LocalMailbox({
-  mails,
-  chosen,
-  href,
-}: {
-  mails: readonly LocalMailView[]
-  chosen: unknown
-  href: (id: string) => string
-}): ReactNode {
+export function LocalMailbox({ mails, chosen, href }: Props): ReactNode {
   const open = mails.find(({ id }) => id === chosen) ?? mails[0]
   if (!open) return <EmptyState>No emails yet. Save a seat or sign in, and the email shows up here.</EmptyState>
   return (

@@ -2,16 +2,10 @@ import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import type { RenderedMail } from '#lib/mail/kinds'
 
+type Props = { mail: Pick<RenderedMail, 'subject' | 'html'>; live?: boolean; children?: ReactNode }
+
 /** An email as a mail program shows it. `children` go below the subject. With `live`, its links can be followed. */
-export function MailPreview({
-  mail,
-  live = false,
-  children,
-}: {
-  mail: Pick<RenderedMail, 'subject' | 'html'>
-  live?: boolean
-  children?: ReactNode
-}): ReactNode {
+export function MailPreview({ mail, live = false, children }: Props): ReactNode {
   // Our CSP blocks `<style>` elements without a nonce. Emails use them only for dark mode, so the preview drops them.
   const html = mail.html.replace(/<style>[^<]*<\/style>/g, '')
   return (

@@ -5,13 +5,9 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatCount } from '#lib/wording'
 
-export function RetryingMailsNotice({
-  held,
-  tryNow,
-}: {
-  held: readonly { count: number; reason: string }[]
-  tryNow: FormAction
-}): ReactNode {
+type Props = { held: readonly { count: number; reason: string }[]; tryNow: FormAction }
+
+export function RetryingMailsNotice({ held, tryNow }: Props): ReactNode {
   if (held.length === 0) return null
   const total = held.reduce((sum, { count }) => sum + count, 0)
   return (

@@ -1,16 +1,10 @@
 import type { ReactNode } from 'react'
 import type { SenderRecord } from '#lib/mail/rules'
 
+type Props = { from: string; host: string | null; records: readonly SenderRecord[] }
+
 /** Lists the DNS records (SPF, DKIM, DMARC) that the sender's domain needs for emails to arrive. */
-export function SenderDnsRecords({
-  from,
-  host,
-  records,
-}: {
-  from: string
-  host: string | null
-  records: readonly SenderRecord[]
-}): ReactNode {
+export function SenderDnsRecords({ from, host, records }: Props): ReactNode {
   return (
     <div className="grid gap-6">
       <p>

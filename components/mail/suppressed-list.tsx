@@ -6,16 +6,10 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { SuppressedRecipient } from '#lib/mail/queries'
 
+type Props = { addresses: readonly SuppressedRecipient[]; zone: string; allow: FormAction }
+
 /** The email addresses that we stopped sending to after a bounce, each with a button to allow it again. */
-export function SuppressedAddressList({
-  addresses,
-  zone,
-  allow,
-}: {
-  addresses: readonly SuppressedRecipient[]
-  zone: string
-  allow: FormAction
-}): ReactNode {
+export function SuppressedAddressList({ addresses, zone, allow }: Props): ReactNode {
   return (
     <>
       <p className="mb-6 max-w-[40rem]">

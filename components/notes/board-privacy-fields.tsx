@@ -7,20 +7,10 @@ import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { useFormData } from './use-form-data.ts'
 
+type Props = { scope: string; record: BoardPrivacyInfo; typed: FormValues; isPublished: boolean; mayPublish: boolean }
+
 /** Sets who can read the board's notes, and whether the Chatham House Rule applies. `typed` has the form's values. */
-export function BoardPrivacyFields({
-  scope,
-  record,
-  typed,
-  isPublished,
-  mayPublish,
-}: {
-  scope: string
-  record: BoardPrivacyInfo
-  typed: FormValues
-  isPublished: boolean
-  mayPublish: boolean
-}): ReactNode {
+export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPublish }: Props): ReactNode {
   const wasSubmitted = typed.chathamHouseWas !== undefined
   const initial = {
     notesHidden: wasSubmitted ? typed.notesHidden === 'on' : record.notesHidden || !isPublished,

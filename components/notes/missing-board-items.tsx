@@ -83,15 +83,9 @@ export function MissingBoardItems({ items, typed }: { items: readonly MissingIte
   )
 }
 
-function MissingItemRow({
-  offer: item,
-  isAdded,
-  onAdd,
-}: {
-  offer: MissingItem
-  isAdded: boolean
-  onAdd: () => void
-}): ReactNode {
+type MissingItemRowProps = { offer: MissingItem; isAdded: boolean; onAdd: () => void }
+
+function MissingItemRow({ offer: item, isAdded, onAdd }: MissingItemRowProps): ReactNode {
   const text = textOfMissingItem(item)
   return (
     <li className="flex items-center justify-between gap-4 py-2">
@@ -114,19 +108,16 @@ function MissingItemRow({
   )
 }
 
-function AddButton({
-  label,
-  of,
-  isAdded,
-  ...rest
-}: {
+type AddButtonProps = {
   label: string
   /** The item's text, which screen readers get after the label. */
   of?: string
   isAdded: boolean
   variant: 'secondary' | 'quiet'
   onClick: () => void
-}): ReactNode {
+}
+
+function AddButton({ label, of, isAdded, ...rest }: AddButtonProps): ReactNode {
   return (
     <Button size="small" aria-disabled={isAdded} className="shrink-0 noscript:hidden" {...rest}>
       <Icon of={isAdded ? Check : Plus} size={16} />

@@ -31,21 +31,16 @@ function NextEventCard({ next: { slug, startsAt, timeZone } }: { next: NextBoard
   )
 }
 
-export function NotesAside({
-  event,
-  extras,
-  when,
-  discussedTopics: hour,
-  privacy,
-  next,
-}: {
+type Props = {
   event: NotesEvent
   extras: NotesExtras
   when: ReactNode
   discussedTopics: readonly { title: string; spentMs: number; continued: number }[] | null
   privacy: Privacy
   next: NextBoard | null
-}): ReactNode {
+}
+
+export function NotesAside({ event, extras, when, discussedTopics: hour, privacy, next }: Props): ReactNode {
   const { recordingUrl, slidesUrl, came } = extras
   const links = [
     ...(recordingUrl ? [{ label: 'Watch the recording', url: recordingUrl }] : []),

@@ -9,14 +9,7 @@ import { paths } from '#lib/paths'
 
 const scope = 'notes-request'
 
-/** “Email me the notes”, for people who came without an RSVP. A plain form, which works without JavaScript. */
-export function NotesRequestForm({
-  slug,
-  email,
-  draft,
-  sent,
-  mailbox,
-}: {
+type Props = {
   slug: string
   /** The signed-in member's email address, to prefill the field. */
   email: string | undefined
@@ -25,7 +18,10 @@ export function NotesRequestForm({
   sent: boolean
   /** The URL of the local mailbox; null in production. */
   mailbox: string | null
-}): ReactNode {
+}
+
+/** “Email me the notes”, for people who came without an RSVP. A plain form, which works without JavaScript. */
+export function NotesRequestForm({ slug, email, draft, sent, mailbox }: Props): ReactNode {
   return (
     <div id="email-notes" className="max-w-[30rem]">
       {sent && !draft ? (

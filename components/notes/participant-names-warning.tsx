@@ -8,17 +8,15 @@ import { namesIn } from '#lib/notes/rules-names'
 import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
-/** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
-export function ParticipantNamesWarning({
-  record,
-  typed,
-  onChathamHouseChange: onRule,
-}: {
+type Props = {
   record: BoardPrivacyInfo
   typed: FormValues
   /** Called on each form change, with the state of the Chatham House Rule checkbox. */
   onChathamHouseChange: (applies: boolean) => void
-}): ReactNode {
+}
+
+/** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
+export function ParticipantNamesWarning({ record, typed, onChathamHouseChange: onRule }: Props): ReactNode {
   const applies = typed.chathamHouseWas === undefined ? record.chathamHouse : typed.chathamHouse === 'on'
   const [text, setText] = useState(applies ? `${typed.markdown}\n${typed.photos}` : '')
   const status = useFormData<HTMLDivElement>(typed, (data) => {

@@ -11,13 +11,10 @@ import type { TextRef } from '#lib/notes/rules-editor'
 
 type Photo = { url: string; alt: string }
 
+type Props = Pick<FieldProps, 'scope' | 'errors'> & { text: TextRef; defaultValue: string | undefined }
+
 /** The field for an event's photos. It submits them as Markdown, which people without JavaScript edit directly. */
-export function PhotosField({
-  text,
-  scope,
-  errors = [],
-  defaultValue = '',
-}: Pick<FieldProps, 'scope' | 'errors'> & { text: TextRef; defaultValue: string | undefined }): ReactNode {
+export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Props): ReactNode {
   const list = useRef<HTMLTextAreaElement>(null)
   const [photos, setPhotos] = useState(() => picturesIn(defaultValue))
   const { upload, progress, errors: refused } = useUpload(text, list)

@@ -8,18 +8,10 @@ import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
 import { mailKindLabel } from './mail-kinds.ts'
 import { Timestamp } from './timestamp.tsx'
 
+type Props = { rows: readonly AuditRow[]; of: AuditSubject | null; zone: string; caption: string }
+
 /** The audit log, newest first. `of` is the kind of subject that the rows are filtered by, or null for all. */
-export function AuditTable({
-  rows,
-  of,
-  zone,
-  caption,
-}: {
-  rows: readonly AuditRow[]
-  of: AuditSubject | null
-  zone: string
-  caption: string
-}): ReactNode {
+export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
   return (
     <Table
       caption={caption}

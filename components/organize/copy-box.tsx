@@ -6,18 +6,10 @@ import { cx } from '#components/ui/cx.ts'
 
 const subscribeToNothing = () => () => undefined
 
+type Props = { label: string; button?: string; text: string; short?: boolean }
+
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
-export function CopyableTextBox({
-  label,
-  text,
-  short = false,
-  button = 'Copy to clipboard',
-}: {
-  label: string
-  button?: string
-  text: string
-  short?: boolean
-}): ReactNode {
+export function CopyableTextBox({ label, text, short = false, button = 'Copy to clipboard' }: Props): ReactNode {
   const box = useRef<HTMLTextAreaElement>(null)
   const [copied, setCopied] = useState<boolean | null>(null)
   const hasClipboard = useSyncExternalStore(

@@ -4,14 +4,10 @@ import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
+type Props = { person: ManagedPerson; changeName: FormAction }
+
 /** Hides an offensive name from others, or shows it again. */
-export function HideNameForm({
-  person: { id, nameHidden },
-  changeName,
-}: {
-  person: ManagedPerson
-  changeName: FormAction
-}): ReactNode {
+export function HideNameForm({ person: { id, nameHidden }, changeName }: Props): ReactNode {
   return (
     <ActionForm
       action={changeName}

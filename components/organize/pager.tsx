@@ -1,18 +1,15 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 
-export function Pager({
-  page,
-  pages,
-  href,
-  label = 'Pages',
-}: {
+type Props = {
   page: number
   pages: number
   href: (page: number) => string
   /** The accessible name, which distinguishes two pagers on the same page. */
   label?: string
-}): ReactNode {
+}
+
+export function Pager({ page, pages, href, label = 'Pages' }: Props): ReactNode {
   if (pages <= 1) return null
   return (
     <nav aria-label={label} className="mt-6 flex flex-wrap items-center gap-x-5 gap-y-3">

@@ -8,19 +8,16 @@ import type { ListedPerson } from '#lib/people/view-organizers'
 import { Timestamp } from './timestamp.tsx'
 import { WithAvatar } from './with-avatar.tsx'
 
-/** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
-export function PeopleTable({
-  people,
-  caption,
-  self,
-  zone,
-}: {
+type Props = {
   people: readonly ListedPerson[]
   caption: string
   /** The id of the signed-in organizer. */
   self: string
   zone: string
-}): ReactNode {
+}
+
+/** The table of members and subscribers. A subscriber without an account links to their entry in the mailing list. */
+export function PeopleTable({ people, caption, self, zone }: Props): ReactNode {
   return (
     <Table
       caption={caption}

@@ -4,19 +4,16 @@ import type { ManagedPerson } from '#lib/people/view-organizers'
 import { ActionForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
-export function RoleForm({
-  person: { id, name, email, role },
-  self,
-  only,
-  changeRole,
-}: {
+type Props = {
   person: ManagedPerson
   /** The id of the signed-in organizer. */
   self: string
   /** Whether this person is the only organizer. */
   only: boolean
   changeRole: FormAction
-}): ReactNode {
+}
+
+export function RoleForm({ person: { id, name, email, role }, self, only, changeRole }: Props): ReactNode {
   if (only) return <p className="text-muted">They’re the only organizer. Make someone else an organizer first.</p>
   const next = role === 'organizer' ? 'member' : 'organizer'
   const who = name || email

@@ -8,13 +8,9 @@ import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'
 import { useForm } from './use-form.ts'
 
-export function TagsForm({
-  person: { id, tags },
-  changeTags,
-}: {
-  person: Pick<ManagedPerson, 'id' | 'tags'>
-  changeTags: FormAction
-}): ReactNode {
+type Props = { person: Pick<ManagedPerson, 'id' | 'tags'>; changeTags: FormAction }
+
+export function TagsForm({ person: { id, tags }, changeTags }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })
   // Keep the tags of the first render: other forms on the page refresh the `tags` prop, but not this field's text.
   const [initialTags] = useState(tags)

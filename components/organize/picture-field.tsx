@@ -5,11 +5,9 @@ import { DropZone } from '#components/ui/drop-zone.tsx'
 import type { FieldProps } from '#components/ui/field.tsx'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
-export function PictureField({
-  errors,
-  onChoose,
-  ...field
-}: FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }): ReactNode {
+type Props = FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }
+
+export function PictureField({ errors, onChoose, ...field }: Props): ReactNode {
   // The size is checked in the browser, so that a phone doesn't spend long on an upload that the server rejects.
   const [tooLarge, setTooLarge] = useState(false)
   return (

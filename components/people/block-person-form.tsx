@@ -3,13 +3,7 @@ import { ActionForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-export function BlockPersonForm({
-  action,
-  personId,
-  removed,
-  self,
-  ahead,
-}: {
+type Props = {
   action: FormAction
   personId: string
   removed: boolean
@@ -17,7 +11,9 @@ export function BlockPersonForm({
   self: boolean
   /** The number of upcoming events that the person has RSVP’d to. */
   ahead: number
-}): ReactNode {
+}
+
+export function BlockPersonForm({ action, personId, removed, self, ahead }: Props): ReactNode {
   if (self) return <p className="text-muted">That’s you. You can’t block yourself, so ask another organizer.</p>
   const seats =
     ahead === 1 ? 'They lose their seat at one upcoming event.' : `They lose their seats at ${ahead} upcoming events.`

@@ -2,18 +2,16 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 
-/** `children` says what the link does, and must not reveal whether the address is known. */
-export function CheckYourEmailNotice({
-  mailbox,
-  again,
-  children,
-}: {
+type Props = {
   /** The URL of the local mailbox; null in production. */
   mailbox: string | null
   /** The URL of the form, to try again. */
   again: string
   children: ReactNode
-}): ReactNode {
+}
+
+/** `children` says what the link does, and must not reveal whether the address is known. */
+export function CheckYourEmailNotice({ mailbox, again, children }: Props): ReactNode {
   return (
     <div className="grid gap-4">
       <Notice tone="success" title="Check your email.">

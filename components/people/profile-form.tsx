@@ -16,17 +16,14 @@ export type ProfileState = {
   failure: Failure | null
 }
 
-export function ProfileForm({
-  name,
-  timeZone,
-  zones,
-  action,
-}: {
+type Props = {
   name: string
   timeZone: string
   zones: readonly Suggestion[]
   action: (before: ProfileState, form: FormData) => Promise<ProfileState>
-}): ReactNode {
+}
+
+export function ProfileForm({ name, timeZone, zones, action }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     initial: { saved: false, values: { name, timeZone }, failure: null },
   })

@@ -2,14 +2,13 @@ import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 
-export function SignInProviderButtons({
-  providers,
-  to = '',
-}: {
+type Props = {
   providers: readonly { id: string; name: string }[]
   /** The path to return to after signing in. */
   to?: string | undefined
-}): ReactNode {
+}
+
+export function SignInProviderButtons({ providers, to = '' }: Props): ReactNode {
   if (providers.length === 0) return null
   return (
     <div className="mt-6 grid gap-3">

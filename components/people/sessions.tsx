@@ -8,19 +8,15 @@ import type { SessionView } from '#lib/people/view'
 
 type Action = (form: FormData) => Promise<void>
 
-export function SignedInDevices({
-  sessions,
-  zone,
-  end,
-  endOthers,
-  endAll,
-}: {
+type Props = {
   sessions: readonly SessionView[]
   zone: string
   end: Action
   endOthers: Action
   endAll: () => Promise<void>
-}): ReactNode {
+}
+
+export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Props): ReactNode {
   const at = (date: Date) => (
     <TimeText write={(hourCycle) => `${formatMonthAndDay(date, zone)}, ${formatTime(date, zone, hourCycle)}`} />
   )

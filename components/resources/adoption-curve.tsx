@@ -15,16 +15,10 @@ function bellCurvePoints(stage: number): string {
   return points.join(' ')
 }
 
+type CurveSliceProps = { at: number; upright?: boolean; className: string }
+
 /** One stage's part of the bell curve, stretched to its box. `upright` rotates it, so that it runs down the page. */
-function CurveSlice({
-  at,
-  upright = false,
-  className,
-}: {
-  at: number
-  upright?: boolean
-  className: string
-}): ReactNode {
+function CurveSlice({ at, upright = false, className }: CurveSliceProps): ReactNode {
   const line = bellCurvePoints(at)
   return (
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" className={className}>

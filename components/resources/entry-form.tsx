@@ -17,21 +17,17 @@ import type { TextHistory } from '#lib/site/rules-text-versions'
 
 const scope = 'entry'
 
-/** The form to create or edit a library page. Keeps its values after an error or a preview. */
-export function EntryForm({
-  who,
-  action,
-  values,
-  history,
-  status,
-}: {
+type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: TextFormAction
   values: FormValues
   history: TextHistory
   status: EntryStatus
-}): ReactNode {
+}
+
+/** The form to create or edit a library page. Keeps its values after an error or a preview. */
+export function EntryForm({ who, action, values, history, status }: Props): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => editorFormValuesOf(values, history, result),

@@ -23,15 +23,13 @@ type Props = {
 
 const discussedLabel = 'Discussed at our events'
 
+type LibraryFilterProps = Props & { library: Library; search: Filter | null }
+
 /**
  * Changing one filter preserves the others. Inside an element with the class `library`, the extra filters are a sidebar
  * on wide screens; otherwise they are collapsed.
  */
-export function LibraryFilter({
-  library,
-  search,
-  ...props
-}: Props & { library: Library; search: Filter | null }): ReactNode {
+export function LibraryFilter({ library, search, ...props }: LibraryFilterProps): ReactNode {
   const { href } = props
   const listQuery = { ...props.listQuery, page: undefined }
   const all = library.kinds.reduce((sum, { count }) => sum + count, 0)

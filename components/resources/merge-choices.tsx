@@ -6,15 +6,9 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type ManagedResource, resourceKinds } from '#lib/resources/view'
 
-export function ResourceMergeTargets({
-  id,
-  others,
-  merge,
-}: {
-  id: string
-  others: readonly ManagedResource[]
-  merge: FormAction
-}): ReactNode {
+type Props = { id: string; others: readonly ManagedResource[]; merge: FormAction }
+
+export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
   if (others.length === 0) return <p className="text-muted">No other resource has a title like that.</p>
   return (
     <ul className="max-w-[46rem] border-line border-t">

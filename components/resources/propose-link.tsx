@@ -5,18 +5,10 @@ import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
 
+type Props = { title: string; next: NextBoard | null; variant?: 'primary' | 'secondary'; children: ReactNode }
+
 /** Links to the next event's board, with the topic prefilled. If there is no next event, links to the mailing list. */
-export function ProposeTopicLink({
-  title,
-  next,
-  variant = 'primary',
-  children,
-}: {
-  title: string
-  next: NextBoard | null
-  variant?: 'primary' | 'secondary'
-  children: ReactNode
-}): ReactNode {
+export function ProposeTopicLink({ title, next, variant = 'primary', children }: Props): ReactNode {
   if (!next)
     return (
       <p className="text-muted">

@@ -14,21 +14,17 @@ import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
 
 const scope = 'resource'
 
-/** If the URL is already in the library, the action returns that resource's slug as `existing`, to link to it. */
-export function ResourceForm({
-  who,
-  action,
-  values,
-  button,
-  isSuggestion = false,
-}: {
+type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   values: FormValues
   button: string
   isSuggestion?: boolean
-}): ReactNode {
+}
+
+/** If the URL is already in the library, the action returns that resource's slug as `existing`, to link to it. */
+export function ResourceForm({ who, action, values, button, isSuggestion = false }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => ({ ...values, ...result.values }),

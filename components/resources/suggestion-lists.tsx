@@ -12,17 +12,9 @@ import { resourceKinds } from '#lib/resources/view'
 
 const listClass = 'border-line border-t'
 
-function SuggestedLinkRow({
-  title,
-  url,
-  buttons,
-  children,
-}: {
-  title: string
-  url: string
-  buttons?: ReactNode
-  children?: ReactNode
-}): ReactNode {
+type SuggestedLinkRowProps = { title: string; url: string; buttons?: ReactNode; children?: ReactNode }
+
+function SuggestedLinkRow({ title, url, buttons, children }: SuggestedLinkRowProps): ReactNode {
   return (
     <li className="flex flex-wrap items-start justify-between gap-x-8 gap-y-3 border-line border-b py-4">
       <div className="grid min-w-0 flex-[1_1_24rem] gap-1 wrap-anywhere">
@@ -63,16 +55,10 @@ export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggesti
   )
 }
 
+type SuggestionListProps = { suggestions: readonly Suggestion[]; approve: FormAction; decline: FormAction }
+
 /** Suggestions from members or imports, each showing everything that approving it would publish. */
-export function SuggestionList({
-  suggestions,
-  approve,
-  decline,
-}: {
-  suggestions: readonly Suggestion[]
-  approve: FormAction
-  decline: FormAction
-}): ReactNode {
+export function SuggestionList({ suggestions, approve, decline }: SuggestionListProps): ReactNode {
   return (
     <ul className={listClass}>
       {suggestions.map(({ id, title, url, kind, author, year, line, tags, by }) => (
@@ -109,14 +95,10 @@ export function SuggestionList({
   )
 }
 
+type SuggestedLinksFromNotesProps = { links: readonly LinkNotInLibrary[]; decline: FormAction }
+
 /** Links in published notes that are not in the library. */
-export function SuggestedLinksFromNotes({
-  links,
-  decline,
-}: {
-  links: readonly LinkNotInLibrary[]
-  decline: FormAction
-}): ReactNode {
+export function SuggestedLinksFromNotes({ links, decline }: SuggestedLinksFromNotesProps): ReactNode {
   return (
     <ul className={listClass}>
       {links.map(({ url, label, said, topic, event }) => (

@@ -6,18 +6,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { UrlLookup } from '#lib/resources/rules-suggestions'
 
+type Props = { action: string; typed: string; errors: string[] | undefined; variant?: 'primary' | 'secondary' }
+
 /** Asks for a resource's URL, and submits it to the page at `action`, which looks up its title and author. */
-export function UrlLookupForm({
-  action,
-  typed,
-  errors,
-  variant = 'primary',
-}: {
-  action: string
-  typed: string
-  errors: string[] | undefined
-  variant?: 'primary' | 'secondary'
-}): ReactNode {
+export function UrlLookupForm({ action, typed, errors, variant = 'primary' }: Props): ReactNode {
   return (
     <form key={typed} method="get" action={action} className="grid max-w-[46rem] justify-items-start gap-4">
       <div className="w-full">

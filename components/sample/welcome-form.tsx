@@ -17,20 +17,16 @@ const scope = 'welcome'
 const subscribeToNothing = () => () => undefined
 const browserZone = () => currentZoneName(Intl.DateTimeFormat().resolvedOptions().timeZone)
 
-/** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
-export function CommunitySetupForm({
-  action,
-  name,
-  asksEmail,
-  backupFolder,
-  zones,
-}: {
+type Props = {
   action: FormAction
   name: string
   asksEmail: boolean
   backupFolder: string | null
   zones: readonly Suggestion[]
-}): ReactNode {
+}
+
+/** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
+export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zones }: Props): ReactNode {
   const timeZone = useSyncExternalStore(subscribeToNothing, browserZone, () => '')
   const { failure, submit, field, typed } = useForm(action, {
     scope,

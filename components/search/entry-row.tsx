@@ -2,22 +2,17 @@ import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { type IconKind, ItemKindIcon } from './kind-icon.tsx'
 
-/** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
-export function EntryRow({
-  kind,
-  title,
-  href,
-  as: Title = 'p',
-  facts,
-  children,
-}: {
+type Props = {
   kind: IconKind
   title: string
   href: string | null
   as?: 'p' | 'h2' | 'h3'
   facts: ReactNode
   children?: ReactNode
-}): ReactNode {
+}
+
+/** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
+export function EntryRow({ kind, title, href, as: Title = 'p', facts, children }: Props): ReactNode {
   return (
     <li className="entry-row">
       <ItemKindIcon kind={kind} />

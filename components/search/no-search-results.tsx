@@ -7,19 +7,16 @@ import { paths } from '#lib/paths'
 import { toTopicTitle } from '#lib/resources/mentions/view'
 import { withoutFilters } from '#lib/search/rules-query'
 
-export function NoSearchResults({
-  typed,
-  wider,
-  board,
-  tags,
-}: {
+type Props = {
   typed: string
   /** The same search without its filters, if that has results. */
   wider: string | null
   /** The slug of the next event that accepts topic proposals. */
   board: string | null
   tags: readonly { name: string }[]
-}): ReactNode {
+}
+
+export function NoSearchResults({ typed, wider, board, tags }: Props): ReactNode {
   const topic = withoutFilters(typed).replaceAll('"', '')
   const canPropose = board !== null && wider === null && topic !== ''
   const action = canPropose && (

@@ -11,17 +11,15 @@ const filterLabels: Record<PeopleFilter, string> = {
   removed: 'Blocked',
 }
 
-/** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
-export function PeopleSearch({
-  listQuery: { search, show },
-  similar,
-  counts,
-}: {
+type Props = {
   listQuery: PeopleQuery
   /** True if nothing matched exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleFilter, number>
-}): ReactNode {
+}
+
+/** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
+export function PeopleSearch({ listQuery: { search, show }, similar, counts }: Props): ReactNode {
   const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
     label: filterLabels[each],

@@ -88,17 +88,9 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   )
 }
 
-function SearchSuggestionOption({
-  id,
-  result,
-  chosen,
-  onOpen,
-}: {
-  id: string
-  result: Suggestion
-  chosen: boolean
-  onOpen: () => void
-}): ReactNode {
+type SearchSuggestionOptionProps = { id: string; result: Suggestion; chosen: boolean; onOpen: () => void }
+
+function SearchSuggestionOption({ id, result, chosen, onOpen }: SearchSuggestionOptionProps): ReactNode {
   return (
     <a
       id={id}

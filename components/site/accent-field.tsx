@@ -17,10 +17,9 @@ const swatches = {
   Purple: '#7e22ce',
 }
 
-export function AccentColorField({
-  defaultValue = defaultAccent,
-  ...field
-}: Omit<FieldProps, 'label'> & { defaultValue?: string | undefined }): ReactNode {
+type Props = Omit<FieldProps, 'label'> & { defaultValue?: string | undefined }
+
+export function AccentColorField({ defaultValue = defaultAccent, ...field }: Props): ReactNode {
   const input = useRef<HTMLInputElement>(null)
   const [color, setColor] = useState(defaultValue)
   useEffect(() => {

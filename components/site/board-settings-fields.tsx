@@ -12,14 +12,10 @@ export const admissionLabels: Record<Admission, string> = {
   rsvps: 'Only people with an RSVP',
 }
 
+type Props = { field: FieldOf; values: Readonly<Record<string, string>> }
+
 /** Fields for a board's settings. Most moderators need only the first three. `values` are strings, as in form data. */
-export function BoardSettingsFields({
-  field,
-  values,
-}: {
-  field: FieldOf
-  values: Readonly<Record<string, string>>
-}): ReactNode {
+export function BoardSettingsFields({ field, values }: Props): ReactNode {
   const input = (name: string) => ({ ...field(name), defaultValue: values[name] })
   const box = (name: string): Omit<ComponentProps<typeof Checkbox>, 'label'> => {
     const { defaultValue: _, ...rest } = field(name)

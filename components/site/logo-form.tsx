@@ -13,17 +13,9 @@ import { paths } from '#lib/paths'
 
 const scope = 'logo'
 
-export function LogoForm({
-  version,
-  save,
-  remove,
-  open,
-}: {
-  version: number | null
-  save: FormAction
-  remove: FormAction
-  open: boolean
-}): ReactNode {
+type Props = { version: number | null; save: FormAction; remove: FormAction; open: boolean }
+
+export function LogoForm({ version, save, remove, open }: Props): ReactNode {
   const { failure, submit } = useForm(save)
   const logoUrl = version === null ? null : paths.logo(version)
   const seen = String(version ?? 0)

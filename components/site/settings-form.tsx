@@ -45,19 +45,16 @@ const policyTexts: Text[] = [
   { name: 'imprint', label: 'Imprint', hint: 'Name and postal address, if your country requires them.' },
 ]
 
-/** The form for the site’s settings, except the logo. Keeps its values after an error. */
-export function SettingsForm({
-  who,
-  action,
-  values,
-  zones,
-}: {
+type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   values: FormValues
   zones: readonly Suggestion[]
-}): ReactNode {
+}
+
+/** The form for the site’s settings, except the logo. Keeps its values after an error. */
+export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),

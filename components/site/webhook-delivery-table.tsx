@@ -13,15 +13,9 @@ const states = {
   failed: <Badge tone="no">Failed</Badge>,
 }
 
-export function WebhookDeliveryTable({
-  deliveries,
-  zone,
-  resend,
-}: {
-  deliveries: readonly DeliveryView[]
-  zone: string
-  resend: FormAction
-}): ReactNode {
+type Props = { deliveries: readonly DeliveryView[]; zone: string; resend: FormAction }
+
+export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): ReactNode {
   return (
     <Table
       caption="Latest messages"

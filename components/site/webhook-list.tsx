@@ -7,15 +7,9 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, kindLabel, shortUrl, type WebhookView } from '#lib/site/webhooks/view'
 
-export function WebhookList({
-  webhooks,
-  test,
-  remove,
-}: {
-  webhooks: readonly WebhookView[]
-  test: FormAction
-  remove: FormAction
-}): ReactNode {
+type Props = { webhooks: readonly WebhookView[]; test: FormAction; remove: FormAction }
+
+export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
   return (
     <ul className="border-line border-t">
       {webhooks.map(({ id, url, kinds, format, secret, stopped }) => (

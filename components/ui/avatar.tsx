@@ -27,18 +27,10 @@ export function Avatar({ name, size = 'medium' }: { name: string; size?: Size })
   )
 }
 
+type Props = { names: readonly string[]; total?: number; most?: number; size?: Size }
+
 /** A row of the first few avatars, then "+N" for the rest of `total`. Renders nothing if there are no names. */
-export function Avatars({
-  names,
-  total = names.length,
-  most = 5,
-  size = 'medium',
-}: {
-  names: readonly string[]
-  total?: number
-  most?: number
-  size?: Size
-}): ReactNode {
+export function Avatars({ names, total = names.length, most = 5, size = 'medium' }: Props): ReactNode {
   const shown = names.slice(0, most)
   if (shown.length === 0) return null
   return (

@@ -5,15 +5,9 @@ import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
 import { LinkProgress } from './nav-link.tsx'
 
-export function Chips({
-  label,
-  className,
-  children,
-}: {
-  label?: string
-  className?: string | undefined
-  children: ReactNode
-}): ReactNode {
+type ChipsProps = { label?: string; className?: string | undefined; children: ReactNode }
+
+export function Chips({ label, className, children }: ChipsProps): ReactNode {
   return (
     <ul aria-label={label} className={cx('flex flex-wrap gap-2', className)}>
       {children}
@@ -21,20 +15,16 @@ export function Chips({
   )
 }
 
-/** A small link for a tag, a filter or a sort order. A `removable` chip is an active filter; clicking it removes it. */
-export function Chip({
-  href,
-  current = false,
-  removable = false,
-  count,
-  children,
-}: {
+type ChipProps = {
   href: string
   current?: boolean
   removable?: boolean
   count?: number | undefined
   children: ReactNode
-}): ReactNode {
+}
+
+/** A small link for a tag, a filter or a sort order. A `removable` chip is an active filter; clicking it removes it. */
+export function Chip({ href, current = false, removable = false, count, children }: ChipProps): ReactNode {
   return (
     <li className="flex min-w-0">
       <Link

@@ -2,18 +2,10 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 
+type Props = { title: string; summary: string; open?: boolean; children: ReactNode }
+
 /** For rarely used fields. Opens when one of them is invalid or is the target of the URL's fragment. */
-export function CollapsibleFields({
-  title,
-  summary,
-  open = false,
-  children,
-}: {
-  title: string
-  summary: string
-  open?: boolean
-  children: ReactNode
-}): ReactNode {
+export function CollapsibleFields({ title, summary, open = false, children }: Props): ReactNode {
   const fold = useRef<HTMLDetailsElement>(null)
   useEffect(() => {
     const target = location.hash && document.getElementById(location.hash.slice(1))

@@ -7,15 +7,10 @@ import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
+type Props = ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }
+
 /** Submits its form after a confirmation in a modal dialog, which is a popover without JavaScript. */
-export function ConfirmButton({
-  question,
-  text,
-  yes,
-  no = 'Cancel',
-  children,
-  ...buttonStyle
-}: ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }): ReactNode {
+export function ConfirmButton({ question, text, yes, no = 'Cancel', children, ...buttonStyle }: Props): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
   const [submitter, leaving] = useNativeSubmitPending()

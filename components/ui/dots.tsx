@@ -38,17 +38,9 @@ export function CountDots({
   )
 }
 
-function CountBar({
-  filled,
-  total,
-  label,
-  className,
-}: {
-  filled: number
-  total: number
-  label: string
-  className: string | undefined
-}): ReactNode {
+type CountBarProps = { filled: number; total: number; label: string; className: string | undefined }
+
+function CountBar({ filled, total, label, className }: CountBarProps): ReactNode {
   const share = Math.min(100, Math.round((filled / total) * 1000) / 10)
   return (
     <span role="img" aria-label={label} className={cx('inline-flex max-w-full items-center gap-3', className)}>

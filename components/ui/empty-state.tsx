@@ -12,15 +12,9 @@ export function EmptyCup({ className }: { className?: string }): ReactNode {
   )
 }
 
-export function EmptyState({
-  children,
-  action,
-  className,
-}: {
-  children: ReactNode
-  action?: ReactNode
-  className?: string
-}): ReactNode {
+type Props = { children: ReactNode; action?: ReactNode; className?: string }
+
+export function EmptyState({ children, action, className }: Props): ReactNode {
   return (
     <div className={cx('grid justify-items-center gap-5 px-4 py-10 text-center', className)}>
       <EmptyCup className="w-24" />

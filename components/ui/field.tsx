@@ -54,11 +54,10 @@ function HintAndErrors({ id, hint, errors }: { id: string } & Pick<FieldProps, '
   )
 }
 
+type Props = FieldProps & { children: (control: ControlProps) => ReactNode }
+
 /** Wraps any form control with its label, hint and errors. `children` gets the id and ARIA props for the control. */
-export function Field({
-  children,
-  ...field
-}: FieldProps & { children: (control: ControlProps) => ReactNode }): ReactNode {
+export function Field({ children, ...field }: Props): ReactNode {
   const control = controlProps(field)
   return (
     <div className="field">

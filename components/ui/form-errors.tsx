@@ -2,13 +2,9 @@ import type { ReactNode } from 'react'
 import { fieldId } from './field.tsx'
 import { Notice } from './notice.tsx'
 
-export function FormErrors({
-  failure,
-  scope,
-}: {
-  failure: { message: string; fields?: Record<string, string[]> } | null | undefined
-  scope?: string
-}): ReactNode {
+type Props = { failure: { message: string; fields?: Record<string, string[]> } | null | undefined; scope?: string }
+
+export function FormErrors({ failure, scope }: Props): ReactNode {
   if (!failure) return null
   const fields = Object.entries(failure.fields ?? {}).filter(([, messages]) => messages.length > 0)
   // If the message is already listed for a field, use a generic title instead of repeating it.

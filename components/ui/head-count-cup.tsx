@@ -2,18 +2,10 @@ import type { ReactNode } from 'react'
 import { DotRing } from './dot-ring.tsx'
 import { maxDots } from './dots.tsx'
 
+type Props = { total: number; filled: number; label: string; className?: string }
+
 /** A coffee cup with one dot per person around it. `label` is for screen readers. Never use it as decoration. */
-export function HeadCountCup({
-  total,
-  filled,
-  label,
-  className,
-}: {
-  total: number
-  filled: number
-  label: string
-  className?: string
-}): ReactNode {
+export function HeadCountCup({ total, filled, label, className }: Props): ReactNode {
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={label} className={className}>
       <DotRing total={total} filled={filled} />

@@ -1,13 +1,9 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-export function LabeledDetailsList({
-  items,
-  className,
-}: {
-  items: readonly { label: string; value: ReactNode }[]
-  className?: string
-}): ReactNode {
+type Props = { items: readonly { label: string; value: ReactNode }[]; className?: string }
+
+export function LabeledDetailsList({ items, className }: Props): ReactNode {
   return (
     <dl className={cx('facts', className)}>
       {items.map(({ label, value }) => (

@@ -5,15 +5,7 @@ import Link from 'next/link'
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import { LinkProgress } from './nav-link.tsx'
 
-/** A menu of links and one action, below its anchor. The parent opens and closes it, and loads it on demand. */
-export default function LinkMenu({
-  anchor,
-  open,
-  onOpenChange,
-  links,
-  last,
-  label,
-}: {
+type Props = {
   anchor: RefObject<HTMLElement | null>
   open: boolean
   onOpenChange: (open: boolean) => void
@@ -21,7 +13,10 @@ export default function LinkMenu({
   /** An action below the links. */
   last: { label: string; act: () => void }
   label: string
-}): ReactNode {
+}
+
+/** A menu of links and one action, below its anchor. The parent opens and closes it, and loads it on demand. */
+export default function LinkMenu({ anchor, open, onOpenChange, links, last, label }: Props): ReactNode {
   const popup = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (!open) return

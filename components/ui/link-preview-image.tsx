@@ -218,17 +218,9 @@ function SeatDots({ total, filled, rim }: { total: number; filled: number; rim: 
 const dataUrl = (type: string, content: Uint8Array | string) =>
   `data:${type};base64,${Buffer.from(content).toString('base64')}`
 
-function ContainedImage({
-  image,
-  width,
-  height,
-  style,
-}: {
-  image: Image
-  width: number
-  height: number
-  style: CSSProperties
-}): ReactNode {
+type ContainedImageProps = { image: Image; width: number; height: number; style: CSSProperties }
+
+function ContainedImage({ image, width, height, style }: ContainedImageProps): ReactNode {
   const scale = Math.min(width / image.width, height / image.height)
   return (
     // biome-ignore lint/performance/noImgElement: this is drawn into a picture
@@ -249,15 +241,9 @@ const headingStyle: CSSProperties = {
   lineHeight: 1.04,
 }
 
-function LineClampedText({
-  lines,
-  style,
-  children,
-}: {
-  lines: number
-  style: CSSProperties
-  children: ReactNode
-}): ReactNode {
+type LineClampedTextProps = { lines: number; style: CSSProperties; children: ReactNode }
+
+function LineClampedText({ lines, style, children }: LineClampedTextProps): ReactNode {
   return <div style={{ display: 'block', lineClamp: lines, wordBreak: 'break-word', ...style }}>{children}</div>
 }
 

@@ -16,18 +16,10 @@ export function useDeviceZone(): string | null {
   )
 }
 
+type Props = { start: string; end: string; zone: string; children: ReactNode }
+
 /** The device's time zone is unknown on the server and without JavaScript, so `children` are shown instead. */
-export function LocalTime({
-  start,
-  end,
-  zone,
-  children,
-}: {
-  start: string
-  end: string
-  zone: string
-  children: ReactNode
-}): ReactNode {
+export function LocalTime({ start, end, zone, children }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()
   if (reader === null) return children

@@ -55,22 +55,19 @@ export function topHeadingLevel(tree: Root): number {
   return levels.length > 0 ? Math.min(...levels) : 1
 }
 
-/**
- * Renders a tree sanitized by lib/markdown as React elements, so that user text is never inserted as HTML (rule 11).
- * `shift` is the number of levels by which headings are lowered. Links to other sites get `nofollow` and `noopener`.
- */
-export function Markdown({
-  tree,
-  shift = 1,
-  className,
-  components,
-}: {
+type Props = {
   tree: Root
   shift?: number
   className?: string
   /** Components that replace the default rendering of individual HTML tags. */
   components?: Components
-}): ReactNode {
+}
+
+/**
+ * Renders a tree sanitized by lib/markdown as React elements, so that user text is never inserted as HTML (rule 11).
+ * `shift` is the number of levels by which headings are lowered. Links to other sites get `nofollow` and `noopener`.
+ */
+export function Markdown({ tree, shift = 1, className, components }: Props): ReactNode {
   const content = toJsxRuntime(tree, {
     Fragment,
     jsx,

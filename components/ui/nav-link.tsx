@@ -20,18 +20,10 @@ function closeMenu(event: MouseEvent<HTMLAnchorElement>): void {
   event.currentTarget.closest('details')?.removeAttribute('open')
 }
 
+type Props = { href: string; current?: boolean; className?: string; children: ReactNode }
+
 /** A menu link. It marks the current page, shows progress and closes its menu. `current` overrides the URL check. */
-export function NavLink({
-  href,
-  current,
-  className,
-  children,
-}: {
-  href: string
-  current?: boolean
-  className?: string
-  children: ReactNode
-}): ReactNode {
+export function NavLink({ href, current, className, children }: Props): ReactNode {
   const path = usePathname() ?? ''
   const here = current === undefined || path === href ? ariaCurrentOf(path, href) : current || undefined
   const classes = className ? `nav-link ${className}` : 'nav-link'

@@ -5,25 +5,20 @@ import { Icon } from './icon.tsx'
 
 const icons = { info: Info, success: CircleCheck, warning: TriangleAlert, error: CircleX }
 
-/**
- * A message box that says what happened and what to do next. Screen readers announce errors at once and other tones
- * politely. `silent` is for messages that are announced elsewhere. `first` focuses the notice when the page loads.
- */
-export function Notice({
-  tone = 'info',
-  title,
-  silent = false,
-  first = false,
-  children,
-  className,
-}: {
+type Props = {
   tone?: keyof typeof icons
   title?: ReactNode
   silent?: boolean
   first?: boolean
   children?: ReactNode
   className?: string
-}): ReactNode {
+}
+
+/**
+ * A message box that says what happened and what to do next. Screen readers announce errors at once and other tones
+ * politely. `silent` is for messages that are announced elsewhere. `first` focuses the notice when the page loads.
+ */
+export function Notice({ tone = 'info', title, silent = false, first = false, children, className }: Props): ReactNode {
   return (
     <div
       {...(first && { tabIndex: -1, autoFocus: true })}

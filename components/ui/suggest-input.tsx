@@ -29,17 +29,14 @@ export function matchesSuggestion(option: Suggestion, typed: string): boolean {
   )
 }
 
-/** A text field with suggestions. Without JavaScript, it uses the browser's datalist. */
-export function SuggestInput({
-  options,
-  defaultValue,
-  required,
-  ...field
-}: FieldProps & {
+type Props = FieldProps & {
   options: readonly Suggestion[]
   defaultValue?: string | undefined
   required?: boolean
-}): ReactNode {
+}
+
+/** A text field with suggestions. Without JavaScript, it uses the browser's datalist. */
+export function SuggestInput({ options, defaultValue, required, ...field }: Props): ReactNode {
   const [typed, setTyped] = useState('')
   const hydrated = useHydrated()
   return (

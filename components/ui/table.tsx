@@ -5,15 +5,7 @@ import { cx } from './cx.ts'
 export type Column = { label: string; end?: boolean; hideLabel?: boolean; className?: string }
 export type Row = { key: string; cells: readonly ReactNode[] }
 
-/** On phones, each row becomes a card headed by its first cell. `hideLabel` keeps a label only for screen readers. */
-export function Table({
-  caption,
-  showCaption = false,
-  middle = false,
-  columns,
-  rows,
-  empty,
-}: {
+type Props = {
   caption: string
   showCaption?: boolean
   /** Centers cells vertically, for rows that start with a picture. */
@@ -21,7 +13,10 @@ export function Table({
   columns: readonly Column[]
   rows: readonly Row[]
   empty?: ReactNode
-}): ReactNode {
+}
+
+/** On phones, each row becomes a card headed by its first cell. `hideLabel` keeps a label only for screen readers. */
+export function Table({ caption, showCaption = false, middle = false, columns, rows, empty }: Props): ReactNode {
   if (rows.length === 0 && empty) return empty
   return (
     <table className={cx('table', middle && 'table-middle')}>

@@ -73,19 +73,9 @@ function labelFontSize(label: string): number {
   return label.length > 5 ? 20 : label.length > 4 ? 26 : 32
 }
 
-function CoffeeArc({
-  left,
-  shouldAnimate,
-  r,
-  width,
-  className,
-}: {
-  left: number
-  shouldAnimate: boolean
-  r: number
-  width: number
-  className: string
-}): ReactNode {
+type CoffeeArcProps = { left: number; shouldAnimate: boolean; r: number; width: number; className: string }
+
+function CoffeeArc({ left, shouldAnimate, r, width, className }: CoffeeArcProps): ReactNode {
   if (left === 0) return null
   return (
     <circle

@@ -3,14 +3,10 @@
 import { Tooltip } from '@base-ui/react/tooltip'
 import { type ReactNode, useEffect } from 'react'
 
+type Props = { anchor: HTMLElement | null; onClose: () => void }
+
 /** A tooltip next to `anchor`, hidden while that is null. Escape closes it. Loaded on demand. */
-export default function TooltipPopup({
-  anchor,
-  onClose,
-}: {
-  anchor: HTMLElement | null
-  onClose: () => void
-}): ReactNode {
+export default function TooltipPopup({ anchor, onClose }: Props): ReactNode {
   useEffect(() => {
     if (!anchor) return
     const closeOnEscape = (event: KeyboardEvent): void => {

@@ -82,23 +82,15 @@ function deleteDraftIfDiscarded(key: string): void {
   storeTabDraft(`${key} discarded`, at)
 }
 
+type Props = { who: string; name: string; answer: unknown; autosave?: Autosave }
+
 /**
  * Stores the enclosing form's unsaved changes in this tab until they are saved or discarded. They survive navigation,
  * reloads, errors and submits of the page's other forms.
  * @param who - the id of the signed-in user; no one else gets the draft
  * @param answer - the state of the form's action, which changes with each response that is not a successful save
  */
-export function UnsavedDraft({
-  who,
-  name,
-  answer,
-  autosave,
-}: {
-  who: string
-  name: string
-  answer: unknown
-  autosave?: Autosave
-}): ReactNode {
+export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode {
   const place = useRef<HTMLDivElement>(null)
   const [restored, setRestored] = useState(false)
   // The base version of the restored changes. It is in a ref, because React resets hidden fields on each render.

@@ -78,16 +78,10 @@ export function ClosingRound(): ReactNode {
   )
 }
 
+type TakeawayProps = { takeaway: TakeawayView; own: boolean; children: ReactNode }
+
 /** One takeaway as a sticky note. `children` are extra buttons, shown only on the viewer's own takeaway. */
-function Takeaway({
-  takeaway: { id, text, authorId, hidden },
-  own,
-  children,
-}: {
-  takeaway: TakeawayView
-  own: boolean
-  children: ReactNode
-}): ReactNode {
+function Takeaway({ takeaway: { id, text, authorId, hidden }, own, children }: TakeawayProps): ReactNode {
   const author = useBoard(({ index }) => index.people.get(authorId ?? ''))
   const place = `line ${id}`
   return (

@@ -39,16 +39,10 @@ const titles = {
 /** Dialogs without a form to submit. They get a Close button. */
 const dialogsWithoutForm: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
 
+type Props = { dialog: DialogKind; onClose: () => void; liveRegionRef: Ref<HTMLDivElement> }
+
 /** `liveRegionRef` gets an element for screen reader announcements, because the page behind the dialog is inert. */
-export function BoardDialog({
-  dialog,
-  onClose,
-  liveRegionRef,
-}: {
-  dialog: DialogKind
-  onClose: () => void
-  liveRegionRef: Ref<HTMLDivElement>
-}): ReactNode {
+export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const titleId = useId()
   const heading = useRef<HTMLHeadingElement>(null)

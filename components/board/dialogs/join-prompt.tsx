@@ -6,18 +6,10 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { Button } from '#components/ui/button.tsx'
 
+type Props = { slug: string; idea: string; voting: boolean; close: () => void }
+
 /** Asks a visitor who tried to take part to join first. The command that they tried is sent once they have joined. */
-export function JoinPrompt({
-  slug,
-  idea,
-  voting,
-  close,
-}: {
-  slug: string
-  idea: string
-  voting: boolean
-  close: () => void
-}): ReactNode {
+export function JoinPrompt({ slug, idea, voting, close }: Props): ReactNode {
   const joined = useBoard(({ me }) => me !== null)
   useEffect(() => {
     if (joined) close()

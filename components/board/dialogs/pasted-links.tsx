@@ -7,14 +7,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { UrlFromNote } from '#lib/board/queries-links'
 import { paths } from '#lib/paths'
 
+type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }
+
 /** A table of the URLs that people put into notes on boards. Organizers can add each to the library or dismiss it. */
-export function PastedLinks({
-  addresses,
-  decline,
-}: {
-  addresses: readonly UrlFromNote[]
-  decline: FormAction
-}): ReactNode {
+export function PastedLinks({ addresses, decline }: Props): ReactNode {
   return (
     <Table
       caption="Links from boards"

@@ -52,13 +52,9 @@ function PersonRow({ person }: { person: PersonView }): ReactNode {
   )
 }
 
-function PersonActions({
-  person: { id, name, guest, moderates },
-  mine,
-}: {
-  person: PersonView
-  mine: boolean
-}): ReactNode {
+type PersonActionsProps = { person: PersonView; mine: boolean }
+
+function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonActionsProps): ReactNode {
   const may = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
   const keepsContent = useBoard(({ view }) => view.settings.chathamHouse)
   const openDialog = useDialog()

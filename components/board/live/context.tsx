@@ -16,19 +16,16 @@ import type { BoardState } from './store.ts'
 
 const BoardContext = createContext<BoardLive | null>(null)
 
-export function BoardProvider({
-  first,
-  serve,
-  table,
-  children,
-}: {
+type Props = {
   first: InitialBoardState
   /** Creates a backend to use instead of the site's API. Only the practice board passes one. */
   serve?: (() => BoardServer) | undefined
   /** For the wall (projector view): the number of the table to show while the room is split into tables. */
   table?: number | undefined
   children: ReactNode
-}): ReactNode {
+}
+
+export function BoardProvider({ first, serve, table, children }: Props): ReactNode {
   const [live] = useState(() => createBoardLive(first, serve?.(), table))
   useEffect(() => live.start(), [live])
   return <BoardContext value={live}>{children}</BoardContext>

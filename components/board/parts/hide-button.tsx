@@ -5,21 +5,17 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
 import { CommandButton } from './command-button.tsx'
 
-/** A moderator's button that hides a topic, note or name from participants, or restores it. */
-export function HideButton({
-  what,
-  targetId,
-  hidden,
-  name,
-  place,
-}: {
+type Props = {
   what: Hideable
   targetId: Id
   hidden: boolean
   /** The title, text or name of what is hidden, used in the button's accessible label. */
   name: string
   place: string
-}): ReactNode {
+}
+
+/** A moderator's button that hides a topic, note or name from participants, or restores it. */
+export function HideButton({ what, targetId, hidden, name, place }: Props): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   if (!moderator) return null
   const word = hidden ? 'Restore' : 'Hide'

@@ -40,16 +40,10 @@ export function PhaseProgress(): ReactNode {
 
 const asTimebox = ({ endsAt }: PhaseClock) => ({ id: '', number: 1, lengthMs: 0, endsAt, leftMs: null })
 
+type VotingProgressCupProps = { people: number; done: number; className: string }
+
 /** The coffee cup graphic without a timer. It has one dot per person, which is filled once they're done voting. */
-export function VotingProgressCup({
-  people,
-  done,
-  className,
-}: {
-  people: number
-  done: number
-  className: string
-}): ReactNode {
+export function VotingProgressCup({ people, done, className }: VotingProgressCupProps): ReactNode {
   return (
     <TimerCup
       className={className}
@@ -62,18 +56,10 @@ export function VotingProgressCup({
   )
 }
 
+type PhaseTimerCupProps = { clock: PhaseClock; people: number; done: number; className: string }
+
 /** The timer for proposing or voting, drawn as a coffee cup. Callers must pass the timer's id as the React `key`. */
-export function PhaseTimerCup({
-  clock,
-  people,
-  done,
-  className,
-}: {
-  clock: PhaseClock
-  people: number
-  done: number
-  className: string
-}): ReactNode {
+export function PhaseTimerCup({ clock, people, done, className }: PhaseTimerCupProps): ReactNode {
   const seconds = useSecondsLeft(asTimebox(clock))
   usePhaseTimerAnnouncements(clock, seconds)
   return (

@@ -4,16 +4,10 @@ import type { ReactNode } from 'react'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import type { Id } from '#lib/board/model/state'
 
+type Props = { actId: Id; text: string; variant: 'secondary' | 'quiet' }
+
 /** Undoes the moderator log entry that `text` describes. The caller must render `<RefusalMessage place="undo" />`. */
-export function UndoButton({
-  actId,
-  text,
-  variant,
-}: {
-  actId: Id
-  text: string
-  variant: 'secondary' | 'quiet'
-}): ReactNode {
+export function UndoButton({ actId, text, variant }: Props): ReactNode {
   return (
     <CommandButton
       size="small"

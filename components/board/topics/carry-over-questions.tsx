@@ -90,19 +90,16 @@ export function CarryOverQuestions({
   )
 }
 
-function CarryOverAnswerForm({
-  token,
-  children,
-  action,
-  ...values
-}: {
+type CarryOverAnswerFormProps = {
   token: string
   action: 'bring' | 'let-go'
   boardId: string
   topicId: string
   id?: string | undefined
   children: ReactNode
-}): ReactNode {
+}
+
+function CarryOverAnswerForm({ token, children, action, ...values }: CarryOverAnswerFormProps): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)}>
       <input type="hidden" name="action" value={action} />

@@ -24,14 +24,10 @@ export function useEarlierTopics(): EarlierTopicsValue {
 /** The maximum random delay before fetching, so that not all clients send their request at once. */
 const jitterMs = 2_000
 
+type Props = { first?: Earlier | undefined; children: ReactNode }
+
 /** Refetches on `reload`, for a carried-over topic of unknown origin, and when the right to see authors changes. */
-export function EarlierTopicsProvider({
-  first = noEarlierTopics,
-  children,
-}: {
-  first?: Earlier | undefined
-  children: ReactNode
-}): ReactNode {
+export function EarlierTopicsProvider({ first = noEarlierTopics, children }: Props): ReactNode {
   const { boardId, practice } = useBoardLive()
   const [earlier, setEarlier] = useState(first)
   const maySeeNames = useBoard(({ joined, me, view }) => joined && (me?.moderator === true || !authorsAreHidden(view)))

@@ -13,21 +13,17 @@ import { FrequentTopics } from './frequent-topics.tsx'
 import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
 
-/** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */
-export function TopicForm({
-  scope,
-  topicId,
-  idea = '',
-  onDone,
-  onCancel,
-}: {
+type Props = {
   scope: string
   topicId?: Id
   /** The prefilled title, when the user came through a link in the library. */
   idea?: string
   onDone?: () => void
   onCancel?: () => void
-}): ReactNode {
+}
+
+/** Proposes a topic, or edits one. `scope` keeps ids unique if a page has two of these forms. Drafts survive a reload. */
+export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props): ReactNode {
   const live = useBoardLive()
   const { boardId, store } = live
   const topic = useBoard((state) => (topicId ? state.index.topics.get(topicId) : undefined))

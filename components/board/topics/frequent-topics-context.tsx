@@ -4,13 +4,9 @@ import { createContext, type ReactNode, use } from 'react'
 
 const FrequentContext = createContext<readonly string[]>([])
 
-export function FrequentTopicsProvider({
-  frequent,
-  children,
-}: {
-  frequent: readonly string[]
-  children: ReactNode
-}): ReactNode {
+type Props = { frequent: readonly string[]; children: ReactNode }
+
+export function FrequentTopicsProvider({ frequent, children }: Props): ReactNode {
   return <FrequentContext value={frequent}>{children}</FrequentContext>
 }
 

@@ -19,18 +19,10 @@ import { RemoveLineButton } from './remove-line.tsx'
 
 const noLines: readonly LineView[] = []
 
+type Props = { topicId: Id; title: string; bare?: boolean; latestFirst?: boolean }
+
 /** The notes of a topic, and the form to add one. `bare` leaves out the form. */
-export function TopicLines({
-  topicId,
-  title,
-  bare = false,
-  latestFirst = false,
-}: {
-  topicId: Id
-  title: string
-  bare?: boolean
-  latestFirst?: boolean
-}): ReactNode {
+export function TopicLines({ topicId, title, bare = false, latestFirst = false }: Props): ReactNode {
   const lines = useBoard((state) => state.index.linesOf.get(topicId) ?? noLines)
   const mayWrite = useBoard(
     ({ me, view }) => me !== null && !me.removed && view.stage !== 'closed' && !view.notesWithheld,

@@ -21,15 +21,7 @@ const initialTopicCount = 18
 /** Lists with at least this many topics use `content-visibility`, so that the browser skips off-screen cards. */
 const longListLength = 60
 
-export function TopicList({
-  status,
-  title,
-  aside,
-  empty,
-  grid = false,
-  line,
-  children,
-}: {
+type Props = {
   status: TopicStatus
   title: string
   aside?: ReactNode
@@ -39,7 +31,9 @@ export function TopicList({
   line?: { below: number; item: ReactNode } | undefined
   /** Content to show below the topics. */
   children?: ReactNode
-}): ReactNode {
+}
+
+export function TopicList({ status, title, aside, empty, grid = false, line, children }: Props): ReactNode {
   const list = useRef<HTMLUListElement>(null)
   const all = useBoard(
     ({ view }) => view.topics.filter((topic) => topic.status === status && isListed(topic, view)).map(({ id }) => id),

@@ -10,17 +10,15 @@ import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 
-/** Lists the topics that were merged into this one, and any votes that the viewer got back because of that. */
-export function MergedTopics({
-  intoId,
-  merged,
-  whole = false,
-}: {
+type Props = {
   intoId: Id
   merged: NonNullable<TopicView['merged']>
   /** If true, shows the details expanded and no Unmerge button. Used for the topic under discussion. */
   whole?: boolean
-}): ReactNode {
+}
+
+/** Lists the topics that were merged into this one, and any votes that the viewer got back because of that. */
+export function MergedTopics({ intoId, merged, whole = false }: Props): ReactNode {
   const moderator = useBoard(({ me, view }) => !whole && me?.moderator === true && view.stage !== 'closed')
   const words = useBoard(returnedVoteTextsOf, hasSameJson)
   return (

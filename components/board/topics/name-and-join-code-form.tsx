@@ -12,20 +12,16 @@ const noSubscription = () => () => undefined
 type Field = 'name' | 'code'
 const joinCodeRefusals = new Set(['code-needed', 'wrong-code'])
 
-export function NameAndJoinCodeForm({
-  scope,
-  signIn,
-  lead,
-  asksName = false,
-  asksCode = false,
-}: {
+type Props = {
   scope: string
   signIn: string
   /** The opening sentence, which says what will happen after joining. */
   lead: string
   asksName?: boolean
   asksCode?: boolean
-}): ReactNode {
+}
+
+export function NameAndJoinCodeForm({ scope, signIn, lead, asksName = false, asksCode = false }: Props): ReactNode {
   const { join, store } = useBoardLive()
   const form = useRef<HTMLFormElement>(null)
   const [busy, setBusy] = useState(false)

@@ -31,13 +31,9 @@ export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
   )
 }
 
-export function RemoveTopicButton({
-  topic: { id: topicId, title },
-  mine,
-}: {
-  topic: TopicView
-  mine: boolean
-}): ReactNode {
+type Props = { topic: TopicView; mine: boolean }
+
+export function RemoveTopicButton({ topic: { id: topicId, title }, mine }: Props): ReactNode {
   const openDialog = useDialog()
   const word = mine ? 'Withdraw' : 'Remove'
   return (

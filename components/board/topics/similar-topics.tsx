@@ -12,19 +12,17 @@ import type { SimilarTopics as Found } from '#lib/notes/schema-similar'
 type SimilarOnBoard = Found['here'][number]
 type Callbacks = { onVoted: () => void; onLeave: (() => void) | undefined }
 
-/** From this board, the notes and the library. It is below the form's buttons, so they don't move when it appears. */
-export function SimilarTopics({
-  id,
-  found: { here, earlier },
-  ...callbacks
-}: {
+type SimilarTopicsProps = {
   id: string
   found: Found
   /** Called when the user votes for a similar topic instead of proposing their own. */
   onVoted: () => void
   /** Closes the dialog that the form is in, if any. */
   onLeave: (() => void) | undefined
-}): ReactNode {
+}
+
+/** From this board, the notes and the library. It is below the form's buttons, so they don't move when it appears. */
+export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: SimilarTopicsProps): ReactNode {
   if (here.length + earlier.length === 0) return null
   return (
     <section id={id} tabIndex={-1} aria-label="Similar topics" className="similar">
@@ -71,11 +69,9 @@ function discussedInText(day: string | null): string {
   return `We talked about this${day === null ? '' : ` in ${formatMonth(new Date(day), 'UTC')}`}`
 }
 
-function SimilarTopicItem({
-  topic: { topicId, title },
-  onVoted,
-  onLeave,
-}: { topic: SimilarOnBoard } & Callbacks): ReactNode {
+type SimilarTopicItemProps = { topic: SimilarOnBoard } & Callbacks
+
+function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: SimilarTopicItemProps): ReactNode {
   const live = useBoardLive()
   const known = useBoard((state) => state.index.topics.get(topicId)?.title)
   const mayVote = useBoard((state) => mayVoteFor(state, topicId))

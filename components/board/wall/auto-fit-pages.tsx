@@ -7,16 +7,10 @@ import { findBestTextSize } from './text-size.ts'
 /** How long each page shows, in ms. */
 const pageMs = 12_000
 
+type Props = { heading?: ReactNode; className?: string; children: ReactNode }
+
 /** Shrinks text from `--largest` to `--smallest`, then rotates pages, which all stay in the DOM for screen readers. */
-export function AutoFitPages({
-  heading,
-  className,
-  children,
-}: {
-  heading?: ReactNode
-  className?: string
-  children: ReactNode
-}): ReactNode {
+export function AutoFitPages({ heading, className, children }: Props): ReactNode {
   const flow = useRef<HTMLDivElement>(null)
   const [pages, setPages] = useState(1)
   const [page, setPage] = useState(0)

@@ -23,19 +23,16 @@ import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 /** The list shows at most this many guests. The search field finds the others. */
 const maxShownGuests = 200
 
-/** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
-export function CheckInList({
-  eventId,
-  guests,
-  opens,
-  isOrganizer,
-}: {
+type CheckInListProps = {
   eventId: string
   guests: readonly CheckInGuest[]
   /** The time from which hosts can add walk-in guests. Null for a canceled event or a draft. */
   opens: WalkInStart | null
   isOrganizer: boolean
-}): ReactNode {
+}
+
+/** The guest list for check-in. A check-in shows at once, and its request is retried until it is saved. */
+export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInListProps): ReactNode {
   const { shown, waiting, signedOut, refused, setCheckedIn: tick, add } = useCheckIns(eventId, guests)
   const [typed, setTyped] = useState('')
   const found = searchCheckInList(shown, typed)
@@ -104,15 +101,9 @@ export function CheckInList({
   )
 }
 
-function CheckInButton({
-  guest,
-  isOrganizer,
-  onClick,
-}: {
-  guest: CheckInGuest
-  isOrganizer: boolean
-  onClick: () => void
-}): ReactNode {
+type CheckInButtonProps = { guest: CheckInGuest; isOrganizer: boolean; onClick: () => void }
+
+function CheckInButton({ guest, isOrganizer, onClick }: CheckInButtonProps): ReactNode {
   const label = checkInButtonLabel(guest, isOrganizer)
   if (!label) return isOrganizer ? null : <span className="shrink-0 text-fine text-muted">Ask an organizer</span>
   return (

@@ -20,18 +20,10 @@ const rsvpStateTexts: Record<RsvpState, string> = {
   blocked: 'An organizer blocked them.',
 }
 
+type Props = { action: FormAction; eventId: string; guest: CheckInGuest | null; isOrganizer: boolean }
+
 /** The guest whose QR code was scanned, with a check-in button. `guest` is null if the code is for another event. */
-export function ScannedGuest({
-  action,
-  eventId,
-  guest,
-  isOrganizer,
-}: {
-  action: FormAction
-  eventId: string
-  guest: CheckInGuest | null
-  isOrganizer: boolean
-}): ReactNode {
+export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): ReactNode {
   if (!guest)
     return (
       <Notice tone="warning" title="This code is not for this event." className="mb-8">

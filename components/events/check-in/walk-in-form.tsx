@@ -10,20 +10,17 @@ import type { WalkInInput } from '#lib/events/check-in/view'
  */
 export type WalkInStart = { at: string; now: boolean }
 
-/** Adds someone who came without an RSVP. */
-export function WalkInForm({
-  opens,
-  missing,
-  add,
-  undo,
-}: {
+type Props = {
   opens: WalkInStart
   /** The name that the host searched for without a match. It prefills the form. */
   missing: string
   /** Adds the guest, and returns the id to pass to `undo`. */
   add: (who: Omit<WalkInInput, 'id'>) => string
   undo: (id: string) => void
-}): ReactNode {
+}
+
+/** Adds someone who came without an RSVP. */
+export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
   const isOpen = useCanAddWalkIns(opens)
   const [typed, setTyped] = useState<string | null>(null)
   const [unfolded, unfold] = useState(false)

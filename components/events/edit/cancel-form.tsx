@@ -12,19 +12,16 @@ import type { Confirmation } from '#lib/events/changes/view'
 import { paths } from '#lib/paths'
 import { ConfirmChange } from './confirm-change.tsx'
 
-/** Asks for a reason and says who will get an email, before the event is canceled. */
-export function CancelForm({
-  who,
-  action,
-  eventId,
-  confirmation,
-}: {
+type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
   eventId: string
   confirmation: Confirmation
-}): ReactNode {
+}
+
+/** Asks for a reason and says who will get an email, before the event is canceled. */
+export function CancelForm({ who, action, eventId, confirmation }: Props): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'cancel' })
   return (
     <form action={submit} className="grid gap-6">

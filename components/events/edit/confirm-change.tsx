@@ -93,17 +93,10 @@ export function ConfirmChange({
   )
 }
 
+type SendEmailCheckboxProps = { values: FormValues; scope: string; name: string; label: string; hint: string }
+
 /** A checkbox that is checked unless the organizer unchecked it before the last submit. */
-function SendEmailCheckbox({
-  values,
-  ...box
-}: {
-  values: FormValues
-  scope: string
-  name: string
-  label: string
-  hint: string
-}): ReactNode {
+function SendEmailCheckbox({ values, ...box }: SendEmailCheckboxProps): ReactNode {
   return (
     <>
       {/* Browsers send nothing for an unchecked box, so this sends "no". If both are sent, the last value wins. */}
@@ -132,20 +125,14 @@ function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): R
   )
 }
 
+type PreviewBeforeSaveProps = { title: string; seen: string; children: ReactNode }
+
 /**
  * Shows what a form will do before it saves. Takes the focus, since the user may have pressed Enter in a field far up
  * the page.
  * @param seen - identifies the preview. The action saves only if the form sends this back and it is still current.
  */
-export function PreviewBeforeSave({
-  title,
-  seen,
-  children,
-}: {
-  title: string
-  seen: string
-  children: ReactNode
-}): ReactNode {
+export function PreviewBeforeSave({ title, seen, children }: PreviewBeforeSaveProps): ReactNode {
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (seen) box.current?.focus()

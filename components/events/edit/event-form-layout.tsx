@@ -19,14 +19,7 @@ const hiddenFieldNames =
     ' ',
   )
 
-export function EventFormLayout({
-  fields,
-  extras,
-  draft,
-  when,
-  options,
-  children,
-}: {
+type Props = {
   fields: EventFormFields
   extras: SavedCoverAndVenue
   /** The key of the unsaved draft: the signed-in person's id, and a name for this form. */
@@ -35,7 +28,9 @@ export function EventFormLayout({
   /** Renders more collapsible sections. `children` renders the end of the form. Both get the current field values. */
   options: (live: FormValues) => ReactNode
   children: (live: FormValues) => ReactNode
-}): ReactNode {
+}
+
+export function EventFormLayout({ fields, extras, draft, when, options, children }: Props): ReactNode {
   const { state, submit, field, typed } = fields
   const [live, setLive] = useState(typed)
   return (

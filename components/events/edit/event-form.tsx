@@ -25,17 +25,7 @@ import { EventTimeFields } from './event-time-fields.tsx'
 import { withSubmittedValues } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
-/** The form to create an event, optionally repeating, or to edit one. Keeps its values after an error. */
-export function EventForm({
-  who,
-  action,
-  values,
-  extras,
-  seriesId = null,
-  zones,
-  button,
-  hint,
-}: {
+type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: SeriesAction
@@ -47,7 +37,10 @@ export function EventForm({
   button: string
   /** The text beside the button, which says what saving does. */
   hint: string
-}): ReactNode {
+}
+
+/** The form to create an event, optionally repeating, or to edit one. Keeps its values after an error. */
+export function EventForm({ who, action, values, extras, seriesId = null, zones, button, hint }: Props): ReactNode {
   const fields = useForm(action, {
     scope,
     initial: { ...initialFormState, plan: null },

@@ -17,16 +17,10 @@ function joinSummaryParts(parts: readonly (string | false | undefined)[], none =
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
 
+type Props = { fields: EventFormFields; live: FormValues; photo: PictureView | null }
+
 /** The form must have the class `group/event`. `live` has its current values, for the sections' summaries. */
-export function EventOptions({
-  fields,
-  live,
-  photo,
-}: {
-  fields: EventFormFields
-  live: FormValues
-  photo: PictureView | null
-}): ReactNode {
+export function EventOptions({ fields, live, photo }: Props): ReactNode {
   const { field, typed, hasError } = fields
   const deadline = live.rsvpHours ?? 'end'
   const questions = questionSlots.filter((slot) => live[`questionText${slot}`]?.trim()).length

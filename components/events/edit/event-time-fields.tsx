@@ -3,18 +3,15 @@ import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 
-/** Fields for date, times and time zone. Changing the zone keeps the local times. A past event needs no time. */
-export function EventTimeFields({
-  field,
-  zones,
-  isNew = false,
-  ofSeries = false,
-}: {
+type Props = {
   field: (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue: string | undefined }
   zones: readonly Suggestion[]
   isNew?: boolean
   ofSeries?: boolean
-}): ReactNode {
+}
+
+/** Fields for date, times and time zone. Changing the zone keeps the local times. A past event needs no time. */
+export function EventTimeFields({ field, zones, isNew = false, ofSeries = false }: Props): ReactNode {
   const [date, startTime, endTime] = [field(ofSeries ? 'from' : 'date'), field('startTime'), field('endTime')]
   const [typed, setTyped] = useState({
     date: date.defaultValue ?? '',

@@ -7,21 +7,17 @@ import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
 import type { EventFormFields } from './form-fields.ts'
 
-/** Fields to upload or remove a cover or a place's photo. The alt text field appears once there is a picture. */
-export function PictureFields({
-  fields: { field, typed },
-  name,
-  label,
-  saved,
-  children,
-}: {
+type Props = {
   fields: EventFormFields
   name: 'cover' | 'photo'
   label: string
   saved: PictureView | null
   /** Shown while there is no picture. */
   children?: ReactNode
-}): ReactNode {
+}
+
+/** Fields to upload or remove a cover or a place's photo. The alt text field appears once there is a picture. */
+export function PictureFields({ fields: { field, typed }, name, label, saved, children }: Props): ReactNode {
   const [chosen, setChosen] = useState(false)
   const { scope, errors } = field(name)
   const uploaded = typed[`${name}Id`]

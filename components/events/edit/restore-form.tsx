@@ -8,15 +8,9 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { ConfirmChange } from './confirm-change.tsx'
 
-export function RestoreEventForm({
-  action,
-  eventId,
-  confirmation,
-}: {
-  action: FormAction
-  eventId: string
-  confirmation: Confirmation
-}): ReactNode {
+type Props = { action: FormAction; eventId: string; confirmation: Confirmation }
+
+export function RestoreEventForm({ action, eventId, confirmation }: Props): ReactNode {
   const { state, failure, submit } = useForm(action)
   return (
     <details className="fold" open={failure !== null}>

@@ -2,15 +2,14 @@ import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import type { EventFormFields } from './form-fields.ts'
 
-/** A select whose options are given as [value, label] pairs. */
-export function SelectField({
-  options,
-  ...field
-}: ReturnType<EventFormFields['field']> & {
+type Props = ReturnType<EventFormFields['field']> & {
   label: string
   hint?: string
   options: readonly (readonly [string, string])[]
-}): ReactNode {
+}
+
+/** A select whose options are given as [value, label] pairs. */
+export function SelectField({ options, ...field }: Props): ReactNode {
   return (
     // React resets a select after an action. The new key makes it use the new default value.
     <Select key={field.defaultValue} {...field}>

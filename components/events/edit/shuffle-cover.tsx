@@ -7,14 +7,10 @@ import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
 import type { EventFormFields } from './form-fields.ts'
 
+type Props = { cover: CoverSpec; fields: EventFormFields }
+
 /** Picks a new seed for the generated cover, which the form saves. Without JavaScript, the button is a checkbox. */
-export function ShuffleCover({
-  cover,
-  fields: { field, typed },
-}: {
-  cover: CoverSpec
-  fields: EventFormFields
-}): ReactNode {
+export function ShuffleCover({ cover, fields: { field, typed } }: Props): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()
   return (

@@ -11,19 +11,16 @@ import { peopleText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
-/** The RSVPs that an organizer still has to approve, oldest first. Read-only if `approve` is null. */
-export function RsvpsAwaitingApproval({
-  event,
-  guests,
-  total,
-  approve,
-}: {
+type Props = {
   event: Pick<ManagedEvent, 'id'>
   guests: readonly ManagedGuest[]
   /** How many RSVPs await approval, including those not in `guests`. */
   total: number
   approve: FormAction | null
-}): ReactNode {
+}
+
+/** The RSVPs that an organizer still has to approve, oldest first. Read-only if `approve` is null. */
+export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props): ReactNode {
   if (guests.length === 0) return null
   return (
     <Section title={`${peopleText(total)} to approve`}>

@@ -9,16 +9,14 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 
-export function AddGuestForm({
-  action,
-  eventId,
-  separate,
-}: {
+type AddGuestFormProps = {
   action: FormAction
   eventId: string
   /** Whether the event has separate seats in person and online. */
   separate: boolean
-}): ReactNode {
+}
+
+export function AddGuestForm({ action, eventId, separate }: AddGuestFormProps): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'guest' })
   return (
     <form action={submit} className="grid max-w-[28rem] gap-4">
@@ -46,14 +44,7 @@ export function AddGuestForm({
   )
 }
 
-export function RemoveGuestForm({
-  who,
-  action,
-  eventId,
-  guest,
-  declines,
-  back,
-}: {
+type RemoveGuestFormProps = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
@@ -63,7 +54,9 @@ export function RemoveGuestForm({
   declines: boolean
   /** The URL of the guest list, for the link that closes this form. */
   back: string
-}): ReactNode {
+}
+
+export function RemoveGuestForm({ who, action, eventId, guest, declines, back }: RemoveGuestFormProps): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'remove' })
   return (
     <form action={submit} className="grid max-w-[36rem] gap-4">

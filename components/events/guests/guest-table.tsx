@@ -21,15 +21,7 @@ import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 
-export function GuestTable({
-  eventId,
-  found,
-  listQuery,
-  zone,
-  past,
-  seat,
-  addresses,
-}: {
+type GuestTableProps = {
   eventId: string
   found: GuestsPage
   listQuery: GuestListOptions
@@ -39,7 +31,9 @@ export function GuestTable({
   seat: FormAction | null
   /** Whether the viewer sees email addresses. */
   addresses: boolean
-}): ReactNode {
+}
+
+export function GuestTable({ eventId, found, listQuery, zone, past, seat, addresses }: GuestTableProps): ReactNode {
   const { search: q, show, sort, page } = listQuery
   const numbered = show === 'waitlisted' && sort === 'order' && !q
   const separate = found.guests.some(({ mode }) => mode !== null)
@@ -120,16 +114,14 @@ export function GuestTable({
   )
 }
 
-function GuestStatus({
-  guest: { state, came, cameOnline, stillComing },
-  past,
-  counted,
-}: {
+type GuestStatusProps = {
   guest: ManagedGuest
   past: boolean
   /** Whether guests were checked in at this event, so that a guest without a check-in is a no-show. */
   counted: boolean
-}): ReactNode {
+}
+
+function GuestStatus({ guest: { state, came, cameOnline, stillComing }, past, counted }: GuestStatusProps): ReactNode {
   if (came && !isEndedByOrganizer(state))
     return (
       <Badge tone="yes">

@@ -11,14 +11,7 @@ import { subscriberCountText } from './announcement-texts.ts'
 
 const scope = 'invitation'
 
-/** Sends the invitation to subscribers, now or later, with a note. */
-export function AnnounceCard({
-  who,
-  values,
-  recipients,
-  late,
-  action,
-}: {
+type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   values: FormValues
@@ -26,7 +19,10 @@ export function AnnounceCard({
   /** Whether the invitation was already sent, so that only newer subscribers get it now. */
   late: boolean
   action: FormAction
-}): ReactNode {
+}
+
+/** Sends the invitation to subscribers, now or later, with a note. */
+export function AnnounceCard({ who, values, recipients, late, action }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),

@@ -6,19 +6,16 @@ import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
 import { subscriberCountText } from './announcement-texts.ts'
 
-/** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
-export function AnnouncePrompt({
-  eventId,
-  timeZone,
-  announcement,
-  children,
-}: {
+type Props = {
   eventId: string
   timeZone: string
   /** The status of the invitation to subscribers. Null for people who cannot edit events. */
   announcement: AnnouncementState | null
   children: ReactNode
-}): ReactNode {
+}
+
+/** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
+export function AnnouncePrompt({ eventId, timeZone, announcement, children }: Props): ReactNode {
   if (announcement?.state === 'open' && announcement.recipients > 0)
     return (
       <div className="grid justify-items-start gap-3">

@@ -14,15 +14,9 @@ const deliveryStatusLabels = {
   dropped: 'Not needed anymore',
 } as const
 
-export function MessageDeliveryStatus({
-  eventId,
-  id,
-  outcome,
-}: {
-  eventId: string | null
-  id: string
-  outcome: NonNullable<MessageView['outcome']>
-}): ReactNode {
+type Props = { eventId: string | null; id: string; outcome: NonNullable<MessageView['outcome']> }
+
+export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNode {
   const { counts, rows, page, pages } = outcome
   const { sent, waiting, failed, dropped } = counts
   const numbers = [

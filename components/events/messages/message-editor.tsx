@@ -12,21 +12,17 @@ import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageDeliveryStatus } from './message-delivery-status.tsx'
 import { MessageForm } from './message-form.tsx'
 
-/** A message's page: the form while it is a draft, and its recipients once it is sent. */
-export function MessageEditor({
-  id,
-  message,
-  who,
-  write,
-  stop,
-}: {
+type Props = {
   id: string
   message: MessageView
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   write: FormAction
   stop: FormAction
-}): ReactNode {
+}
+
+/** A message's page: the form while it is a draft, and its recipients once it is sent. */
+export function MessageEditor({ id, message, who, write, stop }: Props): ReactNode {
   const { event, timeZone, state, saved, outcome, post } = message
   const ids = { id, eventId: event?.id ?? '' }
   return (

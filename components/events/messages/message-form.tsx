@@ -12,17 +12,7 @@ import { audienceLabels } from './message-labels.ts'
 
 const scope = 'message'
 
-/** Keeps its values after an error, and stores a draft in this tab until the message is saved. */
-export function MessageForm({
-  who,
-  action,
-  values,
-  counts,
-  tags,
-  isNew,
-  hasPools,
-  zone,
-}: {
+type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
@@ -34,7 +24,10 @@ export function MessageForm({
   /** Whether the message can be limited to in-person or online guests. */
   hasPools: boolean
   zone: string
-}): ReactNode {
+}
+
+/** Keeps its values after an error, and stores a draft in this tab until the message is saved. */
+export function MessageForm({ who, action, values, counts, tags, isNew, hasPools, zone }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),

@@ -9,19 +9,16 @@ import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
 import { messageStateLabels } from './message-labels.ts'
 
-/** Lists an event's messages, or those to subscribers if `eventId` is null, with a link to write a new one. */
-export function MessageList({
-  eventId,
-  timeZone,
-  messages,
-  nextId,
-}: {
+type Props = {
   eventId: string | null
   timeZone: string
   messages: readonly ListedMessage[]
   /** The id that a new message will get. */
   nextId: string
-}): ReactNode {
+}
+
+/** Lists an event's messages, or those to subscribers if `eventId` is null, with a link to write a new one. */
+export function MessageList({ eventId, timeZone, messages, nextId }: Props): ReactNode {
   return (
     <div className="grid justify-items-start gap-6">
       <ButtonLink href={paths.organizeMessage(eventId, nextId)}>Write a message</ButtonLink>

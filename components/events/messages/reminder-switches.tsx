@@ -20,16 +20,10 @@ const reminderTexts = {
 }
 const order = Object.keys(reminderTexts)
 
+type Props = { reminders: readonly ReminderView[]; event?: { id: string; timeZone: string }; action: FormAction }
+
 /** Lists the reminder emails, each with an on/off button that applies to `event`, or to all events if it is omitted. */
-export function ReminderSwitches({
-  reminders,
-  event,
-  action,
-}: {
-  reminders: readonly ReminderView[]
-  event?: { id: string; timeZone: string }
-  action: FormAction
-}): ReactNode {
+export function ReminderSwitches({ reminders, event, action }: Props): ReactNode {
   return (
     <ul className="grid max-w-[46rem] gap-6">
       {reminders

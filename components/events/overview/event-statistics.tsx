@@ -15,20 +15,16 @@ const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number 
   </>
 )
 
-export function EventStatistics({
-  event,
-  past,
-  invited,
-  topics,
-  ratings,
-}: {
+type Props = {
   event: Pick<EventView, 'going' | 'capacity' | 'waiting' | 'pools' | 'came'>
   past: boolean
   /** How many subscribers got the invitation email. Null if the viewer may not see that number. */
   invited: number | null
   topics: number
   ratings: Ratings | null
-}): ReactNode {
+}
+
+export function EventStatistics({ event, past, invited, topics, ratings }: Props): ReactNode {
   const { going, waiting, pools, came } = event
   const seats: Figure[] = pools
     ? seatModes.map((mode) => [`going ${modeLabel(mode)}`, seatsTakenValue(pools[mode])])

@@ -10,15 +10,9 @@ import { seatsTakenLabel } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { StatusBadge } from './status-badge.tsx'
 
-export function EventStatusLine({
-  event,
-  now,
-  seats = true,
-}: {
-  event: ManagedEvent
-  now: Date
-  seats?: boolean
-}): ReactNode {
+type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }
+
+export function EventStatusLine({ event, now, seats = true }: EventStatusLineProps): ReactNode {
   const { status, startsAt, endsAt, overAt, startTime, timeZone, parties } = event
   const state = { status, startsAt: startsAt.toISOString(), overAt: overAt.toISOString(), hasTime: startTime !== null }
   const past = overAt <= now
@@ -49,17 +43,9 @@ export function EventStatusLine({
   )
 }
 
-function SeatsTaken({
-  name = '',
-  capacity,
-  going,
-  past,
-}: {
-  name?: string
-  capacity: number | null
-  going: number
-  past: boolean
-}): ReactNode {
+type SeatsTakenProps = { name?: string; capacity: number | null; going: number; past: boolean }
+
+function SeatsTaken({ name = '', capacity, going, past }: SeatsTakenProps): ReactNode {
   const taken = name + seatsTakenLabel({ going, capacity })
   if (capacity === null) return past ? null : <span className="fact max-sm:hidden">{taken}</span>
   return (

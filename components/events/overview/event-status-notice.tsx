@@ -16,18 +16,15 @@ export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, pas
   return event.mode !== 'in-person' && !event.joinUrl && !past
 }
 
-export function EventStatusNotice({
-  event,
-  past,
-  actions: acts,
-  restoring,
-}: {
+type EventStatusNoticeProps = {
   event: ManagedEvent
   past: boolean
   actions: { publish: FormAction; restore: FormAction }
   /** What restoring the event would do; null if it cannot be restored. */
   restoring: Confirmation | null
-}): ReactNode {
+}
+
+export function EventStatusNotice({ event, past, actions: acts, restoring }: EventStatusNoticeProps): ReactNode {
   const fields = { id: event.id }
   const linkless = lacksJoinLink(event, past)
   if (event.skippedFrom && event.seriesId)
@@ -85,21 +82,17 @@ function MissingJoinLinkNotice({ event }: { event: ManagedEvent }): ReactNode {
   )
 }
 
-/** Controls to cancel a published event, to unpublish it if no one has RSVP’d or was invited, or to delete a draft. */
-export function CancelOrDeleteEvent({
-  event,
-  past,
-  removing,
-  withdraw,
-  remove,
-}: {
+type CancelOrDeleteEventProps = {
   event: ManagedEvent
   past: boolean
   /** The consequences of unpublishing or deleting the event, or the reason why that isn't allowed. */
   removing: Result<Confirmation>
   withdraw: FormAction
   remove: FormAction
-}): ReactNode {
+}
+
+/** Controls to cancel a published event, to unpublish it if no one has RSVP’d or was invited, or to delete a draft. */
+export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }: CancelOrDeleteEventProps): ReactNode {
   if (event.status === 'draft')
     return removing.ok ? (
       <ActionForm action={remove} fields={{ id: event.id }} className="mt-12 grid justify-items-start gap-3">

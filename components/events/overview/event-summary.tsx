@@ -13,14 +13,7 @@ import { modeLabel } from '#lib/events/view'
 import { isolateBidi } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 
-export function EventSummary({
-  event,
-  past,
-  edits,
-  url,
-  names,
-  unconfirmed,
-}: {
+type Props = {
   event: ManagedEvent
   past: boolean
   edits: boolean
@@ -28,7 +21,9 @@ export function EventSummary({
   /** The names of the last few guests who got a seat. */
   names: readonly string[]
   unconfirmed: number
-}): ReactNode {
+}
+
+export function EventSummary({ event, past, edits, url, names, unconfirmed }: Props): ReactNode {
   const { id, slug, place, joinUrl, joinDetails, moderators, parties, seriesId } = event
   const mode = event.mode as Parameters<typeof modeLabel>[0]
   const online = mode !== 'in-person' && !past

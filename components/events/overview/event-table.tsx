@@ -10,14 +10,7 @@ import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { StatusBadge } from './status-badge.tsx'
 
-export function EventTable({
-  caption,
-  events,
-  toApprove,
-  announced,
-  now,
-  empty,
-}: {
+type EventTableProps = {
   caption: string
   events: readonly EventView[]
   /** The number of RSVPs that await approval, by event id. */
@@ -26,7 +19,9 @@ export function EventTable({
   announced?: ReadonlySet<string>
   now: Date
   empty: ReactNode
-}): ReactNode {
+}
+
+export function EventTable({ caption, events, toApprove, announced, now, empty }: EventTableProps): ReactNode {
   return (
     <Table
       caption={caption}
@@ -95,13 +90,9 @@ function EventDateCell({ event: { startsAt, timeZone, hasTime } }: { event: Even
   )
 }
 
-function RsvpCounts({
-  event: { id, going, capacity, waiting },
-  toApprove,
-}: {
-  event: EventView
-  toApprove: number
-}): ReactNode {
+type RsvpCountsProps = { event: EventView; toApprove: number }
+
+function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: RsvpCountsProps): ReactNode {
   return (
     <span className="fact whitespace-nowrap">
       {capacity === null ? going : going > capacity ? `${going}, ${seats(capacity)}` : `${going} of ${capacity}`}

@@ -8,15 +8,9 @@ import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { lacksJoinLink } from './event-status-notice.tsx'
 
-export function PreviewNotice({
-  event,
-  past,
-  publish,
-}: {
-  event: ManagedEvent
-  past: boolean
-  publish: FormAction
-}): ReactNode {
+type Props = { event: ManagedEvent; past: boolean; publish: FormAction }
+
+export function PreviewNotice({ event, past, publish }: Props): ReactNode {
   const { id } = event
   return (
     <Notice tone="warning" title="Preview. Only organizers see this page." className="sticky top-3 z-20 mb-10">

@@ -1,14 +1,13 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 
-/** The status of an event: draft, published, live or canceled. Times are ISO strings. */
-export function StatusBadge({
-  event,
-  now,
-}: {
+type Props = {
   event: { status: 'draft' | 'published' | 'cancelled'; startsAt: string; overAt: string; hasTime: boolean }
   now: Date
-}): ReactNode {
+}
+
+/** The status of an event: draft, published, live or canceled. Times are ISO strings. */
+export function StatusBadge({ event, now }: Props): ReactNode {
   if (event.status === 'cancelled') return <Badge tone="no">Canceled</Badge>
   if (event.status === 'draft') return <Badge>Draft</Badge>
   const live = event.hasTime && new Date(event.startsAt) <= now && now < new Date(event.overAt)

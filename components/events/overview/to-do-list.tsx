@@ -20,19 +20,16 @@ const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: st
   'failed-mails': (count) => [`Check ${formatCount(count, 'failed email')}`, paths.organizeMail()],
 }
 
-/** The organizers' to-do list. `children` lists the open action items from earlier events' notes. */
-export function ToDoList({
-  problems,
-  toDos,
-  suggestions,
-  children,
-}: {
+type Props = {
   problems: readonly Problem[]
   toDos: readonly ToDo[]
   /** How many suggestions for the library await review. */
   suggestions: number
   children: ReactNode
-}): ReactNode {
+}
+
+/** The organizers' to-do list. `children` lists the open action items from earlier events' notes. */
+export function ToDoList({ problems, toDos, suggestions, children }: Props): ReactNode {
   const rows = toDos.map(({ kind, eventId, title, count }) => [...links[kind](count, eventId ?? ''), title] as const)
   if (suggestions > 0)
     rows.push([`Review ${formatCount(suggestions, 'suggestion')} for the library`, paths.organizeSuggestions(), null])

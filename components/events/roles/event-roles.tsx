@@ -9,14 +9,7 @@ import { openRolesPhrase, type RoleHolderView, roleNames, roleWords } from '#lib
 import { paths } from '#lib/paths'
 import { AssignRoleForm } from './role-form.tsx'
 
-/** Who has which role at an event, and which roles are still open. Read-only if `actions` is null. */
-export function EventRoles({
-  eventId,
-  people,
-  invited,
-  open,
-  actions,
-}: {
+type EventRolesProps = {
   eventId: string
   people: readonly RoleHolderView[]
   /** Email addresses of invited moderators who have not signed in yet. */
@@ -24,7 +17,10 @@ export function EventRoles({
   /** How many more people the event needs for each role. */
   open: Parameters<typeof openRolesPhrase>[0]
   actions: { assign: FormAction; remove: FormAction; uninvite: FormAction } | null
-}): ReactNode {
+}
+
+/** Who has which role at an event, and which roles are still open. Read-only if `actions` is null. */
+export function EventRoles({ eventId, people, invited, open, actions }: EventRolesProps): ReactNode {
   const needed = openRolesPhrase(open)
   return (
     <div className="grid max-w-[36rem] gap-8">
@@ -91,15 +87,9 @@ function RoleHolderRow({ name, detail, children }: { name: string; detail: strin
   )
 }
 
-function RoleButtons({
-  eventId,
-  person,
-  actions,
-}: {
-  eventId: string
-  person: RoleHolderView
-  actions: { assign: FormAction; remove: FormAction }
-}): ReactNode {
+type RoleButtonsProps = { eventId: string; person: RoleHolderView; actions: { assign: FormAction; remove: FormAction } }
+
+function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode {
   const { role, personId, email, waits } = person
   return (
     <span className="flex flex-wrap gap-2">
@@ -125,20 +115,16 @@ function RoleButtons({
   )
 }
 
-function RemoveRoleButton({
-  action,
-  fields,
-  name,
-  duty,
-  waits = false,
-}: {
+type RemoveRoleButtonProps = {
   action: FormAction
   fields: Record<string, string>
   name: string
   duty: RoleHolderView['role']
   /** Whether the person claimed the role and still awaits approval. */
   waits?: boolean
-}): ReactNode {
+}
+
+function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveRoleButtonProps): ReactNode {
   const { one } = roleNames[duty]
   const verb = waits ? 'Decline' : 'Remove'
   return (

@@ -9,14 +9,7 @@ import { paths } from '#lib/paths'
 
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
-/** The public list of an event's roles: who has them, and which are still open. */
-export function RoleList({
-  event,
-  roles,
-  actions: acts,
-  over,
-  showsAvatars,
-}: {
+type RoleListProps = {
   event: { id: string; slug: string }
   roles: readonly RoleView[]
   /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
@@ -24,7 +17,10 @@ export function RoleList({
   /** Whether the event is past or canceled, so that no role can be given back. */
   over: boolean
   showsAvatars: boolean
-}): ReactNode {
+}
+
+/** The public list of an event's roles: who has them, and which are still open. */
+export function RoleList({ event, roles, actions: acts, over, showsAvatars }: RoleListProps): ReactNode {
   const needsPeople = roles.some(({ open }) => open > 0)
   return (
     <>
@@ -83,19 +79,15 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
   return open > 0 || mine ? `${roleWords[role].about}${open > 1 ? ` We need ${open}.` : ''}` : null
 }
 
-function OwnRoleControls({
-  event,
-  view,
-  mine,
-  actions: acts,
-  over,
-}: {
+type OwnRoleControlsProps = {
   event: { id: string; slug: string }
   view: RoleView
   mine: NonNullable<RoleView['mine']>
   actions: RoleActions
   over: boolean
-}): ReactNode {
+}
+
+function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleControlsProps): ReactNode {
   const fields = hiddenFieldsOf(event, view)
   // Members who claim the host role get it at once. They need an organizer's approval only to check guests in.
   const isHost = view.role === 'host'

@@ -3,18 +3,10 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel } from '#lib/events/seats/view'
 import { modeNames, type Pools } from '#lib/events/view'
 
+type Props = { pools: Pools; scope: string; chosen: string | null | undefined; errors?: string[] | undefined }
+
 /** Radio buttons for in person or online, at an event with separate seats. Neither is preselected. */
-export function InPersonOrOnlineField({
-  pools,
-  scope,
-  chosen,
-  errors,
-}: {
-  pools: Pools
-  scope: string
-  chosen: string | null | undefined
-  errors?: string[] | undefined
-}): ReactNode {
+export function InPersonOrOnlineField({ pools, scope, chosen, errors }: Props): ReactNode {
   return (
     <fieldset className="field" aria-describedby={errors ? `${scope}-mode-error` : undefined}>
       <legend className="field-label">How will you join?</legend>

@@ -7,12 +7,10 @@ import { paths } from '#lib/paths'
 
 // Components for a guest whose email address already has an RSVP, or is known under a different name.
 
+type KnownEmailNoticeProps = { name: string } & NonNullable<RsvpLinkView['known']>
+
 /** A notice above Confirm that says which person the email address belongs to. */
-export function KnownEmailNotice({
-  name,
-  otherName,
-  rsvp,
-}: { name: string } & NonNullable<RsvpLinkView['known']>): ReactNode {
+export function KnownEmailNotice({ name, otherName, rsvp }: KnownEmailNoticeProps): ReactNode {
   if (!rsvp)
     return (
       <Notice title="We know this email address by another name.">
@@ -36,14 +34,10 @@ export function KnownEmailNotice({
   )
 }
 
+type OtherEmailFormProps = { link: RsvpLinkView; open: boolean }
+
 /** An RSVP form for a second person, since the form on the event's page is hidden for signed-in guests. */
-export function OtherEmailForm({
-  link: { known, event, topic },
-  open,
-}: {
-  link: RsvpLinkView
-  open: boolean
-}): ReactNode {
+export function OtherEmailForm({ link: { known, event, topic }, open }: OtherEmailFormProps): ReactNode {
   if (event.rsvpsClosed) return null
   const field = { scope: 'other', autoComplete: 'off', required: true }
   return (

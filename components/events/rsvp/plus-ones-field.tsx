@@ -4,13 +4,7 @@ import { freeSeatCount } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { formatCount } from '#lib/wording'
 
-export function PlusOnesField({
-  most,
-  seats,
-  scope,
-  chosen,
-  errors,
-}: {
+type Props = {
   /** The maximum number of plus-ones. */
   most: number
   /** For a new RSVP: the event's seats, to mark the group sizes that would go on the waitlist. */
@@ -18,7 +12,9 @@ export function PlusOnesField({
   scope?: string
   chosen?: number | string | undefined
   errors?: string[] | undefined
-}): ReactNode {
+}
+
+export function PlusOnesField({ most, seats, scope, chosen, errors }: Props): ReactNode {
   if (most === 0) return null
   const pools = seats?.pools ? Object.values(seats.pools) : [seats]
   const free = Math.max(...pools.map((pool) => (pool && freeSeatCount(pool)) ?? Number.POSITIVE_INFINITY))

@@ -3,17 +3,14 @@ import { Select, TextInput } from '#components/ui/field.tsx'
 import { type Answer, answerTo, hasWording, type Question, questionSlots } from '#lib/events/rules-questions'
 import type { Draft } from '#lib/http/handler/form-drafts'
 
-export function QuestionFields({
-  questions,
-  answers = [],
-  scope,
-  draft = null,
-}: {
+type QuestionFieldsProps = {
   questions: readonly Question[]
   answers?: readonly Answer[] | undefined
   scope?: string
   draft?: Draft | null
-}): ReactNode {
+}
+
+export function QuestionFields({ questions, answers = [], scope, draft = null }: QuestionFieldsProps): ReactNode {
   const earlier = answers.filter((answer) => !questions.some((question) => hasWording(question, answer.question)))
   return (
     <>
@@ -36,19 +33,15 @@ export function QuestionFields({
   )
 }
 
-function QuestionField({
-  question,
-  slot,
-  saved,
-  scope,
-  draft,
-}: {
+type QuestionFieldProps = {
   question: Question
   slot: number
   saved: Answer | undefined
   scope: string | undefined
   draft: Draft | null
-}): ReactNode {
+}
+
+function QuestionField({ question, slot, saved, scope, draft }: QuestionFieldProps): ReactNode {
   const { text, choices, required = false } = question
   // The organizer may have reordered the questions since the form was rejected, so find this one by its wording.
   const submittedSlot = questionSlots.find((each) => hasWording(question, draft?.values[`question${each}`]))

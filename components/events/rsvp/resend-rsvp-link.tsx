@@ -5,17 +5,15 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 
-/** A form that emails guests their RSVP link again. Works without JavaScript. */
-export function ResendRsvpLink({
-  slug,
-  draft,
-  known,
-}: {
+type Props = {
   slug: string
   draft: Draft | null
   /** Whether the page already shows the guest's RSVP. */
   known: boolean
-}): ReactNode {
+}
+
+/** A form that emails guests their RSVP link again. Works without JavaScript. */
+export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
   const scope = 'again'
   return (
     <details className="fold mt-5" open={draft !== null}>

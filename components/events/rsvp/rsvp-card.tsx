@@ -245,16 +245,10 @@ function MemberRsvp({
   )
 }
 
+type UndoCancelFormProps = { event: EventPageView; undo: UndoView; act: MemberRsvpActions['undo'] }
+
 /** Lets a member who canceled restore their RSVP, instead of making a new one at the end of the waitlist. */
-function UndoCancelForm({
-  event,
-  undo,
-  act,
-}: {
-  event: EventPageView
-  undo: UndoView
-  act: MemberRsvpActions['undo']
-}): ReactNode {
+function UndoCancelForm({ event, undo, act }: UndoCancelFormProps): ReactNode {
   const { text, button } = undoCancelPromptTexts(undo)
   return (
     <form action={act} className="grid gap-4">
@@ -266,16 +260,10 @@ function UndoCancelForm({
   )
 }
 
+type ModeratorRsvpProps = { event: EventPageView; acts: MemberRsvpActions; full: boolean }
+
 /** A moderator's optional RSVP button. Hidden if the event is full, since moderators need no seat. */
-function ModeratorRsvp({
-  event,
-  acts,
-  full,
-}: {
-  event: EventPageView
-  acts: MemberRsvpActions
-  full: boolean
-}): ReactNode {
+function ModeratorRsvp({ event, acts, full }: ModeratorRsvpProps): ReactNode {
   return (
     <div className="grid gap-4">
       <p>You run the board, so you don’t need a seat.</p>

@@ -8,16 +8,10 @@ import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
 
+type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
+
 /** The RSVP form for visitors, who confirm by email. Works without JavaScript. */
-export function RsvpForm({
-  event,
-  board,
-  draft,
-}: {
-  event: EventPageView
-  board: BoardState
-  draft: Draft | null
-}): ReactNode {
+export function RsvpForm({ event, board, draft }: Props): ReactNode {
   const fields = draft?.failure.fields
   return (
     <form method="post" action={paths.api.rsvps(event.slug)} className="@container grid gap-4">

@@ -4,16 +4,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
+type Props = { kicker: string; event: EventView; children?: ReactNode }
+
 /** Compact, so that the main action fits on a phone's first screen. `children` are the event's date and place. */
-export function RsvpHeader({
-  kicker,
-  event,
-  children,
-}: {
-  kicker: string
-  event: EventView
-  children?: ReactNode
-}): ReactNode {
+export function RsvpHeader({ kicker, event, children }: Props): ReactNode {
   return (
     <header className="mb-4 grid gap-3 max-sm:-mt-8 sm:-mt-6 sm:mb-6 sm:gap-4">
       <CoverTint event={event} />

@@ -172,16 +172,10 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   )
 }
 
+type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }
+
 /** The form to accept a seat that is held for a waitlisted guest until a deadline. */
-function SeatOffer({
-  token,
-  event: { mine, timeZone },
-  readerZone,
-}: {
-  token: string
-  event: EventPageView
-  readerZone: string | null
-}): ReactNode {
+function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferProps): ReactNode {
   if (!mine?.offeredUntil) return null
   const { offeredUntil, plusOnes, wanted } = mine
   return (

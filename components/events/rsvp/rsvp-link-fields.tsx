@@ -7,15 +7,9 @@ import type { RsvpLinkView } from '#lib/events/queries'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 
-export function RsvpActionForm({
-  token,
-  action,
-  children,
-}: {
-  token: string
-  action: string
-  children: ReactNode
-}): ReactNode {
+type RsvpActionFormProps = { token: string; action: string; children: ReactNode }
+
+export function RsvpActionForm({ token, action, children }: RsvpActionFormProps): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)} className="grid gap-5">
       <input type="hidden" name="action" value={action} />
@@ -24,18 +18,10 @@ export function RsvpActionForm({
   )
 }
 
+type NameAndTopicFieldsProps = { link: RsvpLinkView; draft: Draft | null; board: BoardState; topicLabel: string }
+
 /** The guest's name and proposed topic: editable fields, or read-only if the guest must sign in to change them. */
-export function NameAndTopicFields({
-  link,
-  draft,
-  board,
-  topicLabel,
-}: {
-  link: RsvpLinkView
-  draft: Draft | null
-  board: BoardState
-  topicLabel: string
-}): ReactNode {
+export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTopicFieldsProps): ReactNode {
   const fields = draft?.failure.fields
   const isHeld = link.state === 'to-approve' || (link.state === 'unconfirmed' && link.event.approves)
   if (!link.mayActForGuest) return <SignInToEdit link={link} />

@@ -5,17 +5,15 @@ import type { EventRole } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 
-/** Shown the day before the event. Answering takes a button press, since email clients prefetch links. */
-export function StillComingPrompt({
-  token,
-  roles,
-  othersWait,
-}: {
+type StillComingPromptProps = {
   token: string
   roles: readonly EventRole[]
   /** Whether people are on the waitlist. One of them would get a released seat, so releasing needs a confirmation. */
   othersWait: boolean
-}): ReactNode {
+}
+
+/** Shown the day before the event. Answering takes a button press, since email clients prefetch links. */
+export function StillComingPrompt({ token, roles, othersWait }: StillComingPromptProps): ReactNode {
   return (
     <div className="grid gap-4">
       <h2 className="text-title">Still coming?</h2>
@@ -50,15 +48,9 @@ export function StillComingPrompt({
   )
 }
 
-function StillComingAnswerForm({
-  token,
-  action,
-  children,
-}: {
-  token: string
-  action: string
-  children: ReactNode
-}): ReactNode {
+type StillComingAnswerFormProps = { token: string; action: string; children: ReactNode }
+
+function StillComingAnswerForm({ token, action, children }: StillComingAnswerFormProps): ReactNode {
   return (
     <form method="post" action={paths.api.rsvp(token)}>
       <input type="hidden" name="action" value={action} />

@@ -4,13 +4,9 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularSeriesView } from '#lib/events/queries'
 
-export function AutoRsvpSwitches({
-  series,
-  action,
-}: {
-  series: readonly RegularSeriesView[]
-  action: FormAction
-}): ReactNode {
+type Props = { series: readonly RegularSeriesView[]; action: FormAction }
+
+export function AutoRsvpSwitches({ series, action }: Props): ReactNode {
   return (
     <ul className="grid gap-8">
       {series.map(({ id, name, pattern, regular }) => (

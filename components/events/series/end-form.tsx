@@ -11,16 +11,10 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 
 const scope = 'end'
 
+type Props = { who: string; action: FormAction; seriesId: string }
+
 /** The form that ends a series. The first submit previews which events are canceled, and who gets an email. */
-export function EndSeriesForm({
-  who,
-  action,
-  seriesId,
-}: {
-  who: string
-  action: FormAction
-  seriesId: string
-}): ReactNode {
+export function EndSeriesForm({ who, action, seriesId }: Props): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope })
   const { confirmation } = state
   return (

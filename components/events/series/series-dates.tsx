@@ -12,19 +12,15 @@ import { formatSettingNames } from '#lib/events/series/rules-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 
-export function SeriesDates({
-  seriesId,
-  dates,
-  now,
-  skip,
-  restore,
-}: {
+type SeriesDatesProps = {
   seriesId: string
   dates: readonly SeriesDate[]
   now: Date
   skip: FormAction
   restore: FormAction
-}): ReactNode {
+}
+
+export function SeriesDates({ seriesId, dates, now, skip, restore }: SeriesDatesProps): ReactNode {
   return (
     <Table
       caption="Upcoming dates"

@@ -6,15 +6,9 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
 import { formatCount } from '#lib/wording'
 
-export function PublishSeriesDraftsNotice({
-  seriesId,
-  dates,
-  publish,
-}: {
-  seriesId: string
-  dates: readonly SeriesDate[]
-  publish: FormAction
-}): ReactNode {
+type Props = { seriesId: string; dates: readonly SeriesDate[]; publish: FormAction }
+
+export function PublishSeriesDraftsNotice({ seriesId, dates, publish }: Props): ReactNode {
   const drafts = dates.filter(({ event }) => event?.status === 'draft').length
   if (drafts === 0) return null
   return (

@@ -18,15 +18,7 @@ import type { SeriesAction } from './series-form-values.ts'
 import { describeInvitationTiming, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
 
-/** The form for a series. The first submit previews the dates and other effects, and the second saves. */
-export function SeriesForm({
-  who,
-  action,
-  values,
-  extras,
-  zones,
-  button,
-}: {
+type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */
   who: string
   action: SeriesAction
@@ -34,7 +26,10 @@ export function SeriesForm({
   extras: SavedCoverAndVenue
   zones: readonly Suggestion[]
   button: string
-}): ReactNode {
+}
+
+/** The form for a series. The first submit previews the dates and other effects, and the second saves. */
+export function SeriesForm({ who, action, values, extras, zones, button }: Props): ReactNode {
   const fields = useForm(action, {
     scope,
     initial: { ...initialFormState, plan: null },

@@ -6,16 +6,14 @@ import { formatSettingNames } from '#lib/events/series/rules-settings'
 import { previewFingerprintOf, type SeriesPlan } from '#lib/events/series/view'
 import { joinWithAnd } from '#lib/wording'
 
-export function SeriesPreview({
-  plan,
-  again,
-  children,
-}: {
+type Props = {
   plan: SeriesPlan
   /** Whether this replaces an earlier preview that is out of date. */
   again: boolean
   children?: ReactNode
-}): ReactNode {
+}
+
+export function SeriesPreview({ plan, again, children }: Props): ReactNode {
   const { timeZone, dates, goesOn, newStarts, exceptions } = plan
   return (
     <PreviewBeforeSave

@@ -7,15 +7,9 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#lib/people/schema-access-tokens'
 
-export function TokenTable({
-  tokens,
-  zone,
-  revoke,
-}: {
-  tokens: readonly TokenView[]
-  zone: string
-  revoke: FormAction
-}): ReactNode {
+type Props = { tokens: readonly TokenView[]; zone: string; revoke: FormAction }
+
+export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
   return (
     <Table
       caption="Access tokens"

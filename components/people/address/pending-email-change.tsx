@@ -3,14 +3,10 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { PendingAddressChange as Waiting } from '#lib/people/view'
 
+type Props = { change: Waiting; cancel: () => Promise<void> }
+
 /** A change of email address that both addresses must confirm, with a button to cancel it. */
-export function PendingEmailChange({
-  change,
-  cancel: callOff,
-}: {
-  change: Waiting
-  cancel: () => Promise<void>
-}): ReactNode {
+export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNode {
   const { newEmail, oldAgreed, newAgreed } = change
   const missing = [oldAgreed ? null : 'your old address', newAgreed ? null : 'the new one'].filter(Boolean)
   return (

@@ -8,13 +8,7 @@ import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 
-export function OfferReplyForm({
-  who,
-  action,
-  id,
-  seen,
-  replyTo,
-}: {
+type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   action: FormAction
@@ -22,7 +16,9 @@ export function OfferReplyForm({
   /** How many emails about the offer the page shows, so the server can tell if another organizer sent one since. */
   seen: number
   replyTo: string
-}): ReactNode {
+}
+
+export function OfferReplyForm({ who, action, id, seen, replyTo }: Props): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'answer' })
   const what = seen === 0 ? 'answer' : 'email'
   return (

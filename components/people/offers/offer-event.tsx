@@ -8,15 +8,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { OfferState } from '#lib/people/offers/view'
 
-/** The form that assigns a planned offer to an event. */
-export function OfferEventForm({
-  id,
-  state,
-  speaks,
-  chosen,
-  events,
-  action,
-}: {
+type Props = {
   id: string
   state: OfferState
   /** Whether the offer is to give a talk. */
@@ -25,7 +17,10 @@ export function OfferEventForm({
   chosen: string
   events: readonly { id: string; label: string }[]
   action: FormAction
-}): ReactNode {
+}
+
+/** The form that assigns a planned offer to an event. */
+export function OfferEventForm({ id, state, speaks, chosen, events, action }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(action, {
     scope: 'plan',
     defaults: ({ values }) => ({ eventId: chosen, ...values }),

@@ -10,16 +10,10 @@ import { offerFilters } from '#lib/people/offers/view-forms'
 
 const kindLabels = { all: 'All', volunteer: 'Volunteers', speaker: 'Talks', learn: 'Talks wanted', host: 'Rooms' }
 
+type OfferFilterProps = { listQuery: OfferListQuery; counts: OfferPage['counts']; now: Date }
+
 /** Filters the list of offers. Plain links and a plain form, which work without JavaScript. */
-export function OfferFilter({
-  listQuery,
-  counts,
-  now,
-}: {
-  listQuery: OfferListQuery
-  counts: OfferPage['counts']
-  now: Date
-}): ReactNode {
+export function OfferFilter({ listQuery, counts, now }: OfferFilterProps): ReactNode {
   const { page: _page, ...kept } = listQuery
   return (
     <details className="fold mb-4" open={listQuery.state !== 'new' || listQuery.kind !== 'all'}>
@@ -48,13 +42,9 @@ export function OfferFilter({
   )
 }
 
-function RoomFilter({
-  listQuery: { state, people, month, stepFree },
-  now,
-}: {
-  listQuery: OfferListQuery
-  now: Date
-}): ReactNode {
+type RoomFilterProps = { listQuery: OfferListQuery; now: Date }
+
+function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: RoomFilterProps): ReactNode {
   return (
     <search>
       <form method="get" action={paths.organizeOffers()} className="mb-6 flex flex-wrap items-end gap-x-4 gap-y-4">

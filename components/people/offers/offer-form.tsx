@@ -8,14 +8,7 @@ import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { type OfferField, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
 
-/** The form to offer help, a talk or a room. Works without JavaScript. */
-export function OfferForm({
-  kind,
-  side,
-  topic,
-  draft,
-  own,
-}: {
+type Props = {
   kind: OfferKind
   /** "learn" if the person asks for a talk instead of offering one. */
   side: 'learn' | undefined
@@ -24,7 +17,10 @@ export function OfferForm({
   draft: Draft | null
   /** The signed-in member, whose email address needs no confirmation. */
   own: { name: string; email: string } | null
-}): ReactNode {
+}
+
+/** The form to offer help, a talk or a room. Works without JavaScript. */
+export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
   const { fields, button } = offerFormFor(kind, { side })
   // Ignore rejected input that came from the form for another kind of offer.
   const ownDraft = draft?.values.kind === kind ? draft : null

@@ -2,16 +2,10 @@ import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
 
+type Props = { messages: readonly OfferMessage[]; zone: string; children?: (message: OfferMessage) => ReactNode }
+
 /** Emails or notes about an offer. `children` renders extra content for each, such as a button. */
-export function OfferMessages({
-  messages,
-  zone,
-  children,
-}: {
-  messages: readonly OfferMessage[]
-  zone: string
-  children?: (message: OfferMessage) => ReactNode
-}): ReactNode {
+export function OfferMessages({ messages, zone, children }: Props): ReactNode {
   if (messages.length === 0) return null
   return (
     <ol className="mb-8 grid gap-6">

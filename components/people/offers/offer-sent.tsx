@@ -4,16 +4,10 @@ import { Notice } from '#components/ui/notice.tsx'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
 
+type Props = { kind: OfferKind; side: string | undefined; mailbox: string | null }
+
 /** Asks a visitor to confirm their offer by email. The text must not reveal whether the address is known. */
-export function ConfirmOfferByEmailNotice({
-  kind,
-  side,
-  mailbox,
-}: {
-  kind: OfferKind
-  side: string | undefined
-  mailbox: string | null
-}): ReactNode {
+export function ConfirmOfferByEmailNotice({ kind, side, mailbox }: Props): ReactNode {
   return (
     <CheckYourEmailNotice mailbox={mailbox} again={paths.getInvolvedAs(kind, { side })}>
       Open the link we sent you and confirm. The organizers see your offer once you do.

@@ -11,15 +11,9 @@ export function OfferBadge({ state }: { state: OfferState }): ReactNode {
   return <Badge tone={tones[state]}>{offerStateNames[state]}</Badge>
 }
 
-export function OfferStateButtons({
-  id,
-  state,
-  action,
-}: {
-  id: string
-  state: OfferState
-  action: FormAction
-}): ReactNode {
+type OfferStateButtonsProps = { id: string; state: OfferState; action: FormAction }
+
+export function OfferStateButtons({ id, state, action }: OfferStateButtonsProps): ReactNode {
   return (
     <ActionForm action={action} fields={{ id, seenState: state }}>
       <fieldset className="flex flex-wrap items-center gap-2">

@@ -8,18 +8,15 @@ import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
 import { OfferKindLabel } from './offer-details.tsx'
 
-export function OfferTable({
-  caption,
-  offers,
-  zone,
-  next,
-}: {
+type Props = {
   caption: string
   offers: readonly ListedOffer[]
   zone: string
   /** Renders the button that moves an offer to its next state. */
   next: (offer: ListedOffer) => ReactNode
-}): ReactNode {
+}
+
+export function OfferTable({ caption, offers, zone, next }: Props): ReactNode {
   return (
     <Table
       caption={caption}

@@ -21,14 +21,7 @@ const textsByKind = {
   },
 }
 
-export function PublishTalkTopicForm({
-  id,
-  kind,
-  isOpen,
-  topic,
-  published,
-  action,
-}: {
+type Props = {
   id: string
   kind: keyof typeof textsByKind
   /** Whether the topic can be published now. If not, the form shows only after an error. */
@@ -37,7 +30,9 @@ export function PublishTalkTopicForm({
   /** The published text of the topic, or null if it is unpublished. */
   published: string | null
   action: FormAction
-}): ReactNode {
+}
+
+export function PublishTalkTopicForm({ id, kind, isOpen, topic, published, action }: Props): ReactNode {
   const { failure, submit, field } = useForm(action, {
     scope: 'topic',
     defaults: ({ values }) => ({ topic: published ?? topic, ...values }),

@@ -7,19 +7,16 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
 
-/** Pairs of a person who wants to learn a topic and one who can explain it, each with a button that emails both. */
-export function TalkMatches({
-  matches,
-  fields,
-  zone,
-  action,
-}: {
+type Props = {
   matches: readonly TalkMatch[]
   /** Extra hidden fields for each form. */
   fields: Record<string, string>
   zone: string
   action: FormAction
-}): ReactNode {
+}
+
+/** Pairs of a person who wants to learn a topic and one who can explain it, each with a button that emails both. */
+export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode {
   return (
     <>
       <p className="mb-4 text-muted">

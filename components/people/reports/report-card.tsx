@@ -13,18 +13,15 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { ReportView } from '#lib/people/conduct-reports'
 
-export function ReportCard({
-  who,
-  report,
-  zone,
-  save,
-}: {
+type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
   report: ReportView
   zone: string
   save: FormAction
-}): ReactNode {
+}
+
+export function ReportCard({ who, report, zone, save }: Props): ReactNode {
   const scope = `report-${report.id}`
   const { state, failure, submit, field, typed } = useForm(save, {
     scope,

@@ -7,14 +7,10 @@ import { type SubscriberFilter, type SubscribersQuery, subscriberFilters } from 
 
 const filterLabels: Record<SubscriberFilter, string> = { subscribed: 'Subscribed', ended: 'Unsubscribed' }
 
+type Props = { listQuery: SubscribersQuery; counts: Record<SubscriberFilter, number> }
+
 /** Searches subscribers by part of a name or email address. A plain form, which works without JavaScript. */
-export function SubscriberSearch({
-  listQuery: { search, show },
-  counts,
-}: {
-  listQuery: SubscribersQuery
-  counts: Record<SubscriberFilter, number>
-}): ReactNode {
+export function SubscriberSearch({ listQuery: { search, show }, counts }: Props): ReactNode {
   const links = subscriberFilters.map((each) => ({
     label: filterLabels[each],
     href: paths.organizeSubscribers({ q: search, show: each === 'subscribed' ? '' : each }),

@@ -7,20 +7,16 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { type Subscriber, type SubscribersQuery, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
 
-/** Subscribers with their proof of consent: when, in which form, and from which IP address. */
-export function SubscriberTable({
-  subscribers,
-  listQuery: { search, show },
-  found,
-  zone,
-  remove,
-}: {
+type Props = {
   subscribers: readonly Subscriber[]
   listQuery: SubscribersQuery
   found: number
   zone: string
   remove: FormAction
-}): ReactNode {
+}
+
+/** Subscribers with their proof of consent: when, in which form, and from which IP address. */
+export function SubscriberTable({ subscribers, listQuery: { search, show }, found, zone, remove }: Props): ReactNode {
   const ended = show === 'ended'
   const people = `${found} ${ended ? 'unsubscribed' : found === 1 ? 'subscriber' : 'subscribers'}`
   const nobody = ended

@@ -8,16 +8,10 @@ import { paths } from '#lib/paths'
 import type { UnsubscribeLink } from '#lib/people/subscriptions/queries'
 import type { Failure } from '#lib/result'
 
+type UnsubscribeCardProps = { token: string; link: UnsubscribeLink; failure: Failure | undefined }
+
 /** The Unsubscribe button, or afterward a confirmation with Undo. Plain forms, which work without JavaScript. */
-export function UnsubscribeCard({
-  token,
-  link,
-  failure,
-}: {
-  token: string
-  link: UnsubscribeLink
-  failure: Failure | undefined
-}): ReactNode {
+export function UnsubscribeCard({ token, link, failure }: UnsubscribeCardProps): ReactNode {
   return (
     <Card tone="act" as="section" className="grid gap-5">
       <FormErrors failure={failure} />
@@ -45,17 +39,14 @@ export function UnsubscribeCard({
   )
 }
 
-function SubscriptionActionForm({
-  token,
-  action,
-  label,
-  children,
-}: {
+type SubscriptionActionFormProps = {
   token: string
   action: 'unsubscribe' | 'undo'
   label: string
   children?: ReactNode
-}): ReactNode {
+}
+
+function SubscriptionActionForm({ token, action, label, children }: SubscriptionActionFormProps): ReactNode {
   return (
     <form method="post" action={paths.api.subscription(token)} className="grid gap-5">
       <input type="hidden" name="action" value={action} />

@@ -83,16 +83,10 @@ export default async function EditResourcePage({
   )
 }
 
+type Props = { actor: Member; url: unknown; title: string }
+
 /** The form for a new resource. `title` is the link's text in the notes, used if the page at `url` can't be fetched. */
-async function NewResourcePage({
-  actor,
-  url,
-  title,
-}: {
-  actor: Member
-  url: unknown
-  title: string
-}): Promise<ReactNode> {
+async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode> {
   const typed = typeof url === 'string' ? url : ''
   const found = typed ? await lookUpUrlForSuggestionForm(actor, typed) : null
   const known = found?.ok && found.value.is === 'new' ? found.value.values : null
