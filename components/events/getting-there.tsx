@@ -1,8 +1,8 @@
 import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/tile.tsx'
+import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/api-venue'
 import type { EventMode } from '#lib/events/schema'
-import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/schema-venue'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { UploadedPicture } from './uploaded-picture.tsx'
 

@@ -2,8 +2,8 @@ import { env } from '#lib/env'
 import { qrPng } from '#lib/images/qr-png'
 import type { MailBlock } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
+import { mapUrl } from './api-venue.ts'
 import { joinDetailsOf } from './rules.ts'
-import { mapUrl } from './schema-venue.ts'
 import { readVenue } from './store-venue.ts'
 
 /** An event as the email's recipient attends it. */

@@ -5,14 +5,14 @@ import { env } from '#lib/env'
 import { setCheckIn } from '#lib/events/check-in/store'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
-import { eventForSeatMode, joinDetailsOf, rsvpLinkExpiry } from './rules.ts'
 import {
   type JoinBarrier,
   joinBarrierMessages,
   meetingLinkTokenScope,
   meetingOpensAt,
   meetingUrlOrRefusalOf,
-} from './rules-meeting-links.ts'
+} from './api-meeting-links.ts'
+import { eventForSeatMode, joinDetailsOf, rsvpLinkExpiry } from './rules.ts'
 import type { EventPageView } from './view.ts'
 
 const refusalCodes: Readonly<Record<JoinBarrier, string>> = {

@@ -1,5 +1,5 @@
 import { db, type Tx } from '#lib/db/client'
-import type { Venue } from './schema-venue.ts'
+import type { Venue } from './api-venue.ts'
 
 export async function readVenue(place: string): Promise<Venue | null> {
   return db().venue.findUnique({ where: { place }, select: { directions: true, doorCode: true, revision: true } })

@@ -1,7 +1,7 @@
 import { z } from 'zod'
+import { venueBody } from '#lib/events/api-venue'
 import { altText } from '#lib/events/pictures/schema'
 import { largestSeed } from '#lib/events/pictures/view'
-import { venueBody } from '#lib/events/schema-venue'
 import { id, optional, optionalBoolean, revisionNumber } from '#lib/text'
 
 const badSeed = 'Shuffle the cover again.'

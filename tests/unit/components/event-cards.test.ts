@@ -8,7 +8,7 @@ import { NextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { placeName, splitPlaceLabel } from '#lib/events/schema-venue'
+import { placeName, splitPlaceLabel } from '#lib/events/api-venue'
 import { type EventView, missingNotesText } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 

@@ -1,5 +1,5 @@
+import { joinMeeting } from '#lib/events/api-meeting-links'
 import { checkInByMeetingLink } from '#lib/events/meeting-links'
-import { joinMeeting } from '#lib/events/rules-meeting-links'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'

@@ -1,4 +1,4 @@
-import { changePlace, readPlace } from '#lib/events/schema-venue'
+import { changePlace, readPlace } from '#lib/events/api-venue'
 import { getEditablePlace, saveVenueFromApi } from '#lib/events/venue'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
