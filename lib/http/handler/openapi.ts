@@ -151,6 +151,6 @@ export function makeOpenApiDocument(operations: Readonly<Record<string, unknown>
   }
 }
 
-function isOperation(value: unknown): value is Operation {
+export function isOperation(value: unknown): value is Operation {
   return typeof value === 'object' && value !== null && 'answers' in value && 'path' in value
 }

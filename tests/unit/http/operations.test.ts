@@ -7,7 +7,7 @@ import { z } from 'zod'
 import { withContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { makeOpenApiDocument } from '#lib/http/handler/openapi'
+import { isOperation, makeOpenApiDocument } from '#lib/http/handler/openapi'
 import { type Handler, operation } from '#lib/http/handler/operation'
 import { ok } from '#lib/result'
 import { GET } from '../../../app/api/openapi.json/route.ts'
@@ -27,7 +27,8 @@ const handlers = await Promise.all(
   }),
 )
 const declared = await Promise.all(globSync('lib/**/api{,-*}.ts').map(load))
-const operations = new Set<unknown>(declared.flatMap((module) => Object.values(module)))
+// The pure file of a small subject exports its rules and schemas too.
+const operations = new Set<unknown>(declared.flatMap((module) => Object.values(module)).filter(isOperation))
 
 describe('the document of the API', () => {
   it('is built from the operations that handlers validate with', () => {
