@@ -37,9 +37,10 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   return (
     <Page>
       <OrganizeNav active="mail" />
-      <PageHeader title="Email" lead={mails.value.mails.length > 0 ? failedMailsText : null} />
+      <PageHeader title="Email" />
       <SuccessNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
+      {mails.value.mails.length > 0 ? <p className="mb-4 text-muted">{failedMailsText}</p> : null}
       <ResendAll count={mails.value.resendable} action={allAgain} />
       <FailedMails mails={mails.value.mails} zone={zone} again={again} />
       <Pager page={mails.value.page} pages={mails.value.pages} href={(page) => paths.organizeMail({ page })} />
