@@ -17,18 +17,7 @@ const baseURL = `http://127.0.0.1:${port}`
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
 /** The main paths, which `npm test` runs. `npm run test:slow` runs the other files. */
-const main = [
-  'rsvp',
-  'link-again',
-  'first-hour',
-  'loop',
-  'record',
-  'library',
-  'library-list',
-  'search',
-  'import',
-  'sign-in',
-]
+const main = ['rsvp', 'first-hour', 'loop', 'search']
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
 const alone = ['loop', 'mentions']
 /** This reads the log of the whole run, in both tiers. */

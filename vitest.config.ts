@@ -36,6 +36,34 @@ const withDatabase = {
   hookTimeout: 60_000,
 }
 
+const unit = {
+  setupFiles: ['tests/support/strict-output.ts', 'tests/support/seeded-properties.ts'],
+  // An unusual zone with half an hour of daylight saving time, which reveals code that depends on the machine's zone.
+  env: { TZ: 'Australia/Lord_Howe' },
+  // Property tests with many histories take a while on a busy machine.
+  testTimeout: 120_000,
+  ...shared,
+}
+
+// Files that take ten seconds or more on two cores. `npm run test:slow` runs them, so that `npm test` stays quick.
+const longUnit = [
+  'cli/{commands,install,node,run,settings-files}',
+  'components/link-preview-image',
+  'import/fidelity',
+  'markdown/{fuzz,limits}',
+].map((name) => `tests/unit/${name}.test.ts`)
+const longIntegration = [
+  'cli/*',
+  'db/{backup,embedded,embedded-accounts,releases,time-zone}',
+  'events/{messages,removal,series}',
+  'export/{community,round-trip}',
+  'import/writing',
+  'privacy/forget',
+  'sample/sample',
+  'search/half-remembered',
+  'site/pictures',
+].map((name) => `tests/integration/${name}.test.ts`)
+
 export default defineConfig({
   test: {
     projects: [
@@ -44,19 +72,21 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/unit/**/*.test.{ts,tsx}', 'tests/architecture.test.ts'],
-          setupFiles: ['tests/support/strict-output.ts', 'tests/support/seeded-properties.ts'],
-          // An unusual zone with half an hour of daylight saving time, which reveals code that depends on the machine's
-          // zone.
-          env: { TZ: 'Australia/Lord_Howe' },
-          // Property tests with many histories take a while on a busy machine.
-          testTimeout: 120_000,
-          ...shared,
+          exclude: longUnit,
+          ...unit,
         },
       },
+      { plugins: [asBuilt], test: { name: 'long-unit', include: longUnit, ...unit } },
       {
         plugins: [asBuilt],
-        test: { name: 'integration', include: ['tests/integration/**/*.test.{ts,tsx}'], ...withDatabase },
+        test: {
+          name: 'integration',
+          include: ['tests/integration/**/*.test.{ts,tsx}'],
+          exclude: longIntegration,
+          ...withDatabase,
+        },
       },
+      { plugins: [asBuilt], test: { name: 'long-integration', include: longIntegration, ...withDatabase } },
       {
         // Imports of other communities' real files, for `npm run test:slow`.
         plugins: [asBuilt],
@@ -76,7 +106,7 @@ export default defineConfig({
         test: { name: 'own-sites', include: ['tests/own-sites/**/*.test.ts'], ...sites },
       },
       {
-        // The one test with sites of its own that `npm test` runs.
+        // Typed text on its way through two sites.
         test: { name: 'journey', include: ['tests/journey/**/*.test.ts'], ...sites },
       },
       {

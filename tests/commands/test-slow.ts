@@ -11,6 +11,9 @@ await runTier('slow', async ({ tally, project, browser }) => {
     tally.run('with sites of their own', project('own-sites')),
     tally.run('over HTTP', project('site')),
   ])
+  await tally.run('journey', project('journey'))
+  await tally.run('long unit tests', project('long-unit'))
+  await tally.run('long integration tests', project('long-integration'))
   // A suite that skips all its tests would count as failed.
   if (process.env.SAMPLES_DIR) await tally.run('imports of real files', project('samples'))
   else printStep('imports of real files: skipped, because SAMPLES_DIR is not set')

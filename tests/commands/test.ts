@@ -3,7 +3,7 @@ import { advisories } from '#tests/commands/testing/advisories'
 import { lint, types } from '#tests/commands/testing/suites'
 import { runTier } from '#tests/commands/testing/tier'
 
-// npm test: types, lint, unit and integration tests, a journey over HTTP, and the main paths in a browser.
+// npm test: types, lint, unit and integration tests, and the main paths in a browser.
 
 await runTier('main', async ({ tally, project, browser }) => {
   await Promise.all([ensurePrismaClient(), tally.run('advisories', advisories)])
@@ -14,6 +14,5 @@ await runTier('main', async ({ tally, project, browser }) => {
   await tally.run('lint', lint)
   await tally.run('unit and architecture', project('unit'))
   await tally.run('integration', project('integration'))
-  await tally.run('journey', project('journey'))
   await browsers
 })

@@ -8,7 +8,16 @@ import { hasFailed, type Result, resultsIn } from '#tests/commands/testing/resul
 export type Count = { passed: number; failed: number; skipped: number; tests?: Result[] }
 
 /** A project in vitest.config.ts. */
-export type Project = 'unit' | 'integration' | 'samples' | 'site' | 'own-sites' | 'journey' | 'browsers'
+export type Project =
+  | 'unit'
+  | 'long-unit'
+  | 'integration'
+  | 'long-integration'
+  | 'samples'
+  | 'site'
+  | 'own-sites'
+  | 'journey'
+  | 'browsers'
 
 /** Additional environment variables for a suite. */
 type SuiteOptions = { env?: Record<string, string> }
