@@ -17,19 +17,27 @@ const baseURL = `http://127.0.0.1:${port}`
 const scripts = '--js-flags=--no-opt --no-maglev --single-threaded-gc'
 
 /** The main paths, which `npm test` runs. `npm run test:slow` runs the other files. */
-const main = ['rsvp', 'first-hour', 'loop', 'search']
-/** These get a site of their own in `test:slow`, because they change the library and the lists of people. */
-const content = ['link-again', 'record', 'library', 'library-list', 'import', 'sign-in']
-const tierOf = (name: string) => (main.includes(name) ? 'main' : content.includes(name) ? 'content' : 'slow')
+const main = [
+  'rsvp',
+  'link-again',
+  'first-hour',
+  'loop',
+  'record',
+  'library',
+  'library-list',
+  'search',
+  'import',
+  'sign-in',
+]
 /** These change shared state, such as the site's settings, so they run after the others, one by one. */
 const alone = ['loop', 'mentions']
-/** This reads the log of the whole run, in every tier. */
+/** This reads the log of the whole run, in both tiers. */
 const last = 'log'
 
 const tier = process.env.QUORUM_E2E_TIER
 const names = globSync('tests/e2e/*.spec.ts')
   .map((file) => basename(file, '.spec.ts'))
-  .filter((name) => name !== last && (!tier || tierOf(name) === tier))
+  .filter((name) => name !== last && (!tier || main.includes(name) === (tier === 'main')))
 const filesOf = (some: string[]) => some.map((name) => `${name}.spec.ts`)
 
 mkdirSync(dirname(siteLog), { recursive: true })

@@ -4,14 +4,13 @@ import { runTier } from '#tests/commands/testing/tier'
 
 // npm run test:slow: the tests that npm test leaves out.
 
-await runTier(async ({ tally, project, browser }) => {
+await runTier('slow', async ({ tally, project, browser }) => {
   await ensurePrismaClient()
   await Promise.all([
-    tally.run('other paths in a browser', browser('slow')),
+    tally.run('other paths in a browser', browser),
     tally.run('with sites of their own', project('own-sites')),
     tally.run('over HTTP', project('site')),
   ])
-  await tally.run('library, import and sign-in in a browser', browser('content'))
   await tally.run('journey', project('journey'))
   await tally.run('long unit tests', project('long-unit'))
   await tally.run('long integration tests', project('long-integration'))

@@ -6,21 +6,14 @@ import { slowest } from '#tests/commands/testing/results'
 import { type Count, deleteTestSiteData, type Project, playwright, vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary, type Tally } from '#tests/commands/testing/tally'
 
-/** A group of files in playwright.config.ts. */
-type BrowserTier = 'main' | 'content' | 'slow'
-
 /** The suites of a run. Those that need the production build wait for it. */
-type Suites = {
-  tally: Tally
-  project(name: Project): () => Promise<Count>
-  browser(tier: BrowserTier): () => Promise<Count>
-}
+type Suites = { tally: Tally; project(name: Project): () => Promise<Count>; browser(): Promise<Count> }
 
 /**
  * Runs one of the two tiers of tests, to the end even after failures, and prints the total. With `-- --date 2028-02-29` the
  * tests, their sites and databases run on that date.
  */
-export function runTier(run: (suites: Suites) => Promise<void>): Promise<void> {
+export function runTier(tier: 'main' | 'slow', run: (suites: Suites) => Promise<void>): Promise<void> {
   return runCommand(async (lifecycle) => {
     const env = await fakeTimeEnvFromArgs(process.argv.slice(2))
     clearSiteSettings()
@@ -33,7 +26,7 @@ export function runTier(run: (suites: Suites) => Promise<void>): Promise<void> {
       if (name !== 'unit' && name !== 'integration') await ensureBuild()
       return vitest(name, { env, later: true })
     }
-    const browser = (tier: BrowserTier) => async () => {
+    const browser = async () => {
       await ensureBuild()
       return playwright(await chromium, { env: { ...env, QUORUM_E2E_TIER: tier } })
     }
