@@ -97,12 +97,11 @@ function backgroundsOf(accent: Oklch): Oklch[] {
 /** The colors of the generated cover with this seed. The first background in the cycle is the site's accent color. */
 export function coverColors(accent: string | null, seed: number): CoverColors {
   const rim = accent ?? defaultAccent
-  const backgrounds = backgroundsOf(toOklch(rim))
-  const at = seed % coverColorCount
-  const [lightness, chroma, hue] = backgrounds[at] ?? toOklch(rim)
+  const { hex, oklch } = backgroundOf(rim, seed)
+  const [lightness, chroma, hue] = oklch
   const standsOut = ([l, , h]: Oklch) => Math.abs(l - lightness) > 0.22 || hueDistance(h, hue) > 70
   return {
-    background: coverBackground(accent, seed),
+    background: hex,
     shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
     ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
     rim,
@@ -113,7 +112,11 @@ export function coverColors(accent: string | null, seed: number): CoverColors {
 
 /** Only the background of `coverColors`, which lists show behind each cover while it loads. */
 export function coverBackground(accent: string | null, seed: number): string {
-  const rim = accent ?? defaultAccent
+  return backgroundOf(accent ?? defaultAccent, seed).hex
+}
+
+function backgroundOf(accent: string, seed: number): { hex: string; oklch: Oklch } {
   const at = seed % coverColorCount
-  return at === 0 ? rim : toHex(backgroundsOf(toOklch(rim))[at] ?? toOklch(rim))
+  const oklch = backgroundsOf(toOklch(accent))[at] ?? toOklch(accent)
+  return { hex: at === 0 ? accent : toHex(oklch), oklch }
 }
