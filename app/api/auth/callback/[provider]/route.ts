@@ -47,7 +47,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
     return answer
   }
 
-  // The request that starts a sign-in sets the browser's cookie. If it is missing now, the browser blocks cookies.
+  // `browser.cookie` is a new cookie to set. So the browser did not keep the one from the start of the sign-in.
   if (browser.cookie) return redirectWithFailure(cookiesNeededError().failure)
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
