@@ -47,7 +47,8 @@ export function formatQuestion({ text, choices, required }: WrittenQuestion): st
 function parseQuestion(line: string): WrittenQuestion {
   const head = line.slice(0, Math.max(0, line.indexOf('|'))).trimEnd()
   const ends = [...head.matchAll(/[?？؟]+/g)].map((mark) => mark.index + mark[0].length)
-  // The first choice may end in its own question mark, and the question may contain "|".
+  // Find where the question ends and its choices begin. This must work even if the first choice ends in a question
+  // mark, or the question contains "|".
   const marked = head.lastIndexOf(choicesMark)
   const end = marked > 0 ? marked : (ends.findLast((at) => at < head.length) ?? ends[0] ?? line.indexOf('?') + 1)
   const choices = line.slice(marked > 0 ? end + choicesMark.length : end).split('|')
@@ -68,7 +69,10 @@ export function questionsOf(event: { questions: string; questionList: unknown })
   return mergeEditedQuestions(event.questionList as Question[], event.questions)
 }
 
-/** Reworded questions keep their former texts, and removed ones stay as withdrawn, so no answer loses its question. */
+/**
+ * Merges the edited text of the questions into their saved list. Reworded questions keep their former texts, and
+ * removed ones stay as withdrawn, so no answer loses its question.
+ */
 export function mergeEditedQuestions(before: readonly Question[], text: string): Question[] {
   const lines = parseQuestions(text)
   const origins = new Map<WrittenQuestion, Question>()
@@ -105,8 +109,9 @@ function wordStemsOf(text: string): string[] {
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
- * False in case of doubt, so the answers stay with the old question. A yes/no question may gain or lose words but not
- * replace them, since its answer depends on the exact wording.
+ * Whether an edited line is the old question in other words. In doubt it is not, so the answers stay with the old
+ * question. A yes/no question may gain or lose words but not replace them, since its answer depends on the exact
+ * wording.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false

@@ -24,8 +24,8 @@ const countWord =
 const placeWord = /\b(?:at|pier|room|suite|floor|hall|building|studio)\b|@/i
 
 /**
- * The number in a title, if it numbers a series: "Chat #4" and "Episode 4", but not "Coffee at Pier 39" or "Java 21".
- * Other numbers qualify if they are zero-padded, or if `titles` has the same title with several numbers.
+ * Finds the number in a title if it counts a series' events: "Chat #4" and "Episode 4", but not "Coffee at Pier 39" or
+ * "Java 21". Other numbers qualify if they are zero-padded, or if `titles` has the same title with several numbers.
  */
 export function editionNumberOf(title: string, titles: readonly string[]): SplitTitle | null {
   const found = splitTitleAtNumber(title)

@@ -45,10 +45,12 @@ export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Re
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }
 
-/** Limits RSVPing again after canceling, since each time sends an email, maybe to someone else’s address. */
+/** How often per hour someone may RSVP again after canceling. Each time sends an email, maybe to a stranger. */
 const maxRejoinsPerHour = 6
 
-/** `cancellations` is the number of cancellation emails to the person in the last hour. */
+/**
+ * Refuses someone who keeps canceling and RSVPing. `cancellations` counts the last hour's cancellation emails to them.
+ */
 export function checkMayRsvpAgain(cancellations: number): Result<null> {
   if (cancellations < maxRejoinsPerHour) return ok(null)
   const message = 'You’ve changed your RSVP too many times this hour. Try again later.'
@@ -103,7 +105,10 @@ export function nextCalendarSequenceIfInvited(
   return rsvp.invitationDue && rsvp.sequence < 0 ? rsvp.sequence : nextCalendarSequence(rsvp.sequence, event)
 }
 
-/** Only on the first confirmation, within a day of the request, and without a privileged role or a session. */
+/**
+ * Whether confirming an RSVP also signs the visitor in. It does so only on the first confirmation, within a day of the
+ * request, and if the person has no privileged role and the visitor no session.
+ */
 export function shouldSignInOnRsvpConfirm(given: {
   first: boolean
   requestedAt: Date
@@ -115,7 +120,10 @@ export function shouldSignInOnRsvpConfirm(given: {
   return given.first && fresh && !given.hasRole && !given.hasSession
 }
 
-/** Emails get forwarded, so people with a role or an account must sign in to change their name or propose topics. */
+/**
+ * Whether an RSVP link is enough to change the guest's name or propose topics. Emails get forwarded, so people who have
+ * a role or have signed in before must sign in.
+ */
 export function mayLinkActForGuest(given: {
   hasRole: boolean
   hasSignedIn: boolean

@@ -30,7 +30,7 @@ export type AuditRow = {
   act: AuditAction
   subject: AuditSubject
   subjectId: string | null
-  /** The event’s title or the person’s name; null if there is none, or it was deleted. */
+  /** The title of the event, or the name of the person, that the entry is about; null if none or deleted. */
   title: string | null
   /** Details, such as the new role or the kind of email. */
   detail: Record<string, unknown>

@@ -22,7 +22,10 @@ const dayMs = 86_400_000
 /** In ms: notes that are published later than this after the event are not emailed to its guests. */
 export const thanksWindowMs = 30 * dayMs
 
-/** How many guests and requesters still wait for the notes email. `isQueued` is true if it is already scheduled. */
+/**
+ * How many people still wait for the email with the notes: `guests`, and others who `asked` for the notes. `isQueued`
+ * is true if that email is already scheduled.
+ */
 export type PendingThanks = { guests: number; asked: number; isQueued: boolean }
 
 export function feedbackTokenScope(guest: { eventId: string; email: string }): TokenScope {

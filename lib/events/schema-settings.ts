@@ -9,17 +9,17 @@ export const settingGroups = ['title', 'summary', 'time', 'place', 'link', 'seat
 export type SettingGroup = (typeof settingGroups)[number]
 
 type Definition = {
-  /** What forms and the API accept. It must be optional, since clients written for an earlier release don't send it. */
+  /** The schema of the setting in forms and API requests. It must be optional, since older clients don't send it. */
   input: z.ZodType
   /** The schema of the value in API responses. */
   answer: z.ZodType
   /** The schema of the column's value in an export. It must accept everything that `input` ever accepted. */
   stored: z.ZodType
-  /** The value until someone sets it: the column's default. */
+  /** The setting's value until someone sets it, which is also the column's default. */
   initial: unknown
   /**
-   * `public`: part of `EventView`, for everyone. `derived`: visitors see only values computed from it, such as the
-   * total of seats. `private`: for organizers, and for others only through a query that checks who they are.
+   * Who sees the setting. `public`: everyone, as part of `EventView`. `derived`: visitors see only values computed from
+   * it, such as the total of seats. `private`: organizers, and others only through a query that checks who they are.
    */
   visibility: 'public' | 'derived' | 'private'
   group: SettingGroup
@@ -159,7 +159,7 @@ export function mapSettings<Value>(valueFor: (name: SettingName) => Value): Reco
 
 export type EachSetting<Part extends keyof Definition> = { [Name in SettingName]: Definitions[Name][Part] }
 
-/** For example, `pickFromEachSetting('input')` is the shape of a form's schema. */
+/** Collects one part of every setting's definition. For example, `'input'` gives the fields of a form's schema. */
 export function pickFromEachSetting<Part extends keyof Definition>(part: Part): EachSetting<Part> {
   return mapSettings((name) => eventSettings[name][part]) as EachSetting<Part>
 }

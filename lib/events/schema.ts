@@ -165,7 +165,10 @@ export const placeMissing = { path: ['place'], error: 'Tell people where to go.'
 export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
 export type EventInput = z.output<typeof eventBody>
 
-/** Time and place are optional, as for a past event. `checkHasTimeAndPlace` requires them for upcoming ones. */
+/**
+ * The fields of an event that may be in the past, so its time and place are optional. `checkHasTimeAndPlace` requires
+ * them for upcoming events.
+ */
 export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOfDay), endTime: optional(timeOfDay) }
 
 /** Whether an event has both a start and an end, or neither. */

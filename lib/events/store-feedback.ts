@@ -14,8 +14,9 @@ const unthanked = (eventId: string) => Prisma.sql`
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 /**
- * Marks up to `limit` guests as thanked, and returns them. It waits for locked rows instead of skipping them: the job
- * runs once, and an unmarked guest who also requested the notes would get that other email instead.
+ * Marks up to `limit` guests as having been sent the thank-you email, and returns them. It waits for locked rows
+ * instead of skipping them: the job runs only once, and a skipped guest who also requested the notes would get the
+ * email for such requests instead.
  */
 export async function markNextGuestsThanked(
   tx: Tx,
@@ -82,7 +83,10 @@ export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
   return rows.flatMap(({ comment }) => comment ?? [])
 }
 
-/** The next published event of this series, or else of the site. Excludes `afterId`, which may have been held early. */
+/**
+ * The next published event of this series, or else of the site. The event `afterId` is excluded: if it was held early,
+ * its start may still be in the future.
+ */
 export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
   const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }

@@ -144,7 +144,7 @@ export async function createEvent(tx: Tx, event: NewEvent): Promise<boolean> {
 /** An event to insert with its final status, rather than as a draft. Inserting triggers no webhook. */
 export type CompleteEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision' | 'uid' | 'updatedAt'>>
 
-/** Returns false if a slug or id is taken. The caller must check `FormerSlug` itself. */
+/** Inserts events. Returns false if a slug or id is taken. The caller must check former slugs (`FormerSlug`). */
 export async function createEvents(tx: Tx, events: readonly CompleteEvent[]): Promise<boolean> {
   const data = events.map((event) => ({ ...event, summaryTree: json(event.summaryTree) }))
   return (await tx.event.createMany({ data, skipDuplicates: true })).count === events.length
@@ -186,7 +186,10 @@ export async function findEvent(id: string): Promise<Event | null> {
   return db().event.findUnique({ where: { id } })
 }
 
-/** The event is as this guest attends it: an online event has no place, even if its row still holds one. */
+/**
+ * Loads an RSVP for an email to its guest, with the event as that guest attends it. An online event has no place, even
+ * if its row still holds one.
+ */
 export async function findRsvpForMail(id: string, to: string) {
   const where = { id, person: { email: to } }
   const rsvp = await db().rsvp.findUnique({ where, include: { person: true, event: true } })

@@ -2,7 +2,10 @@ import type { Tx } from '#lib/db/client'
 import { db } from '#lib/db/client'
 import { calendarHost } from './queries-calendar.ts'
 
-/** Keeps calendar UIDs stable if the domain changes. Runs at each start, since a migration doesn't know the host. */
+/**
+ * Stores each event's calendar UID, so that it stays the same if the site's domain changes. Runs at each server start,
+ * since a migration doesn't know the site's host.
+ */
 export async function storeAllEventUids(): Promise<void> {
   await storeEventUids(db(), calendarHost())
 }

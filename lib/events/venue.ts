@@ -20,7 +20,10 @@ import { wrongField } from './rules-row.ts'
 import { findEvent } from './store.ts'
 import { readVenue, saveVenueRow } from './store-venue.ts'
 
-/** The details apply to all events at this place. An empty `upload` keeps the current photo. */
+/**
+ * Saves the directions, door code and photo of an event's place, for all events at that place. An empty `upload` keeps
+ * the current photo.
+ */
 export async function saveVenue(
   actor: Actor,
   input: VenueInput,
@@ -50,7 +53,7 @@ export async function saveVenue(
   })
 }
 
-/** An unchanged photo keeps its alt text unless a new one is sent. */
+/** Like `saveVenue`, with the photo in base64. An unchanged photo keeps its alt text unless a new one is sent. */
 export async function saveVenueFromApi(
   actor: Actor,
   id: string,
@@ -112,7 +115,10 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
   return actor.kind === 'member' ? readMeetingLinkAndDoorCode(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 
-/** Only for a guest with a seat. `joinUrl` is their personal link. */
+/**
+ * How to join online, and the door code, for the guest with this RSVP link; null unless they have a seat. `joinUrl` is
+ * their personal link.
+ */
 export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readMeetingLinkAndDoorCode(link.event.id, link.personId)

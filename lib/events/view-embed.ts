@@ -49,7 +49,10 @@ function renderEventListItem(event: EventView, { hourCycle }: Site, siteUrl: str
 <small>${escapeHtml(time)}<bdi>${escapeHtml(formatShortPlace(event))}</bdi></small></div></a></li>`
 }
 
-/** Links open in a new tab, since no other page may be framed. Any `theme` but "dark" or "auto" means light. */
+/**
+ * Renders the list of events that other sites show in an iframe. Links open in a new tab, since no other page of ours
+ * may be framed. Any `theme` but "dark" or "auto" means light.
+ */
 export function renderEmbedPage(
   site: Site,
   events: readonly EventView[],

@@ -42,7 +42,7 @@ export type MyRsvp = {
 export type EventPageView = EventView & {
   summary: string
   summaryTree: Root
-  /** Null unless the event is canceled. */
+  /** Why the event was canceled; null unless it is canceled. */
   cancelReason: string | null
   mine: MyRsvp | null
   questions: Question[]
@@ -91,7 +91,10 @@ export function formatShortPlace({ mode, place }: { mode: EventMode; place: stri
   return mode === 'online' || !place ? 'Online' : `${place}, or online`
 }
 
-/** Notes that the meeting link comes by email, but never shows it. `going` words the note for a guest with a seat. */
+/**
+ * Where an event takes place, as text. If it is online, the text says that the link comes by email, but never shows the
+ * link. Pass `going` for a guest with a seat.
+ */
 export function placeLabel(
   event: { mode: EventMode; place: string | null; status: string },
   past: boolean,

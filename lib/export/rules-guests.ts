@@ -41,7 +41,8 @@ export type GuestList = {
 function questionColumns({ questions, guests }: GuestList): Map<string, Question> {
   const read = [...new Set(guests.flatMap(({ answers }) => answers.map(({ question }) => question)))]
   const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasWording(one, text)))
-  // Earlier releases stored only the answers to withdrawn questions, not the questions themselves.
+  // Rebuild missing questions from their answers: earlier releases kept a withdrawn question's answers, but not the
+  // question itself.
   const forgotten = read
     .filter((text) => !known.some((one) => hasWording(one, text)))
     .map((text) => ({ text, choices: [], formerTexts: [], withdrawn: true }))

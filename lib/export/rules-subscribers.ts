@@ -9,7 +9,7 @@ const columns = [
 const stateOf = ({ endedAt, undeliverable }: Subscriber) =>
   endedAt === null ? 'subscribed' : undeliverable ? 'undeliverable' : 'unsubscribed'
 
-/** One row per subscriber, with the proof of consent. */
+/** Subscribers as CSV: one row each, with the proof of their consent. */
 export function subscribersCsv(subscribers: readonly Subscriber[]): string {
   const rows = subscribers.map((one) => ({
     email: one.email,

@@ -17,7 +17,7 @@ const alertAfterMs = 5 * minute
 /** A problem counts as over once no server has seen it for this many ms. Each server can check only its own disk. */
 const recoveryMs = 15 * minute
 
-/** Emails the organizers once about each lasting problem. Postpones that while email is down. */
+/** Emails the organizers once about each lasting problem. If email itself is down, the alert waits. */
 export async function alertOrganizers(now: Date): Promise<void> {
   const { facts } = await readHealthMeasurements(longHealthTimeoutMs, now)
   if (facts.database !== 'up') return

@@ -16,7 +16,7 @@ export function hasMetricsToken(header: string | null): boolean {
 /** All metrics in Prometheus's text format. */
 export async function renderMetrics(): Promise<{ text: string; contentType: string }> {
   const all = meters()
-  // Measure the pools first, so that the queries below are not counted.
+  // Measure the database's connection pools first, so that the queries below don't show up in those numbers.
   updateDatabasePoolMetrics(all)
   all.streams.set(countOpenStreams())
   await updateHealthJobAndMailMetrics(all)
@@ -31,7 +31,10 @@ function updateDatabasePoolMetrics({ pool: connections, poolWaiting }: Meters): 
   }
 }
 
-/** Reads the database, since the worker may be another process. Omits job and email counts during an outage. */
+/**
+ * Updates the metrics of health, jobs and emails. It reads them from the database, since the worker may be another
+ * process. During a database outage, job and email counts are omitted.
+ */
 async function updateHealthJobAndMailMetrics(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all
   const health = await runHealthChecks()

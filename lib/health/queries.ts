@@ -13,7 +13,7 @@ import { type QueueRow, readBackupState, readMailFailureGroups, readQueueStats }
 export type Health = {
   status: 'ok' | 'degraded' | 'stopping' | 'down'
   process: { uptime: number; streams: number }
-  /** `read-only` if writes fail: the disk is full, or it is a standby. */
+  /** The database is `read-only` if writes fail, because its disk is full or it is a standby server. */
   database: 'up' | 'read-only' | 'down'
   worker: 'up' | 'down' | 'unknown'
   queue: { waiting: number; failed: number; oldest: number } | null

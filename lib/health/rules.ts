@@ -1,11 +1,11 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery'
 import { formatCount } from '#lib/wording'
 
-/** Most urgent first. The health API, the metrics, the To do list and the alert email all use this list. */
+/** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */
 export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup'] as const
 export type CheckName = (typeof checkNames)[number]
 
-/** A failed check. `advice` has the cause and the next step. Only for organizers and the operator. */
+/** A failed health check, shown only to organizers and the operator. `advice` has the cause and the next step. */
 export type Problem = { check: CheckName; title: string; advice: string }
 
 /** A group of emails that failed in the same way and are waiting for a retry. */
@@ -43,11 +43,11 @@ export type HealthFacts = {
 }
 
 const minute = 60_000
-/** How long an email or job may wait before that counts as a problem, in ms. They usually take moments. */
+/** How long an email or job may wait before that counts as a problem, in ms. A normal wait is only moments. */
 const maxWaitMs = 5 * minute
-/** The age in ms at which a backup is overdue. It leaves some slack for backups by a nightly timer. */
+/** The age in ms at which a backup is overdue: a day, plus slack for backups that a nightly timer starts. */
 const maxBackupAgeMs = 27 * 60 * minute
-/** How many refused recipients point to a fault of the mail server. One or two may be bad addresses. */
+/** From this many refused recipients on, the mail server is blamed. One or two may just be bad addresses. */
 const manyRecipients = 3
 
 /** The number of free bytes below which a disk counts as almost full: a tenth of its size, but at most 1 GB. */
@@ -128,7 +128,7 @@ function findMailOutage({ mailFailures: refusals, now }: HealthFacts): MailFailu
     ({ cause, command, since, recipients }) =>
       longAgo(since) && (recipients >= manyRecipients || isServerWideFailure(cause, command)),
   )
-  // A recently sent email doesn't show that the broadcast server works, because the main server may have sent it.
+  // For the broadcast server, ignore `lastSentAt`: the main mail server may have sent that email.
   return (
     serious.find((refusal) => !isBroadcastServerFailure(refusal) && longAgo(refusal.lastSentAt)) ??
     serious.find(isBroadcastServerFailure)

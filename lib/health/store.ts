@@ -62,7 +62,10 @@ export async function acquireBackupLease(now: Date, until: Date, latest: Date): 
   return claimed === 1
 }
 
-/** For a failed or aborted backup. Does nothing if `npm run backup` has run since the lease was taken. */
+/**
+ * Gives up this worker's claim after a failed or aborted backup, and sets when the next one is due. Does nothing if
+ * `npm run backup` has run since the claim was made.
+ */
 export async function releaseBackupLease(until: Date, data: { dueAt: Date; error?: string }): Promise<void> {
   await db().backupState.updateMany({ where: { dueAt: until }, data })
 }
@@ -76,7 +79,7 @@ export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Da
   await tx.siteProblem.deleteMany({ where: { seenAt: { lt: goneSince } } })
 }
 
-/** Marks the problem only if it was found no later than `foundBy`. Returns true only the first time. */
+/** Records that organizers were told of a problem, if it was found by `foundBy`. Returns true only the first time. */
 export async function markProblemReported(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
   const where = { name, toldAt: null, foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1

@@ -7,7 +7,10 @@ export type Browser = { hash: string; cookie: string | null }
 const name = 'browser'
 const hashOf = (value: string) => createHash('sha256').update(value).digest('base64url')
 
-/** Creates a new identity if there is no cookie. Form drafts and sign-in codes only work in the same browser. */
+/**
+ * Identifies a browser by its cookie, or makes a new cookie for it. This ties form drafts and sign-in codes to the
+ * browser that they were made for.
+ */
 export function identifyBrowser(header: string | null): Browser {
   const known = readCookie(header, name)
   if (known && /^[\w-]{20,64}$/.test(known)) return { hash: hashOf(known), cookie: null }

@@ -12,7 +12,7 @@ export type RequestContext = {
   loopback: boolean
   /** The nonce of this response's Content-Security-Policy. */
   nonce: string
-  /** Set once our code has read the session. If it is unset, a server action cannot have changed anything yet. */
+  /** Set once our code has read the session. While this is unset, a server action can't have changed anything. */
   identified?: boolean
   /** Set if the database was unavailable. */
   outage?: boolean
@@ -20,7 +20,7 @@ export type RequestContext = {
   diskFull?: boolean
 }
 
-// On globalThis, because Next's bundles and plain Node do not share modules.
+// The request store is kept on globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumRequests?: AsyncLocalStorage<RequestContext> }
 if (!shared.__quorumRequests) {
   shared.__quorumRequests = new AsyncLocalStorage()

@@ -57,11 +57,17 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
   }
 }
 
-/** Encodes as browsers do, because servers put raw UTF-8 into Location and Node reads headers as Latin-1. */
+/**
+ * Percent-encodes a header's non-ASCII bytes, as browsers do. Some servers put raw UTF-8 into Location, and Node reads
+ * headers as Latin-1.
+ */
 const escapeNonAsciiBytes = (header: string) =>
   header.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/** Kept for one redirect chain, as some sites redirect until they get their cookie. `scope` is a host or ".domain". */
+/**
+ * The cookies set during one chain of redirects, since some sites redirect until they get their cookie back. `scope` is
+ * a host or ".domain".
+ */
 type Cookies = Map<string, { scope: string; pair: string }>
 
 const matchesHost = (scope: string, host: string) =>
@@ -89,7 +95,7 @@ function sendRequest(
   const client = target.protocol === 'https:' ? https : http
   const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': 'Quorum (library)' }
   const headers = { ...always, ...(cookie && { cookie }) }
-  // Without the shared agent, so that no connection or proxy of another request is used.
+  // Don't use Node's shared HTTP agent, so that no connection or proxy of another request is used.
   const options = { headers, agent: false, signal, maxHeaderSize, lookup: addressCheckingLookup(allows, resolve) }
   return new Promise((answered, failed) => client.get(target, options, answered).on('error', failed))
 }

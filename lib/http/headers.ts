@@ -53,7 +53,7 @@ export function securityHeaders(https: boolean): [string, string][] {
     ['Referrer-Policy', 'strict-origin-when-cross-origin'],
     ['Cross-Origin-Opener-Policy', 'same-origin'],
     ['Permissions-Policy', 'camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()'],
-    // Without includeSubDomains: other sites may live on subdomains.
+    // The HSTS header omits includeSubDomains, because other sites may live on this domain's subdomains.
     ...(https ? [['Strict-Transport-Security', 'max-age=63072000'] satisfies [string, string]] : []),
   ]
 }

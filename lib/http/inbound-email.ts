@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '#lib/result'
 /** How many bytes of an inbound email are kept, far more than a reply or a bounce has. The rest is discarded. */
 const maxBytes = 8 * 1024 * 1024
 
-/** `cut` is true if the body was truncated. */
+/** The body that a mail provider posted for an incoming email. `cut` is true if it was truncated. */
 export type InboundBody = { text: string; contentType: string; cut: boolean }
 
 /** The secret in a request: a bearer token, or the password of a URL such as https://any:secret@meet.example.org/. */

@@ -41,7 +41,7 @@ const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes
 
 function limiters(): Limiters {
   if (!shared.__quorumLimits) {
-    // The library uses named prepared statements, which do not work through a transaction pooler.
+    // Connect directly: the rate-limiter library's named prepared statements don't work through a transaction pooler.
     const pool = newPool(env().directUrl, 'quorum-limits', 2)
     const make = (keyPrefix: Limit) =>
       new RateLimiterPostgres({
@@ -77,7 +77,10 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
   return fail('limited', 'too-many', message, { retryAfter: Math.max(1, Math.ceil(msBeforeNext / 1000)) })
 }
 
-/** Each limit hashes the address differently, so an anonymous report can't be matched to someone who joined a board. */
+/**
+ * Counts a request against an IP address's limit. Each limit hashes the address differently, so an anonymous report
+ * can't be matched to someone who joined a board.
+ */
 function consumeRateLimitByIp(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
   return consumeRateLimit(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
@@ -99,7 +102,10 @@ export function limitBoardJoins(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('join', address)
 }
 
-/** Keeps one IP address from filling a board. Returns a function that frees the place if the guest doesn't join. */
+/**
+ * Keeps guests from one IP address from filling a board. Returns a function that undoes the count, for when the guest
+ * doesn't join after all.
+ */
 export async function limitGuestsPerNetwork(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
   const key = counterKeyOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
   const free = async () => {

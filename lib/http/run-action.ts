@@ -35,7 +35,7 @@ async function runRateLimited<T>(
     const limited = actor.kind === 'member' ? await count(actor.id) : ok(null)
     return limited.ok ? await command(actor) : limited
   } catch (error) {
-    // A full disk becomes a form error, because pages still render then and the form can keep its values.
+    // A full disk is reported as an error in the form: pages still render then, so the form can keep its values.
     if (!isDiskFull(error)) throw error
     log().error({ err: error }, 'the disk is full')
     return fail('overloaded', 'unavailable', outageMessage(error), { retryAfter: 5 })

@@ -6,7 +6,10 @@ import { isApiUrl, isMultipart } from './request.ts'
 
 export const outageRetrySeconds = 5
 
-/** True for a body or headers from Next's client-side code. Next answers 500 if it cannot decode them. */
+/**
+ * Whether a request's body or headers are in the format of Next's browser code. Next answers 500 if it cannot decode
+ * them.
+ */
 const isInNextFormat = (request: IncomingMessage) =>
   isMultipart(request) ||
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)

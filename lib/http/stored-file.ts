@@ -5,7 +5,10 @@ export type StoredFile = {
   type: string
   /** The version for the ETag. It changes whenever the content does. */
   version: string
-  /** `forever`: the content never changes. `revalidate`: check before each use. `private`: only browsers store it. */
+  /**
+   * How the file may be cached. `forever`: its content never changes. `revalidate`: caches must check before each use.
+   * `private`: only browsers may store it.
+   */
   caching: 'forever' | 'revalidate' | 'private'
 }
 

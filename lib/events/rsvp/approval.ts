@@ -20,7 +20,7 @@ export async function scheduleApprovalMail(tx: Tx, now: Date): Promise<void> {
   await enqueueJob(tx, 'ask-approval', {}, { key: 'approval', runAt, keepsTime: true })
 }
 
-/** The job `ask-approval`: emails all organizers, unless someone has approved the RSVPs meanwhile. */
+/** Runs the job `ask-approval`: emails all organizers, unless no RSVP waits for approval anymore. */
 export async function queueApprovalMails(): Promise<void> {
   if ((await listPendingApprovals()).length === 0) return
   await transaction(async (tx) => {

@@ -39,10 +39,13 @@ export type Guest = {
 
 type Admitted = { rsvpId: string; status: SeatStatus; isNew: boolean }
 
-/** For the email: seated as a series `regular`, or `added` by an organizer. `later` sends it near the event's start. */
+/**
+ * Why the guest gets a seat, for their email: they are a series `regular`, or an organizer `added` them. `later` delays
+ * that email until shortly before the event.
+ */
 type SeatReason = { regular?: true; later?: true; added?: true }
 
-/** Idempotent. The caller must lock the Person and Event rows. */
+/** Gives a guest a seat or a place on the waitlist. Idempotent. The caller must lock the Person and Event rows. */
 export async function seatOrWaitlistGuest(
   tx: Tx,
   seats: LockedSeats,
@@ -53,7 +56,10 @@ export async function seatOrWaitlistGuest(
   return done.ok ? ok(done.value[0] as Admitted) : done
 }
 
-/** For distinct people, in order. If one is refused, the caller must roll back what was written for the others. */
+/**
+ * Seats or waitlists several different people, in the given order. If one of them is refused, the caller must roll back
+ * what was written for the others.
+ */
 export async function seatOrWaitlistGuests<G extends Guest>(
   tx: Tx,
   { event, plan: before, now, queueEnd }: LockedSeats,
@@ -76,7 +82,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
   for (const [index, guest] of guests.entries()) {
     const { personId, email, timeZone = null } = guest
     const known = rsvps.find((rsvp) => rsvp.personId === personId)
-    // The form for a new RSVP doesn't show earlier answers, so a blank field keeps them.
+    // A blank field keeps the guest's earlier answer, because the form for a new RSVP doesn't show that answer.
     const answers = checkRsvpAnswers(questionsOf(event), guest, (known?.answers ?? []) as Answer[], 'keeps')
     if (!answers.ok) return answers
     if (known && known.status !== 'cancelled') {
@@ -89,7 +95,7 @@ export async function seatOrWaitlistGuests<G extends Guest>(
     if (!decided.ok) return decided
     const { status, ...seat } = decided.value
     const id = known?.id ?? guest.rsvpId
-    // One millisecond apart, so that the guests keep their order on the waitlist.
+    // Space the guests one millisecond apart, so that they keep their order on the waitlist.
     const queuedAt = new Date(queueEnd.getTime() + index)
     if (known) {
       await setRsvpStatus(tx, id, status, { ...seat, queuedAt, named: false })
@@ -152,7 +158,7 @@ async function saveAnswersAndTimeZone(
   if (timeZone) await saveGuestTimeZone(tx, id, timeZone)
 }
 
-/** Rate limit on RSVPing again after canceling, based on the cancellation emails of the last hour. */
+/** Limits how often someone may RSVP again after canceling, by counting the last hour's cancellation emails. */
 export async function checkRepeatRsvpRateLimit(tx: Tx, email: string): Promise<Result<null>> {
   return checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-cancelled', email))
 }

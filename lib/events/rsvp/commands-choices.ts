@@ -39,7 +39,7 @@ export async function switchSeatModeByLink(
   if (rsvp.wantedMode === mode) return ok(null)
   const isFree = decideSeatStatus(plan, { pool, size: 1 + rsvp.plusOnes }) === 'going'
   if (!wait && !isFree && !rsvp.awaitsApproval) return allSeatsTakenError(rsvp.status === 'going', mode)
-  // Rate-limited, because each switch sends an email.
+  // Limit how often a guest may switch between in person and online, because each switch sends an email.
   const rateLimit = checkMayRsvpAgain(await countMailsInLastHour(tx, 'rsvp-seated', email))
   if (!rateLimit.ok) return rateLimit
   await requestModeSwitch(tx, rsvp, mode, seats.queueEnd)
@@ -47,7 +47,7 @@ export async function switchSeatModeByLink(
   return ok(null)
 }
 
-/** Idempotent. */
+/** Records that the guest with this RSVP link is still coming. Fails if they have no seat. Idempotent. */
 export async function confirmStillComingByLink(tx: Tx, text: string): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
@@ -76,7 +76,10 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   return fail('conflict', 'no-offer', 'This offer has ended, so the seat went to the next person.')
 }
 
-/** Freed seats go to the waitlist. Adding people needs free seats, unless the guest is waitlisted. Idempotent. */
+/**
+ * Changes how many people a guest brings. Freed seats go to the waitlist. Adding people needs free seats, unless the
+ * guest is waitlisted. Idempotent.
+ */
 export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked

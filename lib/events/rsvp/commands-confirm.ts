@@ -28,7 +28,7 @@ import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts
 type ConfirmInput = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
 
-/** Includes the client's IP `address`, since batches run outside the HTTP request. */
+/** One click on Confirm. It carries the client's IP `address`, since batches run outside the HTTP request. */
 type ConfirmAttempt = LinkContext & {
   actor: Actor
   answers: ConfirmInput
@@ -60,7 +60,7 @@ export async function confirmRsvp(
   return confirmBatched(eventId, { ...visit, actor, answers, token, requestId: request.id, email, name, address })
 }
 
-/** Confirms the requests of different people in this order, or returns the first refusal. */
+/** Confirms several people's RSVP requests in the given order. If one is refused, that refusal is returned. */
 async function confirmRsvpBatch(
   tx: Tx,
   eventId: string,
@@ -137,7 +137,7 @@ async function confirmRsvpBatch(
   return ok(people.map(({ email }) => done.get(email) ?? noSession))
 }
 
-/** The guest to admit. Choices made on the confirmation page override those from the RSVP form. */
+/** Builds the guest to seat from an RSVP request. Choices on the confirmation page override the RSVP form's. */
 function guestFromRsvpRequest(
   { event }: LockedSeats,
   request: RsvpRequest,

@@ -14,11 +14,14 @@ import { cancelRsvpByLink, undoCancelByLink } from './commands.ts'
 
 export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
 
-/** Handles only calendar replies and bounces. Duplicates and replies that arrive out of order change nothing. */
+/**
+ * Processes an incoming email if it is a calendar reply or a bounce. Duplicates and replies that arrive out of order
+ * change nothing.
+ */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
   const posted = await parseInboundWebhookBody(text, contentType)
   if (posted.kind === 'refused' && cut) {
-    // Anyone can send a large email, so this is not recorded as a fault of the webhook.
+    // An oversized body is not recorded as a fault of the webhook, because anyone can send a large email.
     log().info('the inbound hook ignored a body that is too large')
     return ok('ignored')
   }
@@ -43,8 +46,8 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
 async function handleCalendarReply(reply: CalendarReply, from: string | null): Promise<InboundOutcome> {
   const rsvp = await findRsvpForReply(reply.uid, reply.email)
   if (!rsvp) return 'ignored'
-  // If a calendar reply made the RSVP's last change, a second reply to the same invitation (SEQUENCE) is still
-  // accepted.
+  // A reply to an outdated invitation (a lower SEQUENCE) is ignored. But if the guest's previous reply is what raised
+  // the SEQUENCE, they may answer the same invitation again.
   const latest = rsvp.repliedTo !== null && rsvp.sequence === rsvp.repliedLeft ? rsvp.repliedTo : rsvp.sequence
   if (reply.sequence < latest || (rsvp.repliedAt !== null && reply.at <= rsvp.repliedAt)) return 'ignored'
   if (from !== rsvp.person.email) {
@@ -68,7 +71,10 @@ async function applyCalendarReply({ answer }: CalendarReply, status: string, lin
   return action === 'cancel' ? 'canceled' : 'restored'
 }
 
-/** Emails the guest about a “No” from another address. Some calendars send those, but they could be forged. */
+/**
+ * Asks the guest by email to confirm a calendar's “No” that came from an address other than theirs. Some calendars
+ * reply that way, but the reply could be forged.
+ */
 async function askToConfirmDecline(event: { id: string; overAt: Date }, to: string): Promise<void> {
   await transaction(async (tx) => {
     if ((await readDatabaseTime(tx)) >= event.overAt) return
@@ -86,7 +92,9 @@ async function findRsvpForReply(uid: string, email: string) {
   return (await find({ equals: email })) ?? find({ startsWith: `${name}+`, endsWith: `@${domain}` })
 }
 
-/** `repliedTo` is the RSVP's SEQUENCE before the reply, and `repliedLeft` is its SEQUENCE after it. */
+/**
+ * Records a calendar reply on the RSVP, with its SEQUENCE before the reply (`repliedTo`) and after it (`repliedLeft`).
+ */
 async function saveCalendarReply(
   id: string,
   reply: { repliedAt: Date; repliedTo: number; repliedLeft: number },

@@ -23,7 +23,7 @@ export type GuestProfileInput = {
   id?: string | undefined
   name?: string | undefined
   topic?: string | undefined
-  /** Whether the event's page may show their name. */
+  /** Whether the event's page may show the guest's name. */
   named?: boolean | undefined
 }
 
@@ -36,7 +36,7 @@ export async function saveGuestNameAndTopic(
   call: { eventId: string; commandId: string; role: boolean; signsIn: boolean; topics: GuestTopics },
 ): Promise<Result<null>> {
   const at = { eventId: call.eventId, personId: person.id }
-  // Anyone who has the link may hide the name.
+  // Hiding the guest's name needs no sign-in: anyone who has the RSVP link may do it.
   if (named === false) await setAgreedToBeNamed(tx, at, false)
   if (name === person.name && !topic && !named) return ok(null)
   const isTheirs = actor.kind === 'member' && actor.id === person.id
@@ -47,7 +47,8 @@ export async function saveGuestNameAndTopic(
   if (named) await setAgreedToBeNamed(tx, at, true)
   if (!topic) return ok(null)
   const { eventId: boardId, commandId } = call
-  // Lock the event. Otherwise a concurrent approval could finish before the topic is held, and never post it.
+  // Lock the event. Otherwise an organizer could approve the RSVP just before the topic is saved to wait for that
+  // approval, and the topic would never be posted.
   const rsvp = (await lockSeats(tx, boardId)) && (await findRsvp(tx, boardId, person.id))
   if (rsvp?.awaitsApproval)
     return rsvp.status === 'cancelled' ? notApproved() : saveTopicUntilRsvpApproved(tx, rsvp, topic)

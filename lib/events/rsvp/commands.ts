@@ -36,7 +36,10 @@ import {
   waitlistFrontTime,
 } from './store.ts'
 
-/** Sends one email to confirm. Known and unknown addresses are treated alike, to hide who has an account. */
+/**
+ * Stores an unconfirmed RSVP and emails a link to confirm it. Known and unknown addresses are treated alike, to hide
+ * who has an account.
+ */
 export async function requestRsvp(
   slug: string,
   input: AnswerFields & {
@@ -77,7 +80,7 @@ export async function requestRsvp(
   })
 }
 
-/** RSVPs for a signed-in member, without a confirmation email. */
+/** Creates an RSVP for a signed-in member, who needn't confirm it by email first. */
 export async function rsvpAsMember(
   actor: Actor,
   eventId: string,
@@ -169,7 +172,7 @@ export async function lockRsvpByLink(
   return rsvp ? ok({ seats, rsvp, email: link.value.email }) : invalidLinkError()
 }
 
-/** Idempotent. */
+/** Cancels the RSVP of the guest with this RSVP link. Idempotent. */
 export async function cancelRsvpByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const locked = await lockRsvpByLink(tx, text)
@@ -179,7 +182,7 @@ export async function cancelRsvpByLink(text: string): Promise<Result<null>> {
   })
 }
 
-/** Idempotent. */
+/** Restores the canceled RSVP of the guest with this RSVP link. Idempotent. */
 export async function undoCancelByLink(text: string): Promise<Result<null>> {
   return transaction(async (tx) => {
     const locked = await lockRsvpByLink(tx, text)
@@ -187,7 +190,7 @@ export async function undoCancelByLink(text: string): Promise<Result<null>> {
   })
 }
 
-/** Idempotent. */
+/** Restores the signed-in member's own canceled RSVP. Idempotent. */
 export async function undoCancelAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return limitConcurrency(() =>

@@ -50,7 +50,7 @@ const lostSeatTexts = {
   offer: 'We can’t hold the seat that we offered you. You’re still on the waitlist.',
 }
 
-/** The reason why a guest is on the waitlist. With plus-ones, the free seats may be too few. */
+/** The sentence that tells a guest why they are waitlisted. Seats may be free, but too few for their plus-ones. */
 function waitlistReason({ separateSeats, mode }: { separateSeats: boolean; mode: string }, plusOnes: number): string {
   if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
   return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
@@ -181,7 +181,8 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       return null
     const { event } = rsvp
     const site = await getSite(visitor)
-    // The moderator role isn't mentioned: `freedRoles` has it only for volunteers whom no organizer had accepted.
+    // Don't tell the guest that they are no longer a moderator: `freedRoles` lists that role only for volunteers whom
+    // no organizer had accepted.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
     const roleNote = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
@@ -221,7 +222,7 @@ const switchedModeText = ({ mode }: { mode: string }) => [
     : 'You’re joining in person now, and you gave up your online seat.',
 ]
 
-/** `ask` builds extra questions for the guest, which go at the end of the email. */
+/** The templates of the emails that confirm a seat. `ask` builds extra questions for the end of the email. */
 export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {

@@ -10,7 +10,10 @@ import { fail, ok, type Result } from '#lib/result'
 type TopicRef = { boardId: string; topicId: string }
 type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }
 
-/** The board functions for an RSVP link. The route injects them, because lib/events may not import lib/board. */
+/**
+ * The board's functions that let a guest propose, carry over or drop a topic from their RSVP link's page. The route
+ * passes them in, because lib/events may not import lib/board.
+ */
 export type GuestTopics = {
   propose(tx: Tx, topic: Proposal & { title: string; commandId: string }): Promise<Result<unknown>>
   bring(
@@ -35,7 +38,7 @@ export async function saveTopicUntilRsvpApproved(
   return ok(null)
 }
 
-/** Enqueues a job to post the held topics of guests who were just approved or seated. */
+/** Enqueues a job for each newly approved or seated guest, to post their waiting topics to the board. */
 export async function enqueuePendingRsvpTopics(
   tx: Tx,
   rsvps: readonly Pick<Rsvp, 'id' | 'heldTopics'>[],
@@ -44,7 +47,10 @@ export async function enqueuePendingRsvpTopics(
     if (heldTopics.length > 0) await enqueueJob(tx, 'post-topics', { rsvpId: id }, { key: `topics:${id}` })
 }
 
-/** The job `post-topics`. A rejected topic stays held, since some boards accept it only once the guest has a seat. */
+/**
+ * Runs the job `post-topics`: posts the topics that waited for an RSVP's approval. A topic that the board refuses keeps
+ * waiting, since some boards accept topics only from guests with a seat.
+ */
 export async function postPendingRsvpTopics(rsvpId: string, board: GuestTopics): Promise<void> {
   await transaction(async (tx) => {
     const where = { id: rsvpId }

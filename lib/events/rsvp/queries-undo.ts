@@ -7,7 +7,7 @@ import { findRsvp, readSeats } from '#lib/events/store'
 import type { EventPageView } from '#lib/events/view'
 import type { UndoView } from './view-undo.ts'
 
-/** The seat and roles that the guest would get back. Null unless they canceled the RSVP themselves. */
+/** The seat and roles that a guest gets back by undoing their cancellation. Null unless they canceled it themselves. */
 export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | null> {
   if (rsvp.status !== 'cancelled' || rsvp.cancelledFrom === null) return null
   const seats = await readSeats(db(), rsvp.eventId)
@@ -15,7 +15,7 @@ export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | nu
   const from = rsvp.awaitsApproval ? 'approval' : rsvp.cancelledFrom === 'waitlisted' ? 'waitlist' : 'seat'
   const seat = statusAfterUndo(seats, rsvp) === 'going'
   const roles = seat || from !== 'seat' ? await rolesToRestore(db(), seats.event, rsvp) : []
-  // An offer to moderate is restored too, but isn't listed, since no organizer has accepted it.
+  // The moderator role is not listed: undo restores the guest's offer to moderate, but no organizer accepted it.
   return { from, seat, roles: roles.filter((role) => role !== 'moderator') }
 }
 

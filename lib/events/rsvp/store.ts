@@ -40,8 +40,8 @@ export async function setRsvpStatus(
 }
 
 /**
- * Keeps the former status for undo, unless an organizer cancels (`byDesk`). `roles` are those that the guest loses,
- * stored so that undo can restore them.
+ * Marks an RSVP as canceled. Its former status is kept for undo, unless an organizer cancels (`byDesk`). `roles` are
+ * the roles that the guest loses, stored so that undo can restore them.
  */
 export async function cancelRsvpRow(
   tx: Tx,
@@ -129,7 +129,7 @@ export type RsvpLink = {
   rsvp: Rsvp | null
   request: RsvpRequest | null
   person: Person | null
-  /** The event's current end. It may have been moved after the link was sent. */
+  /** When the event ends as of now. The event may have been rescheduled after the link was sent. */
   endsAt: Date
 }
 
@@ -153,7 +153,10 @@ export async function findRsvpLink(tx: Tx, id: string): Promise<RsvpLink | null>
   }
 }
 
-/** Records that the guest was sent their personal link, so that a change of the meeting's URL needs no email. */
+/**
+ * Records that the guest was sent their personal link to join online. That link still works if the meeting's URL
+ * changes, so they then need no new email.
+ */
 export async function markJoinLinkSent(rsvpId: string): Promise<void> {
   await db().rsvp.updateMany({ where: { id: rsvpId, hasJoinLink: false }, data: { hasJoinLink: true } })
 }

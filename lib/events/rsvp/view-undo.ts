@@ -3,11 +3,11 @@ import { rolesPhrase } from '#lib/events/roles/view'
 
 /** What a guest gets back by undoing their cancellation. */
 export type UndoView = {
-  /** What they canceled: a seat, a place on the waitlist, or an RSVP that an organizer had not approved yet. */
+  /** What the guest canceled: a seat, a place on the waitlist, or an RSVP that no organizer had approved yet. */
   from: 'seat' | 'waitlist' | 'approval'
-  /** Whether they get a seat right away. */
+  /** Whether undoing gives the guest a seat right away. */
   seat: boolean
-  /** The roles at the event that they get back too. */
+  /** The roles at the event that the guest gets back by undoing. */
   roles: EventRole[]
 }
 

@@ -42,7 +42,7 @@ export async function fillFreeSeatsFromWaitlist(
   const ended = [...seated, ...expired]
   const others = plan.queue.flatMap((one) => (one.offeredUntil && !ended.includes(one) ? [one.offeredUntil] : []))
   const [next] = [...others, ...(offered.length > 0 ? [deadline] : [])].toSorted((one, other) => +one - +other)
-  // Run again when the next offer expires.
+  // Schedule the job `reconcile-seats` to check the waitlist again when the next seat offer expires.
   if (next) await enqueueJob(tx, 'reconcile-seats', { eventId }, { key: `seats:${eventId}`, runAt: next })
 }
 
@@ -114,7 +114,10 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
   )
 }
 
-/** Takes those guests off the waitlist. Guests who waited to switch modes keep their seat, and get no email. */
+/**
+ * Ends expired seat offers: the guests leave the waitlist and get an email. Guests who only waited to switch between in
+ * person and online keep their seat, and get no email.
+ */
 async function expireOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endUnacceptedSeatOffers(tx, ids, now)

@@ -55,7 +55,10 @@ function isNight(at: number, timeZone: string): boolean {
   return time >= '22:00' || time < '08:00'
 }
 
-/** 4 hours from now, not counting the night in the event's time zone, and no later than the waitlist closes. */
+/**
+ * When a seat offer made now expires: after 4 hours, not counting the night in the event's time zone, and no later than
+ * the waitlist closes.
+ */
 export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
   // Advance by quarter hours, because in every time zone, full hours and clock changes fall on a UTC quarter hour.
   const quarter = hourMs / 4
@@ -111,7 +114,10 @@ export function selectPartiesToSeat(plan: SeatPlan, parties: readonly WaitingPar
   })
 }
 
-/** The guest gets their seats back if they are free and, until the last 2 hours, no waiting party fits them. */
+/**
+ * Whether a guest who undoes a cancellation is seated or waitlisted. They are seated if enough seats are free and no
+ * waiting party fits them. In the last 2 hours, a guest who had a seat takes free seats ahead of the waitlist.
+ */
 export function statusAfterUndo(
   { event, plan, now }: { event: { separateSeats: boolean }; plan: SeatPlan; now: Date },
   rsvp: { mode: string | null; plusOnes: number; awaitsApproval: boolean; cancelledFrom: string | null },
@@ -132,8 +138,8 @@ export type WaitlistMoves = {
 }
 
 /**
- * The first party that fits the free seats always advances. `asking` lists the RSVPs of guests who are claiming a free
- * or offered seat; they get it even if the waitlist is closed.
+ * Decides who on the waitlist gets a seat or an offer now: always the first party that fits the free seats. `asking`
+ * lists the RSVPs of guests who are claiming a free or offered seat; they get it even if the waitlist is closed.
  */
 export function computeWaitlistPromotions(plan: SeatPlan, now: Date, asking: readonly string[] = []): WaitlistMoves {
   const moves = { seated: [] as WaitingParty[], offered: [] as WaitingParty[], expired: [] as WaitingParty[] }

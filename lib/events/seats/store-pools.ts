@@ -57,7 +57,7 @@ export async function setPlusOnes(tx: Tx, id: string, plusOnes: number): Promise
   await tx.rsvp.update({ where: { id }, data: { plusOnes } })
 }
 
-/** Approves these people's RSVPs, or all of the event's, and returns their ids. Declined ones stay declined. */
+/** Approves these people's RSVPs, or all of the event's, and returns their ids. Declined RSVPs stay declined. */
 export async function markApproved(tx: Tx, eventId: string, personIds?: readonly string[]): Promise<string[]> {
   const which = personIds
     ? { status: 'waitlisted' as const, personId: { in: [...personIds] } }

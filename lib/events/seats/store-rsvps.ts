@@ -14,12 +14,12 @@ export async function listActiveRsvps(tx: Tx, eventId: string): Promise<RsvpWith
   })
 }
 
-/** These RSVPs, in id order. */
+/** Reads the RSVPs with these ids and their guests' email addresses, in id order. */
 export async function readRsvpsWithEmail(tx: Tx, ids: readonly string[]): Promise<RsvpWithEmail[]> {
   return tx.rsvp.findMany({ where: { id: { in: [...ids] } }, include, orderBy: { id: 'asc' } })
 }
 
-/** Only events that aren't over. Sorted, so callers can lock them in order. */
+/** The ids of the events that a person has an RSVP to and that aren't over. Sorted, so callers lock them in order. */
 export async function listActiveRsvpEventIds(tx: Tx, personId: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ id: string }[]>`
     SELECT e."id" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
@@ -52,7 +52,10 @@ export async function offerSeats(tx: Tx, ids: readonly string[], until: Date | n
   await tx.rsvp.updateMany({ where: { id: { in: [...ids] } }, data: { offeredUntil: until } })
 }
 
-/** Waitlisted RSVPs are canceled; guests who waited to switch keep their seat. */
+/**
+ * Ends these RSVPs' seat offers. Waitlisted RSVPs are canceled; guests who waited to switch between in person and
+ * online keep their current seat.
+ */
 export async function endUnacceptedSeatOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   const where = { id: { in: [...ids] } }
   await tx.rsvp.updateMany({

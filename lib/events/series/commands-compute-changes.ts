@@ -20,7 +20,10 @@ const clockChangeCheckDays = 2 * 366
 export const allDatesPassed = () =>
   wrongField('until', 'All dates of this series have passed. Choose a later last date.')
 
-/** `firstDate` is a date of the recurrence rule, since "every second week" counts from it. */
+/**
+ * Validates a series' form and converts it to a database row. The row's `firstDate` must be a date of the recurrence
+ * rule, since "every second week" counts from it.
+ */
 export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.SeriesRow> {
   const { repeat, weekday, from, until = null, place = null, joinUrl = null, capacity = null, ...rest } = input
   const fields = { ...rest, place, joinUrl, capacity, ...mergeSettings(input, saved) }
@@ -45,7 +48,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
 
 export type SeriesChanges = {
   changes: Change[]
-  /** The events that stay, with their new `seriesDate`, start and end. */
+  /** The events that remain after the edit, with their new `seriesDate`, start and end. */
   events: store.Occurrence[]
   skipped: string[]
   /** Deletions of events whose week or month has no date under the edited recurrence rule. */
@@ -65,8 +68,9 @@ export const emptySeriesChanges = (): SeriesChanges => ({
 })
 
 /**
- * Each event and each skipped date stays in its week or month. Settings that were edited on a single event are kept. A
- * skipped or canceled event gets the edit only when it is restored.
+ * Computes how an edit of a series changes its events. Each event and each skipped date stays in its week or month.
+ * Settings that were edited on a single event are kept. A skipped or canceled event gets the edit only when it is
+ * restored.
  */
 export async function computeSeriesEventChanges(
   tx: Tx,

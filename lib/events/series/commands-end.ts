@@ -56,7 +56,9 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
   }, longTransaction)
 }
 
-/** Only for a series without RSVPs. Past events, and those with people or their own text, remain as single events. */
+/**
+ * Deletes a series, unless it has RSVPs. Past events, and those with people or their own text, remain as single events.
+ */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -32,7 +32,10 @@ export function* upcomingDays(
 
 type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'startsAt'>
 
-/** The dates needed for `ahead` upcoming events. Skipped, canceled and past ones aren't counted or replaced. */
+/**
+ * The dates on which events must be created so that the series has `ahead` upcoming ones. Skipped, canceled and past
+ * dates don't count, and get no new event.
+ */
 export function datesWithoutEvent(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
@@ -96,8 +99,9 @@ export async function computeSeriesTitleNumbers(
 }
 
 /**
- * Returns the new events' ids. Idempotent. The caller must lock the series and its events. `copyOf` is the event to
- * copy privacy settings from; by default, those shared by all events of the series are used.
+ * Creates the upcoming events that a series lacks, and returns their ids. Idempotent. The caller must lock the series
+ * and its events. `copyOf` is the event to copy privacy settings from; by default, those shared by all events of the
+ * series are used.
  */
 export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = datesWithoutEvent(series, await store.listOccurrences(tx, series.id), now)
@@ -131,7 +135,10 @@ async function createOccurrence(
   return id
 }
 
-/** Idempotent, even in two processes at once. If a series fails, the rest still run; then the first error is thrown. */
+/**
+ * Creates the upcoming events that any series lacks. Idempotent, even in two processes at once. If a series fails, the
+ * rest still run; then the first error is thrown.
+ */
 export async function createMissingEventsOfAllSeries(): Promise<void> {
   const errors: unknown[] = []
   for (const id of await store.listSeriesIds())

@@ -34,7 +34,10 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
   })
 }
 
-/** A job, since this transaction has locked the event, and locking people after it could deadlock (rule 1). */
+/**
+ * Enqueues a job that gives the series' regulars seats at an event. It can't be done here: this transaction has locked
+ * the event, and locking people after an event could deadlock (rule 1).
+ */
 export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void> {
   await enqueueJob(tx, 'seat-regulars', { eventId }, { key: `regulars:${eventId}` })
 }
@@ -56,13 +59,16 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
     if (!(await store.isRegular(tx, seriesId, personId)) || (await findRsvp(tx, eventId, personId))) return
     const [next] = await store.listUpcomingEventIds(tx, seriesId, seats.now)
     const why = next === eventId ? ({ regular: true } as const) : ({ later: true } as const)
-    // A failure is ignored: it means that the event no longer takes RSVPs.
+    // A refusal needs no handling here: it only means that the event no longer takes RSVPs.
     const done = await seatOrWaitlistGuest(tx, seats, { personId, email: person.email, rsvpId: newId() }, why)
     if (done.ok) await store.copyTimeZoneFromLatestRsvp(tx, done.value.rsvpId, personId)
   })
 }
 
-/** Sends the invitations delayed until a week before their event. They replace the one-week reminder. Idempotent. */
+/**
+ * Sends regulars the calendar invitations that were held back until a week before the event. These replace the one-week
+ * reminder. Idempotent.
+ */
 export async function sendDueCalendarInvitations(): Promise<void> {
   for (const eventId of await store.listEventsWithDueInvitations(reminderTimes.week.from))
     await transaction(async (tx) => {

@@ -23,7 +23,7 @@ import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 
-/** Also creates its first events. `copyOf` is the id of an event to copy the cover and privacy settings from. */
+/** Creates a series and its first events. `copyOf` is the id of an event to copy the cover and privacy from. */
 export async function createSeries(
   actor: Actor,
   input: SeriesInput,
@@ -78,7 +78,10 @@ export async function editSeries(
   }, longTransaction)
 }
 
-/** Hides the event, but keeps its content. Refused if people are involved, as by an RSVP or invitation. Idempotent. */
+/**
+ * Skips one date of a series: its event is hidden, but keeps its content. Refused if people are involved, such as by an
+ * RSVP or invitation. Idempotent.
+ */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -102,7 +105,10 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
   })
 }
 
-/** The hidden event gets its old status and the series' edits since. If there is none, one is created. Idempotent. */
+/**
+ * Restores a skipped date of a series. Its hidden event gets back its old status, plus any edits made to the series
+ * meanwhile. If the date has no event, one is created. Idempotent.
+ */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

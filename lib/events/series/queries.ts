@@ -26,7 +26,7 @@ import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, toEditableSeries } from './view.ts'
 
-/** All series for organizers, those with the next event first; none for others. */
+/** Lists all series, sorted by their next event, soonest first. Empty for everyone but organizers. */
 export async function listSeries(actor: Actor): Promise<SeriesView[]> {
   if (!mayEditEvents(actor)) return []
   const rows = await store.listSeries()

@@ -54,8 +54,8 @@ export function scheduleOf(
   const was = saved && patternOf(saved.rule)
   if (!saved || !was || isMonthly(was) !== isMonthly(pattern))
     return { rule: recurrenceRuleOf(pattern), firstDate: firstPatternDateOnOrAfter(pattern, from), fromDate: from }
-  // An unchanged `from` can equal either saved date, since the API returns `firstDate` as `from`. Series from earlier
-  // releases have no `fromDate`.
+  // Check whether the edit left From unchanged. It may equal `fromDate` or `firstDate`, since the API returns
+  // `firstDate` as `from`. Series from earlier releases have no `fromDate`.
   const keepsStart =
     saved.fromDate === null
       ? firstPatternDateOnOrAfter(was, from) === saved.firstDate

@@ -33,7 +33,10 @@ function columnsOfSetting(name: OwnSetting): Field[] {
   return name === 'cover' ? [] : [name]
 }
 
-/** Overriding the date also overrides the time: an event moved to Saturday noon must not follow the series to 7 PM. */
+/**
+ * The settings in which an event doesn't follow its series. An own date implies an own time: an event moved to Saturday
+ * noon must not follow the series to 7 PM.
+ */
 export function overriddenSettingsOf({ ownFields }: { ownFields: readonly string[] }): OwnSetting[] {
   return ownSettingNames.filter((name) => ownFields.includes(name) || (name === 'time' && ownFields.includes('date')))
 }
@@ -64,8 +67,9 @@ export function findChangedSettings(before: Values, after: Values): OwnSetting[]
 }
 
 /**
- * Skips the settings that the event overrides. `day` is the event's date according to the series. `titles` are those of
- * other events, to tell whether a number in the title numbers the series.
+ * Applies a series' settings to one of its events, except those that the event overrides. `day` is the event's date
+ * according to the series. `titles` are those of other events, to tell whether a number in the title numbers the
+ * series.
  */
 export function applySeriesSettings(
   event: Event,

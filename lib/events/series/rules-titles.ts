@@ -5,7 +5,10 @@ import {
   titleWithNumber,
 } from '#lib/events/rules-title-numbers'
 
-/** The series' title with the existing event's own number. `titles` are those of other events. */
+/**
+ * The series' `title` with its number replaced by the one in the event's `own` title. `titles` are those of other
+ * events.
+ */
 export function numberedEventTitleOf(title: string, own: string, titles: readonly string[]): string {
   const [counted, number] = [editionNumberOf(title, titles), splitTitleAtNumber(own)?.number]
   return counted && number ? `${counted.before}${number}${counted.after}` : title
@@ -18,12 +21,15 @@ export function seriesName(title: string): string {
   return `${counted.before.trimEnd().replace(/#$/, '').trimEnd()}${counted.after}`.trim() || title
 }
 
-/** `title` is null for a new event. A `fixed` one keeps its title, because it has begun or its title was edited. */
+/**
+ * An event whose title gets a number. `title` is null for a new event. A `fixed` event keeps its title, because it has
+ * begun or its title was edited.
+ */
 export type EventToNumber = { title: string | null; fixed: boolean }
 
 /**
- * Numbers that are already in ascending order stay, even with gaps. `events` must be in date order. `others` are the
- * titles of events outside the series, whose numbers are taken.
+ * Returns the events' titles, numbered in ascending order. Numbers that already ascend stay, even with gaps. `events`
+ * must be in date order. `others` are the titles of events outside the series, whose numbers are taken.
  */
 export function numberTitlesInOrder(
   title: string,

@@ -59,7 +59,7 @@ export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'w
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
 }
 
-/** Such an event gets no replacement, and edits of the series apply to it only once it is restored. */
+/** A skipped or canceled event gets no replacement, and gets the series' edits only once it is restored. */
 export const isSkippedOrCanceled = (event: { status: string; skippedFrom: string | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null
 

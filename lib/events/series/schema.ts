@@ -42,7 +42,7 @@ export const newSeriesBody = withCrossFieldChecks(seriesFields.extend({ copyOf: 
 
 export const seriesEditBody = withCrossFieldChecks(seriesFields.extend({ revision: revisionNumber, ...choiceFields }))
 
-/** A series to preview in the API. With an id, it is an edit of that series. */
+/** The API's body to preview a series. With an `id`, it previews an edit of that series. */
 export const seriesPreviewBody = withCrossFieldChecks(seriesFields.extend({ id: optional(id) }))
 
 export const seriesParams = z.object({ seriesId: id })

@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import { sqlInterval } from '#lib/events/reminders/store'
 import type { RsvpWithEmail } from '#lib/events/seats/store-rsvps'
 
-/** Returns false if they already were a regular. */
+/** Makes a person a regular of a series. Returns false if they already were one. */
 export async function addRegular(tx: Tx, seriesId: string, personId: string): Promise<boolean> {
   const made = await tx.seriesRegular.createMany({ data: [{ seriesId, personId }], skipDuplicates: true })
   return made.count === 1
@@ -72,7 +72,10 @@ export async function listEventsWithDueInvitations(within: number): Promise<stri
   return rows.map(({ id }) => id)
 }
 
-/** Returns the RSVPs, whose invitations are then no longer due. The caller must lock the Event row. */
+/**
+ * Clears `invitationDue` on an event's RSVPs, and returns those RSVPs so that their invitations can be sent. The caller
+ * must lock the Event row.
+ */
 export async function dequeueDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },

@@ -21,7 +21,7 @@ export async function createSeries(
   return tx.series.create({ data: series })
 }
 
-/** Holds the lock until commit. To avoid deadlocks, call this before locking any of the series' events. */
+/** Locks a series until commit and reads it. To avoid deadlocks, call this before locking any of its events. */
 export async function lockSeries(tx: Tx, id: string): Promise<{ series: Series; now: Date } | null> {
   await tx.$queryRaw`SELECT "id" FROM "Series" WHERE "id" = ${id}::uuid FOR NO KEY UPDATE`
   const series = await tx.series.findUnique({ where: { id } })

@@ -9,11 +9,11 @@ import type { OwnSetting } from './rules-settings.ts'
 export type SeriesPlan = {
   timeZone: string
   dates: { startsAt: string; endsAt: string }[]
-  /** Whether more dates follow. */
+  /** Whether the series continues after the listed `dates`. */
   goesOn: boolean
   /**
-   * How many events change. `removed` and `kept` count those that no longer fit the rule and are deleted or stay.
-   * `emails` counts the recipients.
+   * `changed` counts the events that change. Of those that no longer fit the rule, `removed` are deleted and `kept`
+   * stay. `emails` counts the people who get an email.
    */
   changed: number
   removed: number
@@ -50,14 +50,14 @@ export type SeriesView = Pattern & {
   startTime: string
   endTime: string
   timeZone: string
-  /** The start of its next event, and how many events are upcoming. */
+  /** The start of the series' next event. `upcoming` is the number of its upcoming events. */
   next: Date | null
   upcoming: number
 }
 
 /** An upcoming date of a series. `event` is null if the date is skipped. */
 export type SeriesDate = {
-  /** The day by the series' rule, even if the event was moved. */
+  /** The date that the series' recurrence rule gives this event, even if the event was moved to another day. */
   date: string
   startsAt: Date
   timeZone: string
@@ -69,7 +69,9 @@ export type SeriesDate = {
     going: number
     ownFields: SettingGroup[]
     ownSettings: OwnSetting[]
-    /** Whether it has started, or has invitations, RSVPs or content. It can then be canceled, but not skipped. */
+    /**
+     * Whether the event has started, or has invitations, RSVPs or content. Then it can be canceled, but not skipped.
+     */
     begun: boolean
     /** Whether the event is published but not yet announced to subscribers. `invitesAt` is when that is scheduled. */
     unannounced: boolean

@@ -235,7 +235,10 @@ export const recordSchemas = {
     proposing: flag,
     voting: flag,
     closedAt: instant.nullable(),
-    /** The event's attendance, if it was counted with the help of the board, whose participants are not exported. */
+    /**
+     * How many people came, if the count relied on the board's participants. An export doesn't include those, so an
+     * import couldn't count them again.
+     */
     came: count.max(10_000).nullable().default(null),
     ...boardRules.shape,
   }),
@@ -263,7 +266,7 @@ export const recordSchemas = {
   }),
   'board-notes': z.object({
     eventId: id,
-    /** Null for a takeaway of the closing round. */
+    /** The topic that this note belongs to; null for a takeaway of the closing round. */
     topicId: id.nullable(),
     id,
     position: count,

@@ -12,7 +12,7 @@ import type { PersonRow, RsvpRow } from './view-spreadsheets.ts'
  */
 type ListQuery = { order: string; rest?: string; fields?: Record<string, string>; tree?: [text: string, tree: string] }
 
-// Sort in byte order, which is the same in every database.
+// Sorts email addresses in byte order, which is the same in every database.
 const byEmail = '"email" COLLATE "C"'
 const queryWithPersonEmail = (order: string, fields: ListQuery['fields'] = {}): ListQuery => ({
   order: `${order}, p.${byEmail}`,
@@ -91,10 +91,12 @@ const listQueries: Record<ListName, ListQuery> = {
     rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsVisibleSql('t')}`,
     fields: {
       eventId: 't."boardId"',
-      // Under the Chatham House Rule, hide the time: comparing it with RSVP times would reveal the author.
+      // Under the Chatham House Rule, hide when a topic was proposed: compared with RSVP times, it would reveal who
+      // did.
       proposedAt: `CASE WHEN ${eventColumnSql('chathamHouse', 'boardId')} THEN ${eventColumnSql('createdAt', 'boardId')} ELSE t."proposedAt" END`,
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
-      // Export votes cast before the meeting as `interest`: voters are not exported, so they could vote again.
+      // Before the meeting, export a topic's votes as `interest`, not `votes`. Voters are not exported, so after an
+      // import the same people could vote a second time.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
       interest: `t."interest" - CASE WHEN ${votesAreHiddenSql} THEN t."sealedInterest" ELSE 0 END
         + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
@@ -122,7 +124,10 @@ const listQueries: Record<ListName, ListQuery> = {
 /** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
 export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
-/** The order is always the same. For boards, `came` is the SQL for how many people came to the event `e`. */
+/**
+ * Reads the records of one exported table, always in the same order. For boards, `came` is the SQL for how many people
+ * came to the event `e`.
+ */
 export function readTableInBatches<Name extends ListName>(
   tx: Tx,
   name: Name,

@@ -10,7 +10,10 @@ import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, ty
 /** The header and footer data of all pages. `logo` is a file name. */
 export type PageLayout = { name: string; logo: string | null; smallPrint: readonly StaticPage[] }
 
-/** `up` is the relative path to the top folder. `files` maps the path of each internal link to its exported file. */
+/**
+ * What a page needs to build its links. `up` is the relative path to the export's top folder. `files` maps the path of
+ * each internal link to its exported file.
+ */
 type Context = { up: string; files: ReadonlyMap<string, string> }
 
 const contentSecurityPolicy = "default-src 'none'; img-src 'self' file:; style-src 'self' file:"

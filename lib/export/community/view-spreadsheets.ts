@@ -10,7 +10,7 @@ export type PersonRow = Pick<RecordOf<'people'>, 'email' | 'name' | 'role' | 'ta
   bounced: boolean
 }
 
-/** `email` and `createdAt` are null for someone who came without an RSVP. */
+/** A row of the RSVPs' CSV file. `email` and `createdAt` are null for someone who came without an RSVP. */
 export type RsvpRow = Pick<RecordOf<'events'>, 'title' | 'date' | 'slug'> &
   Pick<RecordOf<'rsvps'>, 'mode' | 'plusOnes' | 'answers' | 'cameAt'> &
   Pick<RecordOf<'rsvps'>, 'status' | 'awaitsApproval' | 'offeredUntil' | 'cancelledFrom'> & {

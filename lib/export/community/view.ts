@@ -21,7 +21,10 @@ export function logoFileNameOf(type: string): string {
   return `logo.${type.replace('image/', '')}`
 }
 
-/** `write` renders each batch as a whole file, so the repeated header and footer (`end`) are emitted only once. */
+/**
+ * Streams one file from batches of rows. `write` renders each batch as a whole file, so its header and its footer
+ * (`end`) are cut from every batch and sent only once.
+ */
 export async function* streamBatches<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
   write: (rows: Row[]) => string,

@@ -9,7 +9,10 @@ const unreadableBodyFailure = () =>
 const bodyTooLargeFailure = () =>
   fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
 
-/** Counts the bytes as they arrive, so that a missing or false Content-Length cannot exhaust memory. */
+/**
+ * Reads a body of up to `limit` bytes. It counts them as they arrive, so that a missing or false Content-Length cannot
+ * exhaust memory.
+ */
 async function readBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure()
   const chunks: Uint8Array[] = []

@@ -64,7 +64,10 @@ export async function readDraft(
   return row ? { values: row.values as Draft['values'], failure: parseStoredFailure(row.failure) } : null
 }
 
-/** Only if the form was also sent without cookies. The id is random and appears only in the URL of the form's page. */
+/**
+ * Reads a draft by its id alone, for a browser that blocks cookies. Null unless the form was sent without cookies too.
+ * The id is random and appears only in the URL of the form's page.
+ */
 export async function readCookielessDraft(form: string, id: string | string[] | undefined): Promise<Draft | null> {
   if (typeof id !== 'string' || !isId(id)) return null
   const row = await db().formDraft.findFirst({ where: { id, form, expiresAt: { gt: new Date() } } })

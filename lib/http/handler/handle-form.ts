@@ -38,7 +38,10 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
   body: SchemaOutput<B>
 }
 
-/** `to` is where a browser goes next (by a forwarding page if on another site), and `json` is for programs. */
+/**
+ * The result of an accepted form. A browser goes to `to` (through a forwarding page if that is on another site), and a
+ * program gets `json`.
+ */
 export type FormResult = { to: string; status?: number; json?: unknown; cookies?: string[] }
 
 const textValues = (data: unknown): Record<string, string> =>
@@ -67,7 +70,10 @@ export function redirectOrJsonResponse(
 /** Makes text valid for a JSON column and a URL: no NUL, no lone surrogates, limited length. */
 const truncate = (text: string, limit: number) => text.slice(0, limit).replaceAll('\u0000', '').toWellFormed()
 
-/** Adds `?draft=`, which restores the values and shows the errors. A rate-limited client gets a page with a link. */
+/**
+ * Sends the browser back to a rejected form, with a `?draft=` that restores the values and shows the errors. A
+ * rate-limited client gets a page with a link to the form instead.
+ */
 export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   spec: FormSpec<P> & { body: B },
   params: SchemaOutput<P>,

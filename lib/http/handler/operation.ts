@@ -5,7 +5,7 @@ type Schema = z.ZodType | undefined
 /** An operation's own error codes by HTTP status. openapi.ts adds the codes that all operations can return. */
 export type Refusals = Partial<Record<400 | 401 | 403 | 404 | 409 | 413 | 415 | 422 | 429 | 503, readonly string[]>>
 
-/** A file in one of several media types: a schema for JSON, 'text' for others. */
+/** A response that is a file in one of several media types. Each type maps to its JSON schema, or to 'text'. */
 export type Files = { files: Readonly<Record<string, z.ZodType | 'text'>> }
 
 /**
@@ -14,7 +14,7 @@ export type Files = { files: Readonly<Record<string, z.ZodType | 'text'>> }
  */
 export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B extends Schema = Schema> = {
   method: 'GET' | 'POST'
-  /** In OpenAPI notation, such as `/api/events/{slug}`. */
+  /** The operation's path in OpenAPI notation, such as `/api/events/{slug}`. */
   path: `/api${string}`
   tag: string
   summary: string
@@ -25,12 +25,12 @@ export type Operation<P extends Schema = Schema, Q extends Schema = Schema, B ex
   /** The schemas of successful responses by status. `stream` means Server-Sent Events. */
   answers: Partial<Record<200 | 201 | 202 | 503, z.ZodType | 'stream' | Files>>
   refusals?: Refusals
-  /** Whether it also accepts plain HTML forms, which are answered with a 303 redirect (handle-form.ts). */
+  /** Whether the operation also accepts plain HTML forms, which get a 303 redirect (handle-form.ts). */
   form?: true
-  /** Answers with a redirect (303). */
+  /** Whether the operation answers with a redirect (303). */
   redirects?: true
   identify?: boolean
-  /** Also accepts an organizer's access token. */
+  /** Whether the operation accepts an organizer's access token as well as a session. */
   byToken?: true
   maxBytes?: number
   status?: number

@@ -6,12 +6,12 @@ import type { Handler } from './request-handler.ts'
 // Next takes longer to reach a route's handler than a vote takes to process and save. So our request handler calls the
 // busiest routes directly, once Next has loaded them. Unusual requests still reach the same route through Next.
 
-// On globalThis, because Next's bundles and plain Node do not share modules.
+// The registered routes are kept on globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumDirectRoutes?: Map<Route, RegExp> }
 shared.__quorumDirectRoutes ??= new Map()
 const routes = shared.__quorumDirectRoutes
 
-/** Only for POST routes that don't use Next's APIs and whose responses are short. */
+/** Lets our server call this route directly. Only for POST routes that use no Next APIs and answer briefly. */
 export function registerRouteBypassingNext(route: Route): void {
   if (route.operation?.method !== 'POST') throw new Error('Only the handler of a POST can be served directly.')
   routes.set(route, new RegExp(`^${route.operation.path.replaceAll(/\{(\w+)\}/g, '(?<$1>\\w[\\w.-]*)')}$`))

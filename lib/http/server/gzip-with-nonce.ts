@@ -6,7 +6,10 @@ import { constants, crc32, deflateRawSync } from 'node:zlib'
 
 const gzipHeader = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff])
 const lastBlock = Buffer.from([3, 0])
-/** Never occurs in UTF-8. It replaces the nonce in the compression dictionary, so that no part refers back to it. */
+/**
+ * A byte that never occurs in UTF-8. It replaces the nonce in the compression dictionary, so that no compressed part
+ * refers back to the old nonce.
+ */
 const placeholderByte = 0xff
 
 /** A text in which a nonce can be replaced with another of the same length. */
@@ -34,7 +37,7 @@ export class NonceText {
     const stored = Buffer.concat([Buffer.alloc(5), nonce])
     stored.writeUInt16LE(nonce.length, 1)
     stored.writeUInt16LE(0xffff - nonce.length, 3)
-    // Skip empty buffers, which can reset the checksum.
+    // Skip empty buffers, because `crc32` can reset the running checksum when it gets one.
     const pieces = interleave(this.#parts, nonce).filter(({ length }) => length > 0)
     const checksum = pieces.reduce((sum, piece) => crc32(piece, sum), 0)
     const size = pieces.reduce((sum, { length }) => sum + length, 0)

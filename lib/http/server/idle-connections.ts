@@ -3,7 +3,10 @@ import type { Socket } from 'node:net'
 
 export type IdleConnections = { close(): void }
 
-/** For a quick shutdown. Node's `closeIdleConnections` skips the unused connections that browsers open in advance. */
+/**
+ * Tracks idle connections, so that a shutdown can close them at once. Node's `closeIdleConnections` misses the unused
+ * connections that browsers open in advance.
+ */
 export function trackIdleConnections(server: Server): IdleConnections {
   const idle = new Set<Socket>()
   server.on('connection', (socket) => {

@@ -1,4 +1,7 @@
-/** Needs no React, scripts or data, because without the database Next could only send an empty document. */
+/**
+ * The page shown during a database outage. It uses no React, scripts or data, because without the database Next could
+ * only send an empty document.
+ */
 export function outagePage(nonce: string, diskFull = false): string {
   return `<!doctype html>
 <html lang="en">

@@ -8,13 +8,16 @@ import type { Theme } from '#lib/http/themes'
 import { isTrackingParameter } from '#lib/tracking'
 import { NonceText } from './gzip-with-nonce.ts'
 
-/** The pages that links from outside lead to: home, events, notes and the library. */
+/** The paths of cached pages. They are those that outside links lead to: home, events, notes and the library. */
 const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 
-/** Generated covers, covers in emails, and link previews. They are the same for everyone. */
+/** The paths of cached pictures, which are the same for everyone: generated covers, email covers, link previews. */
 const picturePaths = /^\/(?:covers\/(?:tables\/)?[^/]+|(?:(?:events|notes)\/[^/]+\/|embed\/)?picture\.png)$/
 
-/** The path under which the answer for this URL is cached. Null for other paths, and with a parameter that a route may read. */
+/**
+ * The path under which this URL's response is cached. Null if the path is not cacheable, or if the URL has any query
+ * parameter except tracking ones, since a route may read it.
+ */
 function cachedPathOf(url: string): { path: string; isPicture: boolean } | null {
   const [path = ''] = url.split('?', 1)
   const isPicture = picturePaths.test(path)

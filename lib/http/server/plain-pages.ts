@@ -49,7 +49,10 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
   return htmlResponse(plainHtml('Give it a minute', body), headers, statusOf(failure))
 }
 
-/** A real redirect would be blocked, because browsers apply a form's `form-action` policy to the redirects after it. */
+/**
+ * A page that forwards the browser to another site after a form. A real redirect would be blocked, because browsers
+ * apply the CSP's `form-action` to redirects too.
+ */
 export function externalRedirectPage(to: string, cookies: readonly string[]): Response {
   const headers = new Headers({ refresh: `0; url=${to}`, 'referrer-policy': 'origin' })
   for (const cookie of cookies) headers.append('set-cookie', cookie)
@@ -59,7 +62,10 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
   return htmlResponse(plainHtml('One moment', body), headers, 200)
 }
 
-/** True after a form or a followed link. `Accept: text/html` isn't enough: some HTTP libraries send it by default. */
+/**
+ * Whether a browser sent this request by submitting a form or following a link. `Accept: text/html` alone doesn't prove
+ * that, since some HTTP libraries send it by default.
+ */
 function expectsHtmlPage(method: string | undefined, header: HeaderOf): boolean {
   if (!header('accept')?.includes('text/html')) return false
   return method === 'POST' ? !/json/i.test(header('content-type') ?? '') : header('sec-fetch-dest') === 'document'

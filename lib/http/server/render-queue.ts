@@ -43,7 +43,7 @@ export class RenderQueue {
       if (over) return
       over = true
       this.#busy -= 1
-      // Deferred, so that disconnects are processed before the next render starts.
+      // Start the next render only after pending events, so that clients that have disconnected are noticed first.
       setImmediate(() => this.#next())
     }
     const timer = setTimeout(end, maxSlotMs).unref()

@@ -38,7 +38,7 @@ export type ServerOptions = {
 const closeTimeoutMs = 6_500
 /** How long the previous process may take to release the port, in ms. */
 const portTimeoutMs = 15_000
-/** In ms: how long loading all pages may take before an upgrade. The previous version serves meanwhile. */
+/** How long, in ms, an upgrade waits for Next to load all pages. The previous version keeps serving meanwhile. */
 const loadTimeoutMs = 45_000
 const portRetryMs = 5
 
@@ -143,7 +143,7 @@ function publicFiles(): Set<string> {
 async function closeServer(server: Server, idleConnections: IdleConnections): Promise<void> {
   markStopping()
   const closed = new Promise<void>((resolve) => server.close(() => resolve()))
-  // Runs repeatedly, because a request in progress may still open a stream.
+  // This sweep runs repeatedly, because a request in progress may still open a new stream.
   const closeStreamsAndIdleConnections = () => {
     closeStreams()
     idleConnections.close()

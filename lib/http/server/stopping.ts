@@ -1,4 +1,4 @@
-// On globalThis, because Next's bundles and plain Node do not share modules.
+// The flag is kept on globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumStopping?: boolean }
 
 /** Marks this process as stopping: it finishes open requests and accepts no new ones. */
