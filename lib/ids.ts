@@ -17,7 +17,7 @@ export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /** Six characters that are easy to read aloud or copy. Their 29 bits are enough for a URL, but not for a secret. */
 export function newShortCode(): string {
-  // Skips bytes from 240 (8 times the alphabet's 30) up, which would make some characters more likely than others.
+  // Skip bytes of 240 or more (8 times the 30 characters), or some characters would be more likely than others.
   const unbiased: number[] = []
   while (unbiased.length < 6) unbiased.push(...crypto.getRandomValues(new Uint8Array(12)).filter((byte) => byte < 240))
   return unbiased

@@ -1,4 +1,4 @@
-/** Keeps the `size` most recently used values. It stores neither null nor a rejected promise. */
+/** Creates a cache of the `size` most recently used values. It stores neither null nor a rejected promise. */
 export function lruCache<Value>(size: number): (key: string, make: () => Value) => Value {
   const values = new Map<string, Value>()
   return (key, make) => {

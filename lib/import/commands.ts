@@ -22,7 +22,7 @@ type OnProgress = (progress: Progress) => void
 const timeout = 30 * 60_000
 const notAnOrganizer = () => organizersOnly('import')
 
-/** Imports an uploaded file or archive. `clientLeft` cancels a dry run, but not a real import. */
+/** Imports an uploaded file or archive. The signal `clientLeft` (on disconnect) cancels only a dry run. */
 export async function importFile(
   actor: Actor | null,
   file: { name: string; bytes: Buffer },
@@ -38,7 +38,7 @@ export async function importFile(
   return options.dryRun && clientLeft ? runAbortablePreview(clientLeft, work) : work()
 }
 
-/** Imports files in one transaction. Idempotent. `actor` is null for the command line. */
+/** Imports files in one transaction. Importing them again adds nothing. `actor` is null for the command line. */
 export async function importSource(
   actor: Actor | null,
   source: Source,

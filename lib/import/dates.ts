@@ -116,7 +116,7 @@ export function findDateInPath(path: string): FoundDate | null {
   return year ? (findDate(parts.join('/')) ?? inWords(`${parts.at(-1)} ${year}`)) : null
 }
 
-/** For each unambiguous date: true for day first (31/01/2024), false for month first (01/31/2024). */
+/** Lists the order of each unambiguous date in a text: true for 31/01/2024 (day first), false for 01/31/2024. */
 export function detectDayMonthOrders(text: string): boolean[] {
   return [...text.matchAll(new RegExp(yearLastDate, 'g'))].flatMap(([, one, , other]) => {
     const [first = 0, second = 0] = [one, other].map(Number)
@@ -183,7 +183,7 @@ const formatMinutes = (minutes: number) => new Date(minutes * 60_000).toISOStrin
 export function eventTimeOf(date: string, text: string, line: number | null, reading: ReaderContext): EventTime {
   const { timeZone } = reading
   const times = findTimes(text, date)
-  // Site generators write midnight when there is no time.
+  // Treat midnight as no time of day, since static site generators write 00:00 for a date without a time.
   if (!times || (times.start === '00:00' && !times.end) || times.start > '23:59') return { date, timeZone }
   const { start, end, offset } = times
   if (!offset) {
@@ -200,7 +200,7 @@ export function eventTimeOf(date: string, text: string, line: number | null, rea
   }
 }
 
-/** Only unambiguous time zone abbreviations. CST and IST are missing, since each has several meanings. */
+/** Maps abbreviations to time zones. CST and IST are left out, since each stands for several zones. */
 const abbreviations: readonly [RegExp, string][] = [
   [/^P[SD]?T$/, 'America/Los_Angeles'],
   [/^MDT$/, 'America/Denver'],

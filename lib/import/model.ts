@@ -41,7 +41,7 @@ export type PlannedText = Planned<'text'> & {
 export type EventDetails = {
   summary: string
   timeZone: string
-  /** Missing if the file doesn't say. */
+  /** Whether the event is in person, online or hybrid. It is undefined if the file doesn't say. */
   mode?: EventMode | undefined
   place?: string | undefined
   joinUrl?: string | undefined
@@ -54,7 +54,9 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /** Only events that aren't from a calendar file can match an event of the same day with a different title. */
+    /**
+     * Whether the event comes from a calendar file. If not, it can match an event of the same day with another title.
+     */
     fromCalendar?: boolean
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
     hasPlaceholderTitle?: boolean | undefined
@@ -72,7 +74,7 @@ export type PlannedSeries = Planned<'series'> &
   EventDetails & { pattern: Pattern; from: string; startTime: string; endTime: string; skipped: string[] }
 
 export type PlannedResource = Planned<'resource'> & {
-  /** If missing, the kind is guessed from the URL. */
+  /** The kind of resource, such as a book. If it is missing, the kind is guessed from the URL. */
   type?: ResourceKind | undefined
   url?: string | undefined
   author?: string | undefined
@@ -90,7 +92,7 @@ export type PlannedEntry = Planned<'entry'> & {
   author?: string | undefined
   day?: string | undefined
   markdown: string
-  /** Other titles that `[[links]]` use for it. */
+  /** Other titles by which `[[links]]` can refer to this page. */
   aliases: string[]
   sources: { label: string; url: string | null }[]
   ideas: string[]
@@ -121,7 +123,10 @@ export type ItemKind = Item['kind']
 /** A preview row for a record in a Quorum export. */
 export type ExportedItem = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
 
-/** `name` is that of the folder or archive; null for a single file. `vaults` are the Obsidian vault folders. */
+/**
+ * The files to import. `name` is the folder's or archive's name, or null for a single file. `vaults` are the folders
+ * that are Obsidian vaults.
+ */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }
 
 /** An ambiguity that the organizer must resolve, and where it first occurs. */

@@ -17,7 +17,7 @@ export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise
   return new Set(keys.filter((_, at) => known.has(hashes[at] ?? '')))
 }
 
-/** Remembers that these keys were imported. Idempotent. */
+/** Records that these keys were imported. Keys that are already recorded are ignored. */
 export async function recordImportedKeys(tx: Tx, keys: readonly string[]): Promise<void> {
   await tx.$executeRaw`INSERT INTO "ImportedItem" ("key") SELECT unnest(${keys.map(hashOf)}::text[]) ON CONFLICT DO NOTHING`
 }
@@ -32,7 +32,7 @@ export type KnownEvent = {
   hasNotes: boolean
 }
 
-/** The events on these days, except skipped dates of a series. `hasNotes` is false for an empty draft. */
+/** Lists the events on these days, except skipped dates of a series. An empty draft of notes counts as no notes. */
 export function listEventsOnDates(tx: Tx, dates: readonly string[]): Promise<KnownEvent[]> {
   return tx.$queryRaw`
     SELECT e."id", e."title", e."date", e."startTime", e."status" = 'cancelled' AS "isCancelled",

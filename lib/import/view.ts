@@ -72,7 +72,7 @@ export const textLabels: Record<PlannedText['field'], string> = {
 export const columnKinds = ['email', 'name', 'lastName', 'status'] as const
 export type ColumnKind = (typeof columnKinds)[number]
 
-/** The number of each column, from 1; 0 if there is none. */
+/** Maps each field, such as `email`, to the number of its column, counted from 1; 0 if no column holds it. */
 export type Columns = Record<ColumnKind, number>
 export type ColumnChoice = { [K in ColumnKind]?: number | undefined }
 

@@ -8,7 +8,10 @@ let busySince = 0
 
 const signals = new AsyncLocalStorage<AbortSignal>()
 
-/** Keeps live boards responsive during an import. Throws if `runAbortablePreview` has canceled the import. */
+/**
+ * Lets other requests run once the import has been busy for `maxBusyMs`, which keeps live boards responsive. Throws if
+ * `runAbortablePreview` has canceled the import.
+ */
 export async function yieldIfBusy(): Promise<void> {
   signals.getStore()?.throwIfAborted()
   if (performance.now() - busySince < maxBusyMs) return

@@ -8,10 +8,10 @@ import type { LivenessLocks } from './liveness.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */
 export type WorkerRun = {
-  /** Resolves when this run has stopped taking jobs, or has had a database error after which it may have. */
+  /** Resolves when this run has stopped taking jobs, or may have stopped because of a database error. */
   broken: Promise<void>
   fetchesDone(): Promise<void>
-  /** Takes no more jobs; resolves when running ones are done. */
+  /** Stops taking jobs, and resolves when the running jobs are done. */
   stop(): Promise<void>
   /** Unlocks the running jobs. Their interrupted attempt does not count. */
   unlockJobs(): Promise<number>
@@ -34,7 +34,10 @@ const schedule = [
  */
 const recordMs = 3_000
 
-/** Without `completeJobBatchDelay: 0`, graphile-worker 0.18.0 would rerun the last job of a graceful stop. */
+/**
+ * Starts one run of graphile-worker. It sets `completeJobBatchDelay: 0`, since otherwise version 0.18.0 would rerun the
+ * last job after a graceful stop.
+ */
 export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
   const events: WorkerEvents = new EventEmitter()
   const ids: string[] = []
@@ -87,7 +90,10 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   }
 }
 
-/** A fetch that began before shutdown can still lock a job, even one that was just unlocked for the next worker. */
+/**
+ * Returns a function that waits until no query for the next job is running. Such a query that began before shutdown can
+ * still lock a job, even one that was just unlocked for the next worker.
+ */
 function trackJobFetches(events: WorkerEvents): () => Promise<void> {
   let activeFetches = 0
   const waiting: (() => void)[] = []

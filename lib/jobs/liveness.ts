@@ -34,7 +34,7 @@ export class LivenessLocks {
     for (const id of this.#ids) await this.hold(id)
   }
 
-  /** Acquires the lock for a worker id. Calls run in order. Never rejects. */
+  /** Acquires the advisory lock that shows this worker id as alive. Calls run in order, and never reject. */
   hold(id: string): Promise<void> {
     this.#ids.add(id)
     return this.#ask('SELECT pg_advisory_lock_shared($1, hashtext($2))', id)

@@ -85,7 +85,7 @@ export async function enqueueJobs<T extends TaskName>(
 
 /**
  * Retries a task's failed jobs now instead of after their backoff, and returns how many. The extra attempt doesn't
- * count toward the limit. Jobs that are running or scheduled for later are not changed. Idempotent.
+ * count toward the limit. Jobs that are running or scheduled for later are not changed. It is safe to call twice.
  */
 export async function retryJobsNow(tx: Tx, task: TaskName): Promise<number> {
   return makeRetriesDue(tx, task)

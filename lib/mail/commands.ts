@@ -10,7 +10,7 @@ import { unsuppressAddress } from './store-suppressed.ts'
 
 /**
  * Sends a failed email again, with the same Message-ID and current data. If it is out of date by then, it is dropped.
- * Sign-in emails are never sent again. Idempotent.
+ * Sign-in emails are never sent again. It is safe to call twice.
  */
 export async function resendMail(actor: Actor, mailId: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
@@ -28,7 +28,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
   })
 }
 
-/** Like `resendMail`, for all failed emails except those to suppressed addresses. Idempotent. */
+/** Sends all failed emails again as `resendMail` does, except to addresses that bounced. It is safe to call twice. */
 export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
@@ -40,7 +40,7 @@ export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
   })
 }
 
-/** Immediately retries all emails that are waiting for another attempt. Only for organizers. Idempotent. */
+/** Lets an organizer retry at once all emails that are waiting for another attempt. It is safe to call twice. */
 export async function retryMailsAsOrganizer(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {
@@ -78,7 +78,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
   })
 }
 
-/** Unblocks an address that had bounced, and resumes its subscription. Idempotent. */
+/** Unblocks an address that had bounced, and resumes its subscription. A second call changes nothing. */
 export async function unblockEmailAddress(actor: Actor, email: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('see emails')
   return transaction(async (tx) => {

@@ -6,14 +6,17 @@ import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpRes
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
 import { findBouncedMailId, listFailuresSinceLastDelivery, markBounced, suppressRecipient } from './store-suppressed.ts'
 
-/** Records when the mail provider last posted to the inbound hook, which Organize shows. */
+/** Records when the mail provider last called the webhook for incoming email. The Organize pages show this. */
 export async function recordInboundWebhookCall(tx: Tx, posted: InboundPost): Promise<void> {
   const now = await readDatabaseTime(tx)
   if (posted.kind === 'refused') await saveInboundWebhookStatus(tx, { refusedAt: now, refusal: posted.refusal })
   else await saveInboundWebhookStatus(tx, posted.kind === 'email' ? { emailAt: now } : { reportAt: now })
 }
 
-/** Anyone can send us a bounce, so it only counts if it has the id of one of our emails. Returns whether it does. */
+/**
+ * Marks an email as bounced, and blocks its address if that is dead. Anyone can send us a bounce, so this ignores one
+ * without the id of one of our emails, and then returns false.
+ */
 export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBouncedMailId(tx, bounce.ids)
   if (!mailId) return false
@@ -27,12 +30,12 @@ export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolea
   return true
 }
 
-/** Whether calendar replies reach the site. Setting the secret isn't enough: at least one email must have come in. */
+/** Whether calendar replies reach the site. The inbound webhook needs its secret, and must have received an email. */
 export async function receivesCalendarReplies(tx: Tx): Promise<boolean> {
   return env().mailInboundSecret !== null && Boolean((await readInboundWebhookStatus(tx))?.emailAt)
 }
 
-/** What the inbound hook last received. Null unless the actor is an organizer. */
+/** Returns what the webhook for incoming email last received; null unless the actor is an organizer. */
 export async function getInboundStatus(actor: Actor): Promise<InboundStatus | null> {
   if (!isOrganizer(actor)) return null
   const { emailAt = null, reportAt = null, refusedAt, refusal } = (await readInboundWebhookStatus(db())) ?? {}

@@ -34,15 +34,15 @@ export type MailPayloads = {
   farewell: Record<string, never>
   'rsvp-request': { requestId: string }
   /**
-   * Sent to a person who asks for their RSVP's link, if they have an RSVP. `declined` means that a calendar answered
-   * “No” for them from another address.
+   * Sent to a person who asks for their RSVP's link, if they have an RSVP. With `declined`, it asks them to confirm a
+   * “No” that a calendar sent for them from another address.
    */
   'rsvp-link': { eventId: string; declined?: true }
   /** `added` means that an organizer put the recipient on the guest list. */
   'rsvp-confirmed': { rsvpId: string; sequence: number; regular?: true; added?: true }
   /**
-   * `lost` says whether an event change cost the guest a seat or an offer. With `sequence`, the email also removes the
-   * event from their calendar.
+   * Tells a guest that they are on the waitlist. `lost` says whether a change to the event cost them a seat or an
+   * offered seat. With `sequence`, the email also removes the event from their calendar.
    */
   'rsvp-waitlisted': EventChangeDetails & {
     rsvpId: string
@@ -53,13 +53,13 @@ export type MailPayloads = {
     regular?: true
     added?: true
   }
-  /** `switched` means that the guest had a seat of the other kind before, in person or online. */
+  /** Tells a guest that they have a seat. `switched` means that it replaces their online or in-person seat. */
   'rsvp-seated': { rsvpId: string; sequence: number; switched?: true; approved?: true }
   /** `expired`: the guest didn't accept an offered seat in time. `reason` is what an organizer wrote to them. */
   'rsvp-cancelled': { rsvpId: string; sequence: number | null; byDesk?: true; expired?: true; reason?: string }
   /** Offers a seat to a waitlisted guest. `until` is when the offer expires, as an ISO string. */
   'seat-offered': { rsvpId: string; until: string }
-  /** To organizers, about all RSVPs that wait for approval. */
+  /** Tells organizers about all RSVPs that are waiting for approval. */
   'approval-needed': Record<string, never>
   'event-changed': { rsvpId: string; sequence: number } & EventChangeDetails
   'event-cancelled': { rsvpId: string; sequence: number | null }
@@ -73,7 +73,9 @@ export type MailPayloads = {
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
-  /** For people with a role but no seat. `startsAt` is the start that the email states, as an ISO string. */
+  /**
+   * Reminds people who have a role at an event but no seat. `startsAt` is the start that it states, as an ISO string.
+   */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
@@ -121,7 +123,10 @@ export type MailKind = keyof MailPayloads
 /** An email of one of these kinds, without its recipient. */
 export type MailPart<Kinds extends MailKind = MailKind> = { [K in Kinds]: { kind: K; payload: MailPayloads[K] } }[Kinds]
 
-/** These go to people whose data was deleted. Their delivery records are deleted once delivery succeeds or fails. */
+/**
+ * The kinds of email that go to people whose data was deleted. Their delivery records are deleted once delivery
+ * succeeds or fails.
+ */
 export const kindsAfterDeletion: readonly string[] = ['seat-returned', 'farewell'] satisfies MailKind[]
 
 /** A calendar attachment: iCalendar text and its method (RFC 5546). */
@@ -136,7 +141,7 @@ export type RenderedMail = {
   text: string
   html: string
   calendar?: CalendarPart
-  /** Each further event needs its own file, because an invitation has one UID (RFC 5546, 3.2.2). */
+  /** Calendar files for further events. Each event needs its own, as an invitation has one UID (RFC 5546, 3.2.2). */
   moreCalendars?: readonly CalendarPart[]
   pictures?: readonly MailPicture[]
   /** The sender's name, unless MAIL_FROM gives one. */

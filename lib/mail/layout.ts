@@ -9,7 +9,10 @@ import type { MailPicture, RenderedMail } from './kinds.ts'
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
 export type MailLink = { label: string; url: string }
 
-/** `facts` are the date and place, one per line. `cover` needs an absolute URL, and is shown only in HTML. */
+/**
+ * The box that presents an event in an email. `facts` are the date and place, one per line. `cover` needs an absolute
+ * URL, and is shown only in HTML.
+ */
 export type EventCard = {
   title: string
   facts: readonly (string | MailLink)[]
@@ -56,7 +59,7 @@ export function mailSafeUrl(url: string): string {
   return url.replace(/[-_.,;:!'()*~]$/, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
-// Mail programs drop `dir="auto"`, so the direction is detected here.
+// Detects a text's writing direction, because mail programs drop `dir="auto"`.
 const dirAttributeOf = (text: string) => (rightToLeft.test(text) ? ' dir="rtl"' : ' dir="ltr"')
 const linesToHtml = (text: string) => escapeHtml(text).replaceAll('\n', '<br>')
 
@@ -87,7 +90,7 @@ const boxHtml = (name: string, style: string, rows: string, below = 20) =>
 
 const cardWidth = 510
 
-/** The cover is uncropped, but short enough to keep the button on a phone’s first screen. */
+/** Renders an event's cover uncropped, but short enough to keep the email's button on a phone’s first screen. */
 function renderCoverImageRow({ url, alt, width, height }: PictureView): string {
   const shown = Math.ceil(Math.min(cardWidth, width, (288 * width) / height))
   const fills = shown === cardWidth
@@ -111,7 +114,7 @@ function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: S
   return boxHtml('card', 'border:1px solid #d3d9e2;border-radius:14px', rows, 16)
 }
 
-/** The first pale colors in components/ui/tokens.css. Dark mode changes neither them nor the text on them. */
+/** The first three pale colors of components/ui/tokens.css. Sticky notes and their text look the same in dark mode. */
 const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 
 const logoImage = (url: string) =>
@@ -202,11 +205,14 @@ const darkStyles = (color: string) =>
 const headHtml = (subject: string, darkColor: string) =>
   `<head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta name="color-scheme" content="light dark"><meta name="supported-color-schemes" content="light dark"><title>${escapeHtml(subject)}</title><style>:root{color-scheme:light dark}${darkStyles(darkColor)}</style><!--[if mso]><style>td,a,h1{font-family:'Segoe UI',Arial,sans-serif!important}</style><![endif]--></head>`
 
-/** Uses fixed-width tables, since Outlook for Windows supports little else. `why` says why the reader gets it. */
+/**
+ * Renders an email as plain text and HTML. The HTML uses fixed-width tables, since Outlook for Windows supports little
+ * else. `about` is the subject, and `why` is the footer's sentence on why the reader gets the email.
+ */
 export function renderMail(about: string, from: MailSender, all: readonly MailBlock[], why: string): RenderedMail {
   const { name, contactEmail, accent = null, mailLogo } = from
   const shades = accentShades(accent)
-  // Line breaks are not allowed in a header.
+  // Put the subject on one line, since an email header must not contain line breaks.
   const subject = about.replace(/\s+/g, ' ').trim()
   const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
   const footer = contactEmail ? `${why} Questions? Reply, or write to ${contactEmail}.` : why

@@ -68,7 +68,10 @@ export async function countMailsInLastHour(tx: Tx, kind: MailKind, to: string): 
   return tx.outgoingMail.count({ where: { kind, recipient: to, createdAt: { gt: since } } })
 }
 
-/** The lock keeps parallel requests within the hourly limit. Emails that were dropped as out of date count too. */
+/**
+ * Counts the last hour's emails to an address under one limit, including those dropped as out of date. It takes a lock
+ * first, so that parallel requests can't exceed the limit.
+ */
 async function countMailsTowardLimit(
   tx: Tx,
   to: string,

@@ -90,14 +90,17 @@ export async function getSender(
 
 type LocalMails = Awaited<ReturnType<typeof listLocalMail>>
 
-/** The newest emails of local mode, or those to one address. The route answers only this machine (lib/http/require-local-request.ts). */
+/**
+ * Lists the newest emails in local mode's mailbox, optionally only those to one address. It checks no permission, since
+ * its route answers only requests from this machine (lib/http/require-local-request.ts).
+ */
 export async function getLocalMail(to?: string): Promise<LocalMails> {
   return listLocalMail({ to, take: 500 })
 }
 
 const localPageSize = 50
 
-/** A page of the mailbox of local mode, newest first. The last page if `wanted` is too high. */
+/** Returns a page of local mode's mailbox, newest first, or the last page if `wanted` is too high. */
 export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMails; page: number; pages: number }> {
   const pages = Math.max(1, Math.ceil((await countLocalMail()) / localPageSize))
   const page = Math.min(wanted, pages)
@@ -106,7 +109,10 @@ export async function getLocalMailPage(wanted: number): Promise<{ mails: LocalMa
 
 export type RetryingMails = { count: number; reason: string }
 
-/** Largest group first. Groups by SMTP reply code, because the rest of a response often has an id for each email. */
+/**
+ * Counts the emails that wait for a retry, by reason, largest group first. It groups by the SMTP reply code, because
+ * the rest of a server's response often has a different id for each email.
+ */
 async function countRetryingMails(): Promise<RetryingMails[]> {
   return db().$queryRaw<RetryingMails[]>`
     SELECT count(*)::int AS count, min("lastError") AS reason FROM "OutgoingMail"

@@ -45,10 +45,16 @@ export function redactSmtpResponse(response: string): string {
     .toWellFormed()
 }
 
-/** Unknown mailbox, unknown domain, moved, or a domain without email (RFC 3463, RFC 7505). */
+/**
+ * Matches the status codes of a dead address: unknown mailbox or domain, moved, or a domain without email (RFC 3463,
+ * RFC 7505).
+ */
 const deadStatus = /^5\.1\.(?:1|2|6|10)$/
 
-/** These rule out a dead address: temporary failures, a bad sender, a full mailbox, size or content, and policy. */
+/**
+ * Matches status codes that rule out a dead address: temporary failure, bad sender, full mailbox, size, content or
+ * policy.
+ */
 const notDeadStatus = /^(?:4\.|5\.(?:1\.[78]$|2\.[23]$|3\.4$|[67]\.))/
 
 const deadWords = [
@@ -58,7 +64,10 @@ const deadWords = [
   /\b(?:no mailbox here|user doesn't have an? \S{1,30} account)\b/i,
 ]
 
-/** These rule out a dead address. Servers use a dead address's codes and phrases also when they refuse the sender. */
+/**
+ * Matches words that rule out a dead address, such as "spam". They are needed because servers that refuse the sender
+ * may use the same codes and phrases as for a dead address.
+ */
 const notDeadWords =
   /\b(?:sender|mail from|from address|return[ -]path|spf|dkim|dmarc|spam|b(?:lo|la)ck ?list|blocked|reputation|relay(?:ing| access)|authenticat|quota|rate\b|throttl|too (?:many|large|big))/i
 
@@ -82,7 +91,10 @@ export function isProbablyDeadAddress(reason: string): boolean {
 
 export type FailedDelivery = { failedAt: Date; errorResponse: string }
 
-/** Takes two ambiguous bounces since the last delivery, at least a day apart, as one outage can cause several. */
+/**
+ * Whether two ambiguous bounces since the last delivery are at least a day apart. One outage can cause several bounces
+ * in a shorter time.
+ */
 export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   const times = failed
     .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))
@@ -90,7 +102,10 @@ export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   return Math.max(...times) - Math.min(...times) >= 86_400_000
 }
 
-/** Any Message-ID in a report, ours or a provider's, may identify the email. Skips short ids, which are guessable. */
+/**
+ * Extracts the Message-IDs in a bounce report, since any of them, ours or a provider's, may identify the email. Short
+ * ids are skipped, because they can be guessed.
+ */
 export function bouncedMailIds(text: string): string[] {
   const found = text.matchAll(/<([\w-]{20,100})@[^\s<>]+>/g)
   return [...new Set(Array.from(found, ([, id = '']) => id.toLowerCase()))].slice(0, 20)

@@ -62,8 +62,8 @@ export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   if (code === 'EAUTH') return responseCode < 500 ? 'busy' : 'password'
   if (responseCode === 530 || noLogin.test(response)) return 'login'
   const permanent = responseCode >= 500
-  // The recipient is blamed only for a failure at RCPT TO. After later commands the same words can be about the sender:
-  // Microsoft 365 reports our own full mailbox then.
+  // Blame the recipient only for a failure at RCPT TO. After later SMTP commands, the same words can be about the
+  // sender: that is when Microsoft 365 reports that our own mailbox is full.
   if (command === 'RCPT TO') {
     if (permanent && isDeadAddress({ status: '', reason: response })) return 'dead-address'
     const isFull = detail === '2.2' || fullMailbox.test(response)
@@ -76,7 +76,10 @@ export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   return command === 'MAIL FROM' || aboutSender.test(response) ? 'sender' : 'unknown'
 }
 
-/** An unknown refusal doesn't count as permanent, since it may be a limit or a wrong setting. */
+/**
+ * Whether retrying this email is pointless. A refusal with an unknown cause doesn't count as permanent, since it may
+ * come from a sending limit or a wrong setting.
+ */
 export function isPermanentFailure(error: DeliveryError): boolean {
   return (
     (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(deliveryFailureCauseOf(error))

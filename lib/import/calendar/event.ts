@@ -18,7 +18,10 @@ export function propertyText(event: ical.Component, name: string): string {
 /** Whether an entry's CLASS is set to anything but PUBLIC. RFC 5545 says to treat an unknown class as private. */
 export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(propertyText(event, 'class'))
 
-/** Converts to Markdown. Google writes HTML, Meetup Markdown, and others plain text (indents and rules are dropped). */
+/**
+ * Converts an entry's description to Markdown, without indents and horizontal rules. Google Calendar writes it as HTML,
+ * Meetup as Markdown, and others as plain text.
+ */
 function descriptionOf(event: ical.Component, line: number, reading: ReaderContext): string {
   const text = propertyText(event, 'description').slice(0, 20_000)
   return fieldToSiteMarkdown(text.replace(/^[ \t]+(?![ \t]|[-*] )|^[-_:~=]{3,}$/gm, ''), line, reading)

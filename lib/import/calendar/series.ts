@@ -9,7 +9,10 @@ import { type CalendarEntry, makeEventBuilder, propertyText } from './event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 
-/** `planned` follows the rule. `actual` is the same event, a modified one, or null if the date is excluded. */
+/**
+ * One date of a recurring event. `planned` is the event as the recurrence rule gives it. `actual` is the same event,
+ * its modified version, or null if the calendar excludes that date.
+ */
 type Occurrence = { planned: PlannedEvent; actual: PlannedEvent | null }
 
 /**
@@ -49,7 +52,7 @@ export async function readRecurringEntry(
     ...calendarTimesOf(event, 'rdate'),
   ]
 
-  // Calendars identify an occurrence by its day or by its instant, in any time zone.
+  // A calendar may name an occurrence in any time zone, so identify it by its instant, or by its day if it has no time.
   const idOf = (moment: CalendarTime) => (moment.time && start.time ? zones.instantOf(moment, line) : moment.date)
   const excluded = new Set(calendarTimesOf(event, 'exdate').map(idOf))
   const changed = new Map(

@@ -42,7 +42,10 @@ class CallExtractor {
 /** The context for finding call details. `secrets` are those found so far in the item's file. */
 type CallContext = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
 
-/** Removes call details from public fields and reports that. An event keeps them in fields that only guests see. */
+/**
+ * Removes video call links and passcodes from the items' public fields, and reports each removal in `problems`. An
+ * event keeps them in fields that only its guests see.
+ */
 export async function extractCallDetails(
   items: readonly Item[],
   site: Omit<CallContext, 'secrets'>,

@@ -8,7 +8,7 @@ export type CallClues = {
   /** The call links, hosts and passcodes found so far in the same file. The search adds to this set. */
   secrets: Set<string>
   hasCall: boolean
-  /** Whether the event has a venue; undefined for other items. Without one, "join us at…" refers to a call. */
+  /** Whether the event has a venue; undefined for other items. With no venue, "join us at…" refers to a video call. */
   hasPlace?: boolean
   /** Whether the text is an invitation, in which case any passcode in it is taken to be the call's. */
   isInvitation?: boolean
@@ -26,7 +26,10 @@ const mentionedPasscode = new RegExp(
   ].join('|'),
   'iu',
 )
-/** Only a label and a passcode. Other lines with such words count as prose, except in invitations. */
+/**
+ * Matches a line that is just a label and a passcode, such as "Password: abc123". Other lines that mention a passcode
+ * count as prose, except in invitations.
+ */
 const passcodeOnlyLine = new RegExp(
   String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${passcodeWord}\s*[:：=#]`,
   'iu',
@@ -48,7 +51,10 @@ const dateOrAmount =
 const maxLineDistance = 3
 
 type Sentence = { written: string; text: string; urls: string[]; line: Line; finding?: CallFinding }
-/** `row` measures distances: it skips empty lines and jumps at a heading. `isTop` marks lines before any heading. */
+/**
+ * A parsed line. `row` is its position for measuring the distance between lines: empty lines don't count, and a heading
+ * adds a gap. `isTop` marks the first lines of the text, before any heading.
+ */
 type Line = { at: number; start: string; sentences: Sentence[]; row: number; isCode: boolean; isTop: boolean }
 
 /** Removes the sentences that explain how to join a call from Markdown or plain text. Everything else is unchanged. */
@@ -63,7 +69,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
   const belowLinks = new Set(
     sentences.filter(({ urls }) => urls.some((url) => classifyUrl(url) === 'unknown')).map(({ line }) => line.row + 1),
   )
-  // Scan forward, backward and forward again, since a call detail makes the sentences near it likelier to be one.
+  // Scan forward, backward and forward again: each call detail that is found makes nearby sentences more suspect.
   for (const order of [sentences, sentences.toReversed(), sentences]) {
     for (const sentence of order.filter(({ finding, text }) => !finding && text)) {
       const { line } = sentence
@@ -167,7 +173,7 @@ function parseLinesAndSentences(markdown: string): Line[] {
     const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
     if (isFence) isCode = !isCode
     const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
-    // A heading with a URL starts no section: it may be a call link that was taken for the title of the list below.
+    // A heading with a URL doesn't begin a section: it may be a call link that was mistaken for a list's title.
     const beginsSection = start.includes('#') && !/https?:/.test(whole)
     if (whole.length > start.length) row += beginsSection ? maxLineDistance + 1 : 1
     isTop &&= row < 15 && !beginsSection

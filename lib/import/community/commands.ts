@@ -51,7 +51,10 @@ export async function importCommunity(
   return ok({ verdicts, problems })
 }
 
-/** Ignores a deletion or change that the export also records, since that person signed up again afterwards. */
+/**
+ * Finds the export's email addresses whose owners deleted their account or changed their address on this site. A
+ * deletion or change that the export also records is ignored, since that person signed up again afterwards.
+ */
 async function findDeletedOrChangedEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
   const retired = await findDeletedOrChangedAddresses(tx, [...emailsIn(lists)])
@@ -121,7 +124,10 @@ async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPla
   return known.add(importKeyOf.site)
 }
 
-/** RSVPs, notes and other child records come only with a new event or series, so existing seats and edits stay. */
+/**
+ * Keeps only the records that are new to the site. RSVPs, notes and other child records are kept only if their event or
+ * series is new, so that existing seats and edits stay as they are.
+ */
 function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   const ofNewEvents = <Row extends { eventId: string }>(rows: Row[]) =>
     rows.filter(({ eventId: id }) => isNew(importKeyOf.event({ id })))
@@ -152,7 +158,10 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   }
 }
 
-/** Changes no existing person or subscriber. No one who unsubscribed, bounced or is blocked here is subscribed. */
+/**
+ * Adds the export's people and subscribers, without changing existing ones. An address that unsubscribed, bounced or is
+ * blocked on this site is not subscribed.
+ */
 async function writePeople(tx: Tx, lists: Lists): Promise<void> {
   const skipReasons = await readSkipReasons(
     tx,
@@ -184,7 +193,7 @@ async function writePeople(tx: Tx, lists: Lists): Promise<void> {
 }
 
 async function writeLibrary(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
-  // Tags come first, since a tag keeps the spelling it is first saved with.
+  // Write tags first, since a tag keeps the spelling that it is first saved with.
   await fillInTagDefinitions(tx, lists.tags)
   await store.insertRows(tx, 'DeclinedAddress', lists['declined-links'])
   const resources = withUniqueSlugs(lists.resources, await store.readSlugs(tx, 'Resource'))

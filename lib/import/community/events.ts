@@ -66,7 +66,10 @@ function privacySettingsOf(
   return { chathamHouse, notesHidden, checkInsRead: event.checkInsRead ?? !board }
 }
 
-/** For events with a board. Needed because prisma/sql/privacy.sql applies the site's defaults to each new event. */
+/**
+ * Turns off the privacy settings that were off in the export, for events with a board. This is needed because
+ * prisma/sql/privacy.sql applies the site's defaults to each new event.
+ */
 async function restorePrivacySettings(tx: Tx, boards: Lists['boards']): Promise<void> {
   for (const setting of ['chathamHouse', 'notesHidden'] as const) {
     const ids = boards.filter((board) => !board[setting]).map(({ eventId }) => eventId)

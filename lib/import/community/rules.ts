@@ -76,7 +76,10 @@ export function withoutPeople(lists: Lists, emails: ReadonlySet<string>): Lists 
   return Object.fromEntries(Object.entries(lists).map(([name, records]) => [name, records.filter(stays)])) as Lists
 }
 
-/** `retired` counts the people left out because they deleted their account or changed their address here. */
+/**
+ * Builds the warnings about an export's people, such as who becomes an organizer. `retired` is the number of people
+ * left out because they deleted their account or changed their address on this site.
+ */
 export function peopleWarningsOf(lists: Lists, retired: number, file: string): Problem[] {
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
@@ -145,7 +148,10 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
   return null
 }
 
-/** Appends the start of the id to a slug that is taken, or is an old `.` or `..`, which no browser can request. */
+/**
+ * Appends the start of the record's id to each slug that is taken. Also does so for the slugs `.` and `..` of old
+ * records, which no browser can request.
+ */
 export function withUniqueSlugs<Named extends { id: string; slug: string }>(
   records: readonly Named[],
   taken: ReadonlySet<string>,

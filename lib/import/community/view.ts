@@ -5,8 +5,8 @@ import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/mod
 export type ExportRow = ExportedItem & { detail: string }
 
 /**
- * An export to import. `verdicts` say which preview rows the organizer selected. `remarks` are the messages about its
- * people, before they are compared with the site's.
+ * An export to import. `verdicts` say which preview rows the organizer selected. `remarks` are the warnings about the
+ * export's people, made before they are compared with the people on this site.
  */
 export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[]; file: string; remarks: Problem[] }
 
@@ -14,9 +14,9 @@ export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow
 export type CommunityPlan = {
   /** The rows of the import preview. RSVPs, roles, notes and boards have none: they are imported with their event. */
   rows: ExportRow[]
-  /** The number of distinct email addresses. */
+  /** The number of distinct email addresses in the export. */
   people: number
-  /** Marks all the export's people as imported, so that a second import restores no one who was deleted. */
+  /** The key that marks all the export's people as imported, so that a second import restores no deleted person. */
   peopleKey: string
   site: SiteRecord | null
   logo: SourceFile | null

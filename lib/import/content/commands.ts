@@ -134,7 +134,10 @@ export async function importItems(
 
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
-/** Finds the warnings "only guests see the call" that are obsolete, since the event exists and gets only the notes. */
+/**
+ * Finds the warnings "only guests see the call" that no longer apply: the site already has their event, so only its
+ * notes are imported, and no call details.
+ */
 function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
   const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatFileAndLine(item) : [])))
@@ -220,7 +223,7 @@ async function writeEvents(
       ),
     )
   await writeEventsAndNotes(writing, eventTargets, seriesIds, before)
-  // Create the upcoming dates now. Otherwise the series job would do so within the hour, and trigger webhooks.
+  // Create the series' upcoming events now, or the series job would do so within the hour and trigger webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockSeriesAndEvents(tx, id)
     if (locked) await createMissingSeriesEvents(tx, locked.series, now)

@@ -18,7 +18,10 @@ import { type NewNotes, readConfidentiality } from '#lib/notes/store'
 import { joinWithAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './write-context.ts'
 
-/** `exists` means that the site or an earlier item of this import has the event, so only the notes are saved. */
+/**
+ * Maps each imported event to the id under which it is saved. `exists` means that the site or an earlier item of this
+ * import already has the event, so only the notes are saved.
+ */
 export type EventTargets = Map<PlannedEvent, { id: string; exists: boolean }>
 
 /**
@@ -112,7 +115,10 @@ function stripEventDetailsExceptNotes(event: PlannedEvent): string {
   return names.length > 0 ? joinWithAnd(names) : ''
 }
 
-/** The series invites no one. `leftOut` are upcoming dates that were not imported, which it must not create either. */
+/**
+ * Creates an imported series, with automatic invitations off, and returns its id. `leftOut` are upcoming dates that
+ * were not imported, for which the series must not create events either.
+ */
 export async function writeSeries(
   { tx, draft }: WriteContext,
   series: PlannedSeries,
@@ -177,7 +183,8 @@ function eventAndNotesRowsOf(
   // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
-  // Keep a series' canceled date canceled even when importing as drafts, or publishing it would undo the cancellation.
+  // A canceled event of a series stays canceled even when importing as drafts. As a draft, it could be published, which
+  // would undo the cancellation.
   const state =
     event.status === 'cancelled' && (!isDraft || inSeries)
       ? ({ status: 'cancelled', updatedAt: at } as const)

@@ -31,7 +31,10 @@ const serviceNamePattern = /google|typeform|trello|luma|lu\.ma|meetup\.com|on me
 /** The site texts that say how to take part. Others, such as the credits, may link to other communities. */
 const participationFields = /^(?:about|format|call)$/
 
-/** Reports links to a form, board or event page that this site replaces. With `replaces`, also changes them. */
+/**
+ * Reports links to an outside form, board or event page that this site takes over from, such as Google Forms. With
+ * `replaces`, it also points them to this site or removes them.
+ */
 export function checkOldServiceLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
   return items.flatMap((item) => {
     const messages =
@@ -65,8 +68,8 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
 }
 
 /**
- * Reports or removes an event's links to its page on Meetup, Luma or Eventbrite. Skips past events from a calendar,
- * which all have such a link, and where it does no harm.
+ * Reports or removes an event's links to its page on Meetup, Luma or Eventbrite. Past events from a calendar are
+ * skipped: they all have such a link, and it does no harm there.
  */
 function checkEventLinks(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []

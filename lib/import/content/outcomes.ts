@@ -42,7 +42,8 @@ export async function decideItemsToImport(
       isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),
   )
   const firsts = new Map<string, Item>()
-  // The first duplicate wins, so sort last: READMEs, which often describe only their folder, and suggested links.
+  // Of duplicates, the first is kept. So suggested links sort last, as do READMEs, which often describe only their
+  // folder.
   const rank = (item: Item) =>
     Number(item.kind === 'resource' ? Boolean(item.status) : item.kind === 'text' && /^readme\./i.test(item.file))
   const verdicts = all

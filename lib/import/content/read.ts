@@ -29,7 +29,7 @@ export type Content = {
   questions: Question[]
   files: Report['files']
   pictures: Map<string, SourceFile>
-  /** Why each private file is private, by path. */
+  /** Maps the path of each private file to the reason why it is private. */
   privateFiles: Map<string, string>
 }
 
@@ -143,7 +143,10 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
   return { texts, orders, zones }
 }
 
-/** The warning for a skipped file in a folder; null if it is read. '' for a picture, which is skipped silently. */
+/**
+ * Returns the warning that says why a file in a folder is skipped, or null if the file is to be read. Returns '' for a
+ * picture, which is skipped without a warning.
+ */
 function skipReasonOf(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
   if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'

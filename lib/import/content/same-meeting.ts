@@ -18,7 +18,7 @@ function mayBeSameMeeting(one: PlannedEvent, other: PlannedEvent): boolean {
   return sameTime && ((a === b && (a !== '' || isPair)) || (isPair && (a === '' || b === '')))
 }
 
-/** A day with more events than this is not searched for matches. */
+/** On a day with more events than this, the import doesn't look for files about the same meeting. */
 const maxEventsPerDay = 20
 
 /** Gives events about the same meeting the same key, so that they are merged. Ambiguous matches keep their own key. */

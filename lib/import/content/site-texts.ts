@@ -27,7 +27,10 @@ export async function skipExistingSiteTexts(
   }
 }
 
-/** Saves one new revision, so that an open settings form detects the change. The caller must lock the Site row. */
+/**
+ * Saves the imported texts as one new revision of the site's settings, so that an open settings form detects the
+ * change. The caller must lock the Site row.
+ */
 export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {

@@ -22,7 +22,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
     const zip = await (typeof archive === 'string'
       ? yauzl.openPromise(archive, options)
       : yauzl.fromBufferPromise(archive, options))
-    // Allow more entries than files, since macOS adds a hidden metadata entry for each file.
+    // Allow more ZIP entries than the file limit, since macOS adds a hidden metadata entry for each file.
     if (zip.entryCount > 3 * limits.files) throw listing.tooManyFilesError()
     for await (const entry of zip.eachEntry()) {
       const path = pathOf(entry)

@@ -65,7 +65,10 @@ async function readEntriesWithSameUid(
     : [makeEventBuilder(main, zones, reading)(main.start, key)]
 }
 
-/** Each event, time zone and task is parsed separately, so that a damaged one can be reported by line and skipped. */
+/**
+ * Yields the text of each event, time zone and task in a calendar. Each is parsed separately, so that a damaged one can
+ * be reported by line and skipped.
+ */
 function* componentsOf(
   text: string,
   reading: ReaderContext,

@@ -107,7 +107,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     // Keep a legal text in one piece: a heading such as "Events" in a code of conduct is not another part of the site.
     const isWhole = /^(?:conduct|privacy|imprint)$/.test(outer)
     const dateLine = isWhole ? undefined : dated.get(section)
-    // A date in the body doesn't turn the whole README, or a part such as About, into an event.
+    // A date below the heading doesn't turn the whole README, or a section such as About, into an event.
     const isPart = () =>
       (section === top && isName) ||
       (outer !== 'events' && (siteSectionOfHeading(section.title) ?? 'events') !== 'events')
@@ -121,7 +121,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     const often = part === 'frequency' && frequencyPattern.exec(section.blocks.map(textOf).join(' '))?.[0]
     if (often) addText('frequency', often.toLowerCase(), section.line)
     const remaining = section.blocks.map((block, at) => extractItems(block, section.blocks[at - 1], section, part))
-    // Drop the sentence that introduces an extracted list.
+    // When a list is extracted from the text, also drop the sentence that introduces it.
     const introduces = (at: number) =>
       remaining[at + 1]?.length === 0 && /[:,]$/.test(remaining[at]?.map(textOf).join('').trim() ?? '')
     const kept = remaining.flatMap((blocks, at) => (introduces(at) ? [] : blocks))

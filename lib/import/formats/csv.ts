@@ -6,7 +6,10 @@ import { listTooLong, looksLikeEmail, maxBy, maxRowsRead, type Row, unreadableFi
 
 const chunkSize = 64 * 1024
 
-/** Splits at commas, semicolons, tabs or pipes. To detect which, `isKey` finds a cell that each row should have. */
+/**
+ * Parses CSV that is delimited by commas, semicolons, tabs or pipes. To detect the delimiter, `isKey` recognizes a cell
+ * that each row should have, by default an email address.
+ */
 export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Result<Row[]>> {
   const delimiter = delimiterOf(text.slice(0, chunkSize), isKey)
   const rows: Row[] = []

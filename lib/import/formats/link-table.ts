@@ -13,7 +13,7 @@ const peopleHeader =
   /\b(?:e-?mail|members?|guests?|attendees?|profile|rsvp|phone|linkedin|(?:first|last|full) ?name)\b/i
 const profile = /\/(?:members?|users?|profiles?|in)\/[^/]+\/?$/
 
-/** Matches text with letters, except a single lowercase word such as "unread". */
+/** Matches a cell that could be a link's title: it has letters, and isn't one lowercase word such as "unread". */
 const titlePattern = /^(?![a-z_]+$).*\p{L}{2}/u
 
 /** How many characters are sampled to detect a table of links. */
@@ -22,7 +22,10 @@ const sampleSize = 65_536
 /** A CSV table of links. `names` are its lowercase headers, with the detected columns renamed `url` and `title`. */
 type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
 
-/** Goes by the values, since a header can be in any language, or missing. Null if no column has links. */
+/**
+ * Detects the URL and title columns from the cells' values, since a header can be missing or in any language. Returns
+ * null if no column has links.
+ */
 function detectLinkColumns(all: readonly Row[]): Table | null {
   const first = all.findIndex(({ cells }) => cells.some(isUrl))
   if (first < 0) return null
@@ -60,7 +63,8 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
 /** Whether a CSV text lists links, and not people. */
 export async function isLinkTable(text: string): Promise<boolean> {
   if (!/https?:\/\/|www\./i.test(text.slice(0, sampleSize))) return false
-  // Remove delimiters from quoted cells, since the sample may end inside one, or a quotation mark may never be closed.
+  // Blank out quotation marks and delimiters in quoted cells. Otherwise the sample would not parse if it ends inside
+  // such a cell, or if a quotation mark is never closed.
   const lines = text.slice(0, sampleSize).split('\n', 200).join('\n')
   const rows = await readCsv(
     lines.replace(/"[^"]*"?/g, (quoted) => (isUrl(quoted.slice(1, -1)) ? quoted : quoted.replace(/["\n,;|\t]/g, ' '))),

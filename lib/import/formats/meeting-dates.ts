@@ -40,7 +40,7 @@ export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun
 /** Matches the start of a line whose date is not this meeting's, such as "Next" or "Last edited". */
 const unrelatedDateLabel = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
-/** Looks at the top of a text, in lines, list items or table rows like "When: March 2, 2024". */
+/** Finds facts like "When: March 2, 2024" in the lines, list items and table rows at the top of a text. */
 export function findLabeledDateTimeAndPlace(blocks: readonly RootContent[]): LabeledFacts {
   const facts: LabeledFacts = {}
   const top = blocks.slice(0, 8)
@@ -99,7 +99,8 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
   const ofPath = (written: FoundDate | null | undefined) => written && { text: '', line: null, written }
   const year = findYear(reading.file)
   const path = reading.file.replace(/\.[a-z]+$/i, '')
-  // Use the imported folder's or archive's name only for a README or index: it often says only when it was created.
+  // The name of the imported folder or archive often says only when it was created, so take a month from it only for a
+  // README or index file.
   const names = [path, ...path.split('/'), /^(?:readme|index)$/i.test(path) ? reading.root : '']
   return (
     firstLineWithDate(labeled, findLabeledDate) ??
@@ -157,11 +158,16 @@ export type Meetings = {
   dated: Map<Section, DateLine>
   /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
-  /** For each meeting and for the whole text: how many of its subsections have another date, yet stayed part of it. */
+  /**
+   * Maps each meeting, and the whole text, to the number of its subsections that have a different date but were not
+   * split off as meetings of their own.
+   */
   within: Map<Section, number>
 }
 
-/** A dated section is one meeting, unless it consists mostly of subsections with other dates. */
+/**
+ * Finds the sections that are meetings: those with a date, unless they consist mostly of subsections with other dates.
+ */
 export async function findMeetings(document: Document): Promise<Meetings> {
   const { root, data, reading } = document
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }

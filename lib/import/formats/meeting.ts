@@ -153,7 +153,10 @@ const linkLabelOf = (name: string) =>
     .replace(/[_-]/g, ' ')
     .replace(/^./, (letter) => letter.toUpperCase()) || 'Link'
 
-/** Strips date and time. A generic title is replaced by one from the date. `community` goes before a leading number. */
+/**
+ * Makes an event's title from a text by removing the date and time. A generic title becomes "Meetup on March 2, 2024".
+ * The name in `community` is put before a leading number, as in "Lean Coffee #12".
+ */
 function meetingTitleOf(text: string, date: string, found: FoundDate, community = ''): Title {
   const name = community || 'Meetup'
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
@@ -294,7 +297,7 @@ export function meetingOfSection(
   return { ...event, mode: event.mode ?? eventModeIn(ofAll), links: [...event.links, ...inHeading] }
 }
 
-/** Reads a list item or table row; null if it has no date. `year` is the year mentioned above it. */
+/** Reads a list item or table row as an event; null if it has no date. `year` is the year mentioned above it. */
 export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
   const text = trimmedTextOf(item.runs)
   const above = item.under.map(findYear).findLast(Boolean) ?? year

@@ -57,7 +57,7 @@ export function readPage(document: Document): Item[] {
 
 const withoutWikiMarks = (text: string) => text.replace(/!?\[\[(?:[^[\]|]*\|)?([^[\]]*)\]\]/g, '$1')
 
-/** Matches the line break after a short line without a period, which the next line doesn't continue. */
+/** Matches a line break that ends a short, title-like line: it has no final period, and a capital letter follows. */
 const breakAfterShortLine = /(?<=^.{0,58}[^.!?])\n(?=\p{Lu})/mu
 
 /** Builds a description from the opening sentences of one of the first three paragraphs. */
@@ -103,7 +103,7 @@ function dayOfPage({ data, reading }: Document): string | undefined {
 function tagsIn(data: FrontMatter, inVault: boolean): string[] {
   const tags = popFrontMatterField(data, 'tags', 'tag', 'keywords')?.values ?? []
   const categories = popFrontMatterField(data, 'categories', 'category')?.values ?? []
-  // In Jekyll and Obsidian, a single value can be a space-separated list.
+  // Jekyll and Obsidian allow several tags in one value, separated by spaces.
   const split = (values: string[]) =>
     values.flatMap((value) =>
       value.split(value.includes(',') ? ',' : inVault || (data.has('layout') && values.length === 1) ? ' ' : ','),

@@ -98,7 +98,7 @@ async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Re
 }
 
 async function readJson(file: SourceFile): Promise<{ text: string; value: unknown }> {
-  // The decoder drops a byte order mark.
+  // Use TextDecoder because it drops a byte order mark, which `JSON.parse` would reject.
   const text = new TextDecoder().decode(await file.read())
   try {
     return { text, value: JSON.parse(text) }
@@ -131,7 +131,7 @@ async function readRecordList(file: SourceFile, schema: z.ZodType): Promise<List
   const { text, value } = await readJson(file)
   if (!Array.isArray(value))
     throw new DamagedExportError({ file: file.path, line: null }, 'This file must hold a list.')
-  // Each record is on its own line, unless the file was reformatted.
+  // An export has one record per line, so errors can name the line, unless the file was reformatted.
   const hasLines = text.trimEnd().split('\n').length === value.length + 2
   const lineOf = (at: number) => (hasLines ? at + 2 : null)
   const list: unknown[] = []

@@ -60,7 +60,10 @@ export function resourceKindOfHeading(heading: string): ResourceKind | undefined
   return kindPatterns.find(([name]) => name.test(heading))?.[1]
 }
 
-/** Takes author and year from a title like "A talk by Ana Lima (2017)". A meaningless title makes it a suggestion. */
+/**
+ * Builds a resource from a link, taking author and year from a title like "A talk by Ana Lima (2017)". With a
+ * meaningless title such as "click here", the resource becomes a suggestion for organizers to review.
+ */
 export function resourceOf({ title: written, description = '', tags, ...listed }: ListedLink): PlannedResource {
   const type = listed.type ?? tags.map(resourceKindOfHeading).findLast(Boolean)
   const [, dated = written, year] = /^(.+) \(((?:19|20)\d\d)\)$/.exec(written) ?? []

@@ -18,7 +18,7 @@ function decodeBytes(bytes: Buffer): string {
   if (mark === 'feff' || (mark !== 'fffe' && zero % 2 === 0)) return new TextDecoder('utf-16be').decode(bytes)
   if (mark === 'fffe' || zero > 0) return new TextDecoder('utf-16le').decode(bytes)
   if (isUtf8(bytes)) return bytes.toString()
-  // iCalendar can fold a line in the middle of a multi-byte character.
+  // iCalendar can wrap a line in the middle of a multi-byte character, so rejoin those and try UTF-8 again.
   const unwrapped = Buffer.from(
     bytes.toString('latin1').replace(/(?<=[\x80-\xF4])\r?\n[ \t](?=[\x80-\xBF])/g, ''),
     'latin1',

@@ -25,7 +25,10 @@ const badge = /shields\.io|badge|travis-ci|creativecommons\.org|licensebuttons/i
 /** Matches the placeholder for an imported picture, which is replaced once the picture is stored. */
 export const picturePlaceholder = /!\[([^\]\n]*)\]\(import:([^)\s]+)\)/g
 
-/** Headings begin at level 2. A link to another file becomes `[[/its/path|words]]`, as its title isn't known yet. */
+/**
+ * Writes parsed blocks as the site's Markdown, with headings from level 2. A link to another imported file becomes
+ * `[[/its/path|words]]`, since that file's title isn't known yet.
+ */
 export function toSiteMarkdown(
   blocks: readonly RootContent[],
   { reading }: { reading: ReaderContext },
@@ -195,7 +198,7 @@ function convertWikiLink(
 /** Joins the lines of a paragraph that an editor wrapped in the middle of a sentence. */
 function joinWrappedLines(nodes: readonly RootContent[]): RootContent[] {
   const lines = nodes.map(textOf).join('').split('\n')
-  // With links, a short line may be wrapped too, since the URLs made it longer in the source file.
+  // In a paragraph with links, a line that looks short may also have been wrapped, since its URLs took up room.
   const hasLinks = nodes.some((node) => node.type === 'link' && !node.url.endsWith(textOf(node)))
   let at = 0
   const wraps = (one = '', next = '') =>

@@ -30,7 +30,7 @@ export function toStandardMarkdown(text: string, reading: ReaderContext): string
     withoutTemplateTags(part, first, reading)
       .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')
-      // Escape a parenthesis in a URL that is never closed.
+      // Percent-encode an opening parenthesis in a link's URL if it has no closing one.
       .replace(/(\]\(https?:[^\s()]{1,500})\((?=[^\s()]{0,500}\)(?![^\s(]{0,500}\)))/g, '$1%28')
       .replace(/^[ \t]+(?=\n)|^\*\*$| \^[a-z\d]{6}$/gm, '')
       .replace(/^([ \t]{0,40})[•◦▪‣–][ \t]+/gm, '$1- ')

@@ -4,7 +4,10 @@ import { mapOutsideCode } from './dialects.ts'
 
 const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi
 
-/** Moves data URLs, as Google Docs exports pictures, to `files`, and puts their file names in the text. */
+/**
+ * Moves pictures that are embedded as data URLs, as in Google Docs exports, to `files`. In the text, each URL is
+ * replaced by the new file's name.
+ */
 export function extractEmbeddedPictures(text: string, files: Map<string, SourceFile>): string {
   if (!text.includes(';base64,')) return text
   return mapOutsideCode(text, (part) =>

@@ -10,7 +10,7 @@ const frontMatterPattern = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(
 export function splitFrontMatter(text: string, reading: ReaderContext): { data: FrontMatter; body: string } {
   const [all, before = '', fence, inside = ''] = new RegExp(frontMatterPattern).exec(text) ?? []
   const source = fence === '+++' ? tomlToYaml(inside) : inside
-  // Without a key, this is not front matter but text between two horizontal rules.
+  // A block that doesn't start with a `key:` is not front matter, but text between two horizontal rules.
   if (!all || !/^(?:$|["']?[\p{L}_][^:\n]{0,40}:)/u.test(source.replace(/^#.*/gm, '').trim()))
     return { data: new Map(), body: text }
   const firstLine = before.split('\n').length + 1

@@ -105,7 +105,7 @@ export function resourceOfLine(
   return resourceOf(common)
 }
 
-/** `isAround` means that the description is the whole line, including the title. */
+/** The parts of a line with a link. With `isAround`, the description is the whole line, including the title. */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
 function splitLinkLine({ runs }: Line, type: ResourceKind | undefined): Parts {

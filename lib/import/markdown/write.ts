@@ -7,7 +7,7 @@ import { parseStoredMarkdown } from '#lib/markdown/render'
 
 const handlers: Options['handlers'] = {
   text({ value, data }: Text, _parent, state, info) {
-    // Two consecutive line breaks from HTML separate paragraphs.
+    // Turn two consecutive line breaks, which come from converted HTML, into a paragraph break.
     if (!data?.isRaw) return state.safe(value, info).replace(/(?:&#xA;|\n){2}/g, '\n\n')
     return state.stack.includes('tableCell') ? value.replaceAll('|', '\\|') : value
   },

@@ -16,7 +16,7 @@ import type { StatusColumn } from './view.ts'
 /** The people in a file, before they are compared with the site. */
 export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: PersonEntry[] }
 
-/** With `eventId`, the list is a guest list. Otherwise it is a list of subscribers. */
+/** The options for reading a list of people. With `eventId` they are that event's guests, otherwise subscribers. */
 export type ListOptions = Pick<ImportOptions, 'columns' | 'meanings' | 'eventId'>
 
 type RowStatus = Pick<PersonEntry, 'status' | 'note'>

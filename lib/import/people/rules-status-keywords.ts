@@ -1,8 +1,9 @@
 import type { Meaning } from './view.ts'
 
-// The organizer is asked about unknown statuses, so a word that is missing here never gets someone imported.
+// This file lists the words that mark a person's status in an imported list. A word that is missing here never gets
+// someone imported by mistake, since the organizer is asked about unknown statuses.
 
-/** `unsubscribed` is a stronger `no`: it also overrides a valid ticket in another row. */
+/** A person's status in an imported list. Unlike `no`, `unsubscribed` also overrides a valid ticket in another row. */
 export type Status = Meaning | 'unsubscribed' | 'unknown'
 
 /** Only the letters of a text, in lower case and without accents. */
@@ -151,7 +152,10 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
   return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
 }
 
-/** A yes or no in a cell gets a meaning only if every word of the header is known. */
+/**
+ * Derives from a column's header how to interpret its cells. A yes or no in a cell gets a meaning only if every word of
+ * the header is known.
+ */
 export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const all = splitHeaderIntoWords(header)
   const namesCode = isIdentifierWord(all.at(-1) ?? '') && all.at(-2) !== 'yes'

@@ -96,7 +96,10 @@ function guessStatus(
 /** A column's values as the preview lists them, and the status for each normalized value. */
 export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Status> }
 
-/** Null if the column says nothing about opt-outs or absences. The last of the organizer's `decisions` wins. */
+/**
+ * Maps each value of a column to a person's status; null if the column says nothing about opt-outs or absences. If the
+ * organizer made several `decisions` about one value, the last one wins.
+ */
 export function readStatuses(
   cells: readonly string[],
   columnRules: ColumnRules,

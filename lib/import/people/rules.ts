@@ -9,7 +9,7 @@ import type { StatusColumn } from './view.ts'
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
 export type PersonEntry = ReportRow & {
   status: Status
-  /** The address has an @ but is invalid. */
+  /** Whether the person's email address has an @ but is invalid. */
   hasTypo?: boolean
 }
 
@@ -39,7 +39,10 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
   return first ? fail('invalid', 'consent-needed', first, { fields }) : ok(null)
 }
 
-/** `skipReason` is the site's own reason to skip the person. `asks` is whether the import asks people to confirm. */
+/**
+ * Decides whether a listed person is imported. `skipReason` is what this site knows against it, such as an earlier
+ * bounce. `asks` is whether the import emails people to ask them to confirm.
+ */
 export function decidePersonOutcome(
   entry: PersonEntry,
   skipReason: SkipReason | undefined,
@@ -74,7 +77,10 @@ export function undecidedStatusWarning(
   return `We leave out ${formatPeopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
-/** Seats new guests in list order, with those whom the file marks as waitlisted last. Returns that order. */
+/**
+ * Gives the `free` seats to new guests in list order, with those whom the file marks as waitlisted last. Returns the
+ * guests in that order.
+ */
 export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
   const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0

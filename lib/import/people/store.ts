@@ -25,7 +25,10 @@ export function findDeletedOrChangedAddresses(
            LATERAL (SELECT * FROM "RetiredEmail" WHERE "hash" = keyed_email_hash(k."key", a."email") LIMIT 1) r`
 }
 
-/** The addresses that must not be imported. `asks` means that people are asked to confirm; no one is asked twice. */
+/**
+ * Maps each address that must not be imported to the reason. With `asks`, the import emails people to ask them to
+ * confirm, so those who were asked before are skipped too.
+ */
 export async function readSkipReasons(
   tx: Tx,
   emails: string[],
@@ -55,7 +58,7 @@ export async function readSkipReasons(
   )
 }
 
-/** The people as the SQL table `a`, numbered from 1 in the column `place`. */
+/** Builds the SQL for a table `a` with one row per person, numbered from 1 in the column `place`. */
 const peopleTableSql = (people: readonly PersonEntry[]) => Prisma.sql`
   unnest(${people.map(({ email }) => email)}::text[], ${people.map(({ name }) => name)}::text[],
     ${people.map(({ status }) => status)}::text[]) WITH ORDINALITY a("email", "name", "status", "place")`
@@ -68,7 +71,10 @@ export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], sou
     ON CONFLICT DO NOTHING`
 }
 
-/** Adds RSVPs in this order. Existing people keep their names. The caller must hold the lock on the Event row. */
+/**
+ * Adds an RSVP for each person, in list order. People who already exist keep their names. The caller must hold the lock
+ * on the Event row.
+ */
 export async function addGuests(
   tx: Tx,
   people: readonly PersonEntry[],

@@ -10,7 +10,10 @@ export const [anyDate, anyOther] = ['(date)', '(other)']
 
 export const longestValue = 200
 
-/** `known` means that the value is recognized without a decision. `means` is null while it is undecided. */
+/**
+ * One value of a status column, for the preview. `known` is whether the import recognizes it by itself. `means` is null
+ * until the organizer has said what an unknown value means.
+ */
 export type StatusValue = { value: string; count: number; known: boolean; means: Meaning | null }
 
 /** A column that may mark who opted out or isn't coming. */
