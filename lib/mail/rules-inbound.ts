@@ -2,7 +2,7 @@ import PostalMime from 'postal-mime'
 import { z } from 'zod'
 import { type Bounce, bouncedMailIds, readBounce } from './rules-bounce.ts'
 
-/** Why the inbound hook refused a request, and what the operator should do. */
+/** For each reason why the webhook for incoming email refuses a request: what the operator should do. */
 export const refusalAdvice = {
   unreadable: 'It wasn’t an email in a format we know. Have your mail provider send the raw message.',
   incomplete: 'It announced an email, but didn’t include it. Have your mail provider send the raw message.',
@@ -11,7 +11,7 @@ export const refusalAdvice = {
 
 type InboundRefusal = keyof typeof refusalAdvice
 
-/** What the inbound hook last received. */
+/** What the webhook for incoming email last received. */
 export type InboundStatus = {
   /** Whether MAIL_INBOUND_SECRET is set. */
   on: boolean
@@ -70,7 +70,7 @@ async function readEmail(raw: string, detached: readonly Part[] = []): Promise<I
   const authResults = email?.headers.find(({ key }) => key === 'authentication-results')?.value ?? ''
   return {
     from: /\bdmarc=fail\b/i.test(authResults) ? null : (email?.from?.address?.toLowerCase() ?? null),
-    // Google Calendar sends its reply twice.
+    // Keep up to three calendar parts, because Google Calendar puts its reply into the email twice.
     calendars: textsOf(/^(?:text\/calendar|application\/ics)/i).slice(0, 3),
     bounces: bounce ? [{ ...bounce, ids: bouncedMailIds([...textsOf(/rfc822|global/i), start].join('\n')) }] : [],
   }
@@ -87,8 +87,8 @@ const incomplete: InboundPost = { kind: 'refused', refusal: 'incomplete' }
 const report = (bounces: BouncedMail[]): InboundPost => ({ kind: 'report', bounces })
 
 /**
- * Parses the body of a request to the inbound hook. Detects the format from the content, because Content-Type is often
- * wrong: curl labels a raw message as a form, and Amazon SNS labels JSON as text.
+ * Parses the body of a request to the webhook for incoming email. Detects the format from the content, because
+ * Content-Type is often wrong: curl labels a raw message as a form, and Amazon SNS labels JSON as text.
  */
 export async function parseInboundWebhookBody(body: string, contentType: string): Promise<InboundPost> {
   if (/^\s*[[{]/.test(body)) return parseMailProviderJson(parseJson(body))
@@ -231,7 +231,7 @@ const fromSns = makeProviderJsonParser(
       : ((await fromSes(parseJson(Message))) ?? unreadable),
 )
 
-/** Resend's webhook doesn't include the message, which is only available through its API. */
+/** Refuses Resend's webhook as incomplete: it lacks the message, which is only available through Resend's API. */
 const fromResend = makeProviderJsonParser(z.object({ type: z.literal('email.received') }), () => incomplete)
 
 function parseJson(json: string): unknown {

@@ -36,7 +36,10 @@ export function senderAddressOf(mailFrom: string): string {
   return parseNameAndAddress(mailFrom).address
 }
 
-/** Mail libraries need the parts, or a colon or comma in the name would make it a group or a list (RFC 5322). */
+/**
+ * Splits `Name <address>` into its two parts. Given the whole text, mail libraries would read a colon or comma in the
+ * name as the syntax of a group or a list (RFC 5322).
+ */
 export function parseNameAndAddress(text: string): { name: string; address: string } {
   const [, before = '', address = text] = /^(.*)<([^<>]+)>\s*$/s.exec(text) ?? []
   const name = before.trim()

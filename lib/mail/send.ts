@@ -25,7 +25,7 @@ import { deliverMail, mailServerFor } from './transport.ts'
  * failure throws, so that the job is retried. After the last attempt, the email appears in the organizers’ list.
  */
 export async function sendQueuedMail(templates: MailTemplates, mailId: string, { last }: Attempt): Promise<void> {
-  // Record the attempt first, or a read-only database would make each retry send the email again.
+  // Record the attempt before sending. On a read-only database this throws, so no retry sends the email twice.
   const mail = await beginDeliveryAttempt(mailId)
   if (!mail) return
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return recordFinalMailStatus(mail, { dropped: true })
@@ -50,14 +50,14 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     if (final) await recordFinalMailStatus(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
-    // A dead address is not blocked if the email was requested in a form: anyone can type any address there, and that
-    // must have no effect on its owner (rule 4).
+    // Block an address that doesn't exist, unless the email was requested in a form: anyone can type any address there,
+    // and that must have no effect on its owner (rule 4).
     if (failure.errorCause === 'dead-address' && !isUserRequestedMail(mail.kind))
       await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return
     throw new Error(`mail ${mailId} was not accepted`)
   }
-  // The email is sent. Recording that is retried during a database outage, or else the email would be sent again.
+  // The email has been sent. Keep trying to record that during a database outage, or it would be sent again.
   await retryDuringOutage(() =>
     recordFinalMailStatus(mail, { sent: true, response: response && redactSmtpResponse(response) }),
   )

@@ -4,7 +4,7 @@ import type { FailedDelivery } from './rules-bounce.ts'
 import type { MailFailure } from './rules-delivery.ts'
 import { noFailure } from './store.ts'
 
-/** Emails that a person requests also go to suppressed addresses, because the mailbox may work again. */
+/** The kinds of email that a person requests. They are sent even to blocked addresses, which may work again. */
 const requestedKinds = [
   'sign-in',
   'rsvp-request',
@@ -17,7 +17,7 @@ const requestedKinds = [
   'test',
 ]
 
-/** Whether an email of this kind goes to a suppressed address too. */
+/** Whether emails of this kind are sent at a person's request, and so go even to a blocked address. */
 export function isUserRequestedMail(kind: string): boolean {
   return requestedKinds.includes(kind)
 }
@@ -31,7 +31,10 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
 }
 
-/** Resumes a subscription that a bounce paused, but not one that the person ended. True if anything changed. */
+/**
+ * Unblocks an address, and resumes its subscription if a bounce paused it, but not if the person ended it. Returns
+ * whether anything changed.
+ */
 export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean> {
   const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
   const data = { endedAt: null, undeliverable: false }
@@ -50,7 +53,10 @@ export async function listSuppressedAddresses(): Promise<SuppressedRecipient[]> 
      ORDER BY "createdAt" DESC, "email" LIMIT 200`
 }
 
-/** Also searches the stored SMTP responses, because Amazon SES replaces our Message-ID with the id in its response. */
+/**
+ * Finds which of our emails bounced, given the candidate ids from the bounce. Also searches the stored SMTP responses,
+ * because Amazon SES replaces our Message-ID with the id in its response.
+ */
 export async function findBouncedMailId(tx: Tx, ids: readonly string[]): Promise<string | null> {
   if (ids.length === 0) return null
   const own = await tx.outgoingMail.findFirst({ where: { id: { in: ids.filter(isId) } }, select: { id: true } })

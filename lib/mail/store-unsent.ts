@@ -1,7 +1,10 @@
 import type { Tx } from '#lib/db/client'
 import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
 
-/** The emails since the last sent one, oldest first. The email that replaces them must report their changes too. */
+/**
+ * The emails of these kinds about an RSVP that were queued after the last sent one, oldest first. The email that
+ * replaces them must report their changes too.
+ */
 export async function readUnsentMails(
   tx: Tx,
   { kinds, to, rsvpId }: { kinds: MailKind[]; to: string; rsvpId: string },
@@ -14,7 +17,10 @@ export async function readUnsentMails(
   return rows.slice(rows.findLastIndex(({ sent }) => sent) + 1).map(({ part }) => part)
 }
 
-/** What the hourly limit dropped since the last sent email, oldest first. A later email has to report these too. */
+/**
+ * The payloads of the emails that the hourly limit dropped since the last email of this kind to this address, oldest
+ * first. The next email has to report their content too.
+ */
 export async function readRateLimitedPayloads<K extends MailKind>(
   tx: Tx,
   { kind, to }: { kind: K; to: string },

@@ -103,7 +103,7 @@ export type FailedRow = Pick<OutgoingMail, 'id' | 'kind' | 'recipient' | 'failed
 
 const pageSize = 50
 
-/** A page of emails that could not be delivered, newest first. The last page if `wanted` is too high. */
+/** One page of the undeliverable emails, newest first. Returns the last page if page `wanted` doesn't exist. */
 export async function listFailedMails(wanted: number): Promise<{ mails: FailedRow[]; page: number; pages: number }> {
   const where = { failedAt: { not: null } }
   const pages = Math.max(1, Math.ceil((await db().outgoingMail.count({ where })) / pageSize))
@@ -118,7 +118,7 @@ export async function listFailedMails(wanted: number): Promise<{ mails: FailedRo
   return { mails, page, pages }
 }
 
-/** Adds an email to the local mailbox. Idempotent by Message-ID. */
+/** Adds an email to the local mailbox, unless one with the same Message-ID is already there. */
 export async function addToLocalMailbox(mail: {
   id: string
   recipient: string
@@ -152,7 +152,10 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
 /** At most this many emails wait for a send slot. A slot further ahead comes from a wrong clock and is ignored. */
 const maxReservedSlots = 200
 
-/** Returns how many ms to wait. All processes share one row, so that together they stay within the rate. */
+/**
+ * Reserves a time to send one email, and returns how many ms to wait for it. All processes share one row, so that
+ * together they send at most `perSecond` emails a second.
+ */
 export async function reserveSendSlot(perSecond: number): Promise<number> {
   const gap = Math.ceil(1_000 / perSecond)
   // The statement reads the clock again at the end, because it may have waited for the row lock.

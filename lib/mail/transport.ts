@@ -10,10 +10,13 @@ const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: T
 /** Timeouts in ms, so that an unresponsive mail server holds up a job only briefly. */
 const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
 
-/** Opening a connection costs more than sending an email. Microsoft 365 allows three connections. */
+/** Reuse SMTP connections, as opening one costs more than sending an email. Microsoft 365 allows three at once. */
 const pooling = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
 
-/** A password sent over a network needs TLS, even if an attacker removes STARTTLS from the server's greeting. */
+/**
+ * Whether TLS is mandatory: yes if a password crosses a network, since an attacker could remove STARTTLS from the
+ * server's greeting.
+ */
 function needsTls(url: URL): boolean {
   const loopback = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url.hostname)
   return url.protocol === 'smtp:' && url.password !== '' && !loopback && !url.searchParams.has('ignoreTLS')

@@ -3,7 +3,8 @@ import type { Element, Root, RootContent } from 'hast'
 import { truncateText } from '#lib/text'
 import { textOf } from './excerpt.ts'
 
-// Code beyond this many characters stays plain: the highlighter runs several regular expressions at each one.
+// The most characters of code to highlight, per block and per text. Highlighting is slow: it runs several regular
+// expressions at each character.
 const highlightLimits = { block: 4_000, all: 12_000 }
 const highlightedLanguage =
   /^language-(?:bash|go|golang|js|javascript|json|py|python|rs|rust|sh|sql|ts|typescript|yaml|yml)$/

@@ -110,7 +110,10 @@ function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition>
   return used
 }
 
-/** External pictures become links, as pages load nothing from other sites. `handlers[i](event)` stays text. */
+/**
+ * Turns a link or external picture into a link, because pages load nothing from other sites. Stored pictures stay
+ * pictures. Something that only looks like a link, such as `handlers[i](event)`, stays text.
+ */
 function toLinkOrLiteralText(node: Link, context: Context): Md.RootContent[] {
   const target = 'url' in node ? node : context.definitions.get(keyOf(node))
   if (!target || !('url' in target)) return [text(sourceOf(node, context))]

@@ -5,7 +5,10 @@ export function escapeAllMarkdown(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/[\\`*_{}[\]()<>#+=\-.!|~&:@]/g, '\\$&')
 }
 
-/** For a paragraph, heading or list item. Escapes little, so that people can edit it. Line breaks become spaces. */
+/**
+ * Escapes text for use in a paragraph, heading or list item. Escapes as little as possible, so that people can still
+ * edit the Markdown. Line breaks become spaces.
+ */
 export function escapeMarkdown(text: string): string {
   const line = text.replace(/\s+/g, ' ')
   const words = line.trim()
@@ -38,7 +41,7 @@ function blockMarkupIndex(words: string): number {
   return /^(?:>|[+-](?:\s|$)|\[[ x]\]|[-\s]+$|[|:\-\s]+$)/i.test(words) ? 0 : Number.NEGATIVE_INFINITY
 }
 
-/** Also false if brackets or parentheses nest more than three deep. Unbalanced and deep ones slow down the parser. */
+/** Whether brackets and parentheses are balanced and nest at most three deep. Others slow down the parser. */
 function isBalanced(text: string): boolean {
   const open: string[] = []
   for (const [char] of text.matchAll(/[()[\]]/g)) {

@@ -2,7 +2,8 @@ import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
 const maxDepth = 24
-// The parser's estimated backtracking steps (punctuation characters times searches). 4 million take up to 0.4 s.
+// The limit for the parser's estimated backtracking steps, which grow with the number of punctuation characters times
+// the number of searches. 4 million steps take up to 0.4 s.
 const maxSteps = 4_000_000
 const maxBrackets = 4_000
 const maxCells = 3_000
@@ -46,14 +47,20 @@ function estimateBlockParseCost(block: string): number {
   )
 }
 
-/** After an unclosed bracket, each word that could begin with "http" or "www" starts a slow search back to it. */
+/**
+ * Estimates the parser's steps for finding URLs in a block. After an unclosed bracket, each word that could begin with
+ * "http" or "www" starts a slow search back to that bracket.
+ */
 function estimateUrlParseCost(block: string): number {
   if (!/\[(?![^[\]`<]{0,200}\])/.test(block)) return 0
   const words = countOf(block, /(?<![a-z])[hw]/gi)
   return 3 * words * (words + countOf(block, punctuation))
 }
 
-/** Each line that continues a quotation, list item or footnote can start a search through the lines before it. */
+/**
+ * Estimates the parser's steps for lines that continue a quotation, list item or footnote. Each such line can start a
+ * search through the lines before it.
+ */
 function estimateLazyContinuationCost(block: string): number {
   if (!/^(?:[ \t>]|\[\^|(?:[*+-]|\d{1,9}[.)])[ \t])/m.test(block)) return 0
   return countOf(block, /\n/g) ** 2
@@ -65,7 +72,10 @@ function hasLongPunctuationRun(markdown: string): boolean {
   return trails.some((trail) => trail.length > maxPunctuationRun)
 }
 
-/** Each underlined heading copies all earlier text in its block. Rules of dashes count, as they may be underlines. */
+/**
+ * Estimates the parser's steps for underlined headings, each of which copies all earlier text in its block. Horizontal
+ * rules of dashes count too, because they may be underlines.
+ */
 function estimateSetextHeadingCost(markdown: string): number {
   return countOf(markdown, /^[ \t>]*(?:=+|-+)[ \t]*$/gm) * countOf(markdown, punctuation)
 }
@@ -100,8 +110,8 @@ function hasTooMuchNesting(markdown: string): boolean {
 }
 
 /**
- * The last check before a tree is stored. Every table row counts with the header's width, because missing cells are
- * filled in. URLs count by their length, because references repeat them.
+ * Whether a tree is too large to store; this is the last check before storing it. Every table row counts with the
+ * header's width, because missing cells are filled in. URLs count by their length, because references repeat them.
  */
 export function hasTooManyNodes(tree: TreeNodes | SourceNodes): boolean {
   let nodes = 0

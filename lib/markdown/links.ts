@@ -3,11 +3,14 @@ export const linkSchemes = ['http', 'https', 'mailto', 'tel', 'sms']
 const host = /^(?:[\p{L}\p{N}-]+\.)+\p{L}{2,}(?::\d+)?(?:[/?#]|$)/u
 const fileName = /^[^./]+\.(?:md|html?|pdf|txt|png|jpe?g|gif|svg|webp|docx?|pptx?|xlsx?)(?:[?#]|$)/i
 
-/** People often omit the scheme. With `allowsSlug`, a bare word links to a page in the same folder. */
+/**
+ * Turns the typed target of a link into a URL, adding the scheme, which people often omit. Null if it is no allowed
+ * URL. With `allowsSlug`, a bare word links to a page in the same folder.
+ */
 export function linkTargetToUrl(target: string, allowsSlug: boolean): string | null {
   if (target.startsWith('//')) return `https:${target}`
   if (/^(?:[/#?]|\.\.?\/)/.test(target)) return target
-  // Check only the start, because references can repeat a long target thousands of times.
+  // Check only the start of the target, for speed: reference links can repeat a long one thousands of times.
   const start = target.slice(0, 300)
   if (host.test(start) && !fileName.test(start)) return `https://${target}`
   // Lowercase the scheme, because phone keyboards capitalize it ("Https:").

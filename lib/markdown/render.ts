@@ -68,7 +68,7 @@ export function renderWithProcessor(
   const source = parser.parse(text)
   if (hasTooManyNodes(source)) return tooNestedFailure()
   preserveTypedText(source, text, kind)
-  // Check again, because `preserveTypedText` has widened tables and replaced references with their URLs.
+  // Check the size again, because `preserveTypedText` has widened tables and replaced references with URLs.
   if (hasTooManyNodes(source)) return tooNestedFailure()
   const tree = processor.runSync(source)
   return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: dropSourcePositions(tree) })

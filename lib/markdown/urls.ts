@@ -28,7 +28,7 @@ export function findUrls(text: string): FoundUrl[] {
 
 export function isWebUrl(text: string): boolean {
   if (!/^https?:\/\/\S+$/i.test(text)) return false
-  // Older phones lack URL.canParse.
+  // Use try/catch, because the browsers of older phones lack URL.canParse.
   try {
     return new URL(text).hostname !== ''
   } catch {
@@ -43,7 +43,7 @@ export function asWebUrl(text: string): string | null {
   return first?.at === 0 && !/\s/.test(text) ? withoutTrackingParameters(`https://${text}`) : null
 }
 
-/** Removes the punctuation of the surrounding sentence. A closing bracket stays if it was opened in the address. */
+/** Strips the sentence's punctuation from the end of a URL. A closing bracket stays if the URL opened it. */
 function withoutTrailingPunctuation(address: string): string {
   let end = address.length
   let unopened = address.split(')').length - address.split('(').length

@@ -58,7 +58,10 @@ export function replaceLinks<T extends Root | Element>(node: T, replace: (link: 
   return { ...node, children }
 }
 
-/** With the event's id, a `[[link]]` in its description opens the target that was saved for that event. */
+/**
+ * Adds the event's id to each `[[link]]` in its description, so that the link opens the target that was saved for that
+ * event.
+ */
 export function withEventIdInWikiLinks(tree: Root, eventId: string): Root {
   return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)

@@ -43,7 +43,7 @@ function createPrometheusMetrics() {
 
 export type Meters = ReturnType<typeof createPrometheusMetrics>
 
-// On globalThis, because Next's bundles and plain Node do not share modules.
+// The metrics are kept on globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumMeters?: Meters }
 
 export function meters(): Meters {

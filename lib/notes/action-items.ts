@@ -47,7 +47,8 @@ async function maySetActionDone(tx: Tx, actor: Actor, meeting: EventWithNotes): 
 
 const maxActions = 50
 
-// Every board visit reads the same few notes, and parsing them would cost more than the rest of the page.
+// Caches the open action items of notes. Every board visit reads the same few notes, and parsing them would cost more
+// than the rest of the page.
 const parsed = lruCache<string[]>(200)
 
 function openActionsIn(markdown: string): string[] {
@@ -73,10 +74,13 @@ export async function getActionsForBoard(_actor: Actor, { startsAt }: { startsAt
   return listOpenActionsBefore(new Date(startsAt), false)
 }
 
-/** Enough for a year of weekly events. */
+/** The most notes to search for open action items: enough for a year of weekly events. */
 const maxNotes = 53
 
-/** Covers 12 months, latest first. Trees are large, so `tree` is only loaded if there may be hidden comments. */
+/**
+ * The notes of the 12 months before `before` that may have action items, latest first. Trees are large, so `tree` is
+ * loaded only if the Markdown may have hidden comments.
+ */
 async function readRecentNotes(
   tx: Tx,
   before: Date,
@@ -90,7 +94,10 @@ async function readRecentNotes(
     ORDER BY e."startsAt" DESC, e."id" LIMIT ${maxNotes}`
 }
 
-/** Whether the person moderates a published event after this time. That event's board shows the earlier actions. */
+/**
+ * Whether the person moderates a published event that starts after `after`. Such a person may check off earlier action
+ * items, because their event's board shows them.
+ */
 async function moderatesLaterEvent(tx: Tx, personId: string, after: Date): Promise<boolean> {
   const event = { status: 'published', startsAt: { gt: after } } as const
   return (await tx.eventModerator.count({ where: { personId, event } })) > 0

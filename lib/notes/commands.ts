@@ -31,7 +31,10 @@ import type { NotesExtras, NotesStatus } from './view.ts'
 const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
 const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
 
-/** Runs after a board is closed. If a saved draft lacks items from the board, it emails the editors instead. */
+/**
+ * Drafts the notes from a board that was just closed. If someone has already saved a draft, it is kept, and the editors
+ * get an email if it lacks items from the board.
+ */
 export async function draftNotesFromBoard(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting, board } = await refreshDraftAndNotify(tx, boardId)
@@ -46,7 +49,10 @@ export async function updateNotesDraft(boardId: string): Promise<void> {
   await transaction((tx) => refreshDraftAndNotify(tx, boardId))
 }
 
-/** Regenerates unedited drafts, since a rename changes only the account and causes no board event. Idempotent. */
+/**
+ * Regenerates the unedited draft notes of the boards that a renamed person joined. This needs its own job, because a
+ * rename changes only the account and causes no board event. Idempotent.
+ */
 export async function redraftNotesAfterRename(personId: string): Promise<void> {
   const where = { fromBoard: true, event: { board: { participants: { some: { personId } } } } }
   for (const { eventId } of await db().notes.findMany({ where, select: { eventId: true } }))
@@ -57,7 +63,7 @@ export async function redraftNotesAfterRename(personId: string): Promise<void> {
 export async function redraftAfterDataDeletion(boardId: string): Promise<void> {
   await transaction(async (tx) => {
     const { meeting } = await refreshDraftAndNotify(tx, boardId)
-    // Earlier versions of the draft still contain the participant's name and text.
+    // Delete earlier versions of the draft, because they still contain the participant's name and text.
     if (meeting?.notes?.fromBoard) await deleteVersionsUnlessBeingEdited(tx, versionOwnerOf(boardId))
   })
 }
@@ -65,7 +71,7 @@ export async function redraftAfterDataDeletion(boardId: string): Promise<void> {
 async function refreshDraftAndNotify(tx: Tx, boardId: string): Promise<DraftRefresh> {
   const refreshed = await regenerateDraft(tx, boardId, false)
   const { meeting, board, written } = refreshed
-  // Only the first draft sends an email. Later drafts replace it silently.
+  // Ask for a review by email only for the first draft. Later drafts replace it without an email.
   if (meeting && board && written === 'first' && board.topics.length > 0)
     await emailNotesReviewRequest(tx, meeting, board, false)
   return refreshed
@@ -94,7 +100,10 @@ async function emailNotesReviewRequest(
 const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
-/** If Markdown's limits are exceeded, it retries without links and with less text. Never fails. */
+/**
+ * Renders the draft notes of a board. If they exceed the Markdown limits, retries without links and with less text, so
+ * it never fails.
+ */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of draftStyles) {
     const draft = renderMarkdown(buildNotesDraftMarkdown(topics, style, closing))
@@ -185,7 +194,10 @@ export async function publishNotes(actor: Actor, eventId: string, input: NotesIn
   return saveNotesAndSetStatus(actor, eventId, input, 'publish')
 }
 
-/** Without `input`, it skips saving and the revision check, so it works even when the form’s text can't be saved. */
+/**
+ * Unpublishes notes, and saves `input` if there is one. Without `input` there is no saving and no revision check, so
+ * unpublishing works even when the form’s text can't be saved.
+ */
 export async function unpublishNotes(actor: Actor, eventId: string, input: NotesInput | null): Promise<Result<null>> {
   if (input) return saveNotesAndSetStatus(actor, eventId, input, 'unpublish')
   return transaction(async (tx) => {
@@ -251,7 +263,7 @@ async function saveNotesAndSetStatus(
 
 const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 
-/** Stores the old and new text as versions. False if the revision of the notes has changed since `before`. */
+/** Updates notes, and stores their old and new text as versions. False if their revision is no longer `before`'s. */
 export async function updateNotesWithHistory(
   tx: Tx,
   eventId: string,

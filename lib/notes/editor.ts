@@ -72,7 +72,10 @@ async function storeAutosave(
   })
 }
 
-/** Deletes a saved or discarded form's autosaves, and moves those of other tabs to the version history. Idempotent. */
+/**
+ * Deletes the autosaves of a form that was saved or discarded. The actor's autosaves from other tabs move to the
+ * version history. Idempotent.
+ */
 export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await loadEditableText(tx, actor, ref)
@@ -110,7 +113,10 @@ export async function uploadPicture(actor: Actor, ref: TextRef, bytes: Bytes): P
   return ok(paths.storedPicture(id))
 }
 
-/** `owner` is null for a text without versions. `saved` is empty before the first save. */
+/**
+ * A text that the actor may edit. `owner` names the notes or library page that its versions belong to, and is null for
+ * a text without versions. `saved` is empty before the first save.
+ */
 type EditableText = { editorId: string; owner: VersionOwner | null; saved: string }
 
 async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<EditableText>> {
@@ -131,7 +137,10 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
-/** Builds the filters that remove withdrawn board lines. Texts without a board get filters that change nothing. */
+/**
+ * Builds the filters that remove from notes what was hidden or withdrawn on their board. For a text without a board,
+ * the filters change nothing.
+ */
 async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
@@ -190,9 +199,9 @@ export async function mergeTypedWithSavedText(
   const { fromTyped, fromVersion } = await readWithdrawnBoardTextFilters(text.value)
   const mine = fromTyped(typed.markdown)
   if (base === null) return ok({ markdown: mine, changes: compareTexts(mine, saved), outcome: 'separate' })
-  // A draft is empty while its board is reopened. Merging that would delete the editor's text.
+  // A generated draft is empty while its board is reopened. Don't merge it, or the typed text would be deleted.
   if (base.fromBoard && saved === '') return ok({ markdown: mine, changes: [], outcome: 'merged' })
-  // Typed texts are trimmed, but a board's draft ends with a line break.
+  // Trim both texts to match the typed one, which is trimmed: a generated draft ends with a line break.
   const [before, theirs] = [base.markdown.trim(), saved.trim()]
   const { text: merged, overlaps } = mergeTexts(before, theirs, typed.markdown)
   const changes = compareTexts(fromVersion(before), theirs)

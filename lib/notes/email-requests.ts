@@ -22,7 +22,10 @@ import { notesRequestScope } from './api-requests.ts'
 import { notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 
-/** Asks for confirmation (rule 4). Rows, email and response are alike for every address, even over the hourly limit. */
+/**
+ * Stores a request to get an event's notes, and emails a link to confirm it (rule 4). The stored rows, the email and
+ * the response are alike for every address. Exceeding the hourly limit doesn't change the response.
+ */
 export async function requestNotesByEmail(
   slug: string,
   { email, subscribe = false }: { email: string; subscribe?: boolean | undefined },

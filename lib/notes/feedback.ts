@@ -87,7 +87,10 @@ export async function submitFeedback(
   })
 }
 
-/** From the board and the thank-you email's link, which wins if someone used both. Unrated events are left out. */
+/**
+ * Each event's ratings, given on its board or by the link in the thank-you email. If someone rated in both ways, only
+ * the rating by link counts. Events without ratings are left out.
+ */
 export async function readRatings(eventIds: readonly string[]): Promise<Map<string, Ratings>> {
   const rows = await db().$queryRaw<{ id: string; given: number[] }[]>`
     ${prepared} SELECT "id", array_agg("rating") AS given FROM (

@@ -41,7 +41,7 @@ export async function notesMailBlocks(
   const { siteUrl } = env()
   const beginning = truncateNotes(tree)
   const card = await readEventCard(db(), event.id, { hourCycle })
-  // Use the notes' link preview: it shows their first photo in a format that all email programs support.
+  // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
   const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
   return [

@@ -30,12 +30,15 @@ async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
   return { ...event, takeaways: takeawaysOf(tree).slice(0, maxTakeaways) }
 }
 
-/** The highlights of an event; null unless its notes are published. */
+/** Up to three takeaways and the first photo from an event's notes; null unless the notes are published. */
 export async function getHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   return readHighlights(Prisma.sql`${eventId}::uuid`)
 }
 
-/** Prefers the same series. Null if that event's notes are unpublished, because the page says "last time". */
+/**
+ * The highlights of the event before this one, in the same series if possible. Null if that event has no published
+ * notes: an older event's would be wrong, because the page says "last time".
+ */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(
     SELECT l."id" FROM "Event" l WHERE ${among} AND l."status" = 'published' AND l."startsAt" < here."startsAt"

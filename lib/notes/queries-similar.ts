@@ -11,7 +11,10 @@ const maxShown = 3
 const maxTopicsScanned = 600
 const maxSuggested = 8
 
-/** Up to three from this board, and three from earlier events and the library. None are hidden or unpublished. */
+/**
+ * Finds topics similar to a typed title: up to three from this board, and up to three from earlier events and the
+ * library. Hidden and unpublished ones are left out.
+ */
 export async function getSimilarTopics(actor: Actor, boardId: string, typed: string): Promise<Result<SimilarTopics>> {
   const status = await store.readBoardEventStatus(db(), boardId)
   if (status === null || (status === 'draft' && !isOrganizer(actor)))
@@ -33,7 +36,7 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
   return ok({ here, earlier: [...fromMeetings, ...fromLibrary].slice(0, maxShown) })
 }
 
-/** Topics that were discussed at many events, not counting this one. */
+/** The topics that were discussed at many events, not counting the event of this board. */
 export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
   return frequentTopics(await store.listDiscussedTitles(db(), boardId, maxTopicsScanned), maxSuggested)
 }

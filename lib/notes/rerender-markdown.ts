@@ -29,7 +29,7 @@ async function rerenderStoredText(tx: Tx, of: TextTable, key: string): Promise<v
   if (of.table === 'Notes') await syncNotesTopics(tx, key, { tree })
 }
 
-/** Messages come first, since some are about to be sent. */
+/** The tables that store Markdown. Messages to guests are rendered first, because some are about to be sent. */
 export const textTables = [
   { table: 'GuestMessage', key: 'id', markdown: 'markdown', tree: 'tree' },
   { table: 'SiteText', key: 'key', markdown: 'markdown', tree: 'tree' },
@@ -43,7 +43,10 @@ export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 
-/** Notes are sorted by date, so that a link to a topic binds to its earliest discussion. */
+/**
+ * The keys of a table's rows that have Markdown. Notes are sorted by date, so that a link to a topic binds to its
+ * earliest discussion.
+ */
 async function listRowKeysWithMarkdown({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''

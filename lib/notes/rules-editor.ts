@@ -3,7 +3,10 @@ import { id, optional, prose, revisionNumber } from '#lib/text'
 import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
 import { filterTextsContainedIn } from './rules-quotes.ts'
 
-/** Filters that remove withdrawn board lines from earlier texts of the notes. Lines in the saved notes always stay. */
+/**
+ * Filters for earlier texts of the notes, which remove lines that were since withdrawn on the board. A line that is
+ * also in the saved notes is never removed.
+ */
 export type WithdrawnLineFilters = {
   /** Filters the text being typed: removes lines that came from earlier drafts and are no longer on the board. */
   fromTyped: (markdown: string) => string
@@ -28,7 +31,8 @@ export function buildWithdrawnBoardTextFilters(
   { topics, closing }: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
 ): WithdrawnLineFilters {
-  // Draft each topic both as discussed and as not discussed, so that a change of that status removes no lines.
+  // Generate the current draft twice, with all topics as discussed and as not discussed. That way a topic's lines don't
+  // look withdrawn just because its status has changed.
   const now = [1, null].map((discussedOrder) =>
     buildNotesDraftMarkdown(
       topics.map((topic) => ({ ...topic, discussedOrder })),

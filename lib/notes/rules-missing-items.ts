@@ -9,7 +9,10 @@ import {
 } from './rules.ts'
 import { normalizeForMatching } from './rules-quotes.ts'
 
-/** A topic, one of its notes, links, takeaways or actions, or a takeaway of the closing round. */
+/**
+ * A board item that the notes lack: a topic, a note, link, takeaway or action under a topic, or a takeaway of the
+ * closing round.
+ */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''
@@ -21,8 +24,9 @@ const withoutMarker = (line: string) =>
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
 /**
- * An item's words must be bounded by punctuation or line ends: "Ship on Fridays" is not in "We don't ship on Fridays".
- * One or two words can match by chance, so they must also start the line.
+ * Returns a function that tells whether a board item is in the notes. The item's words must be bounded by punctuation
+ * or line ends: "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they
+ * must also start the line.
  */
 export function createNotesMatcher(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown

@@ -3,7 +3,10 @@ const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split
 /** Name particles and titles, which don't identify a person. */
 const nameParticles = setOf('and da de del der di do dr el jr la le mr mrs ms of sr the van von')
 
-/** English words that can be names. They are flagged only when used as one, so a missing word causes false alarms. */
+/**
+ * English words that can also be names, and are flagged only where they are used as a name. A word that this list lacks
+ * is flagged everywhere, which causes false alarms.
+ */
 const commonWords = setOf(`
   ace admin alpha amber an angel anonymous apple april archer art ash august autumn baker ball banks bar barber bay bear bell
   berry best bill bird bishop black blue bond book booth branch bridge bridges brook brooks brown buck bud buddy bush butler
@@ -44,7 +47,10 @@ function foldCaseAndAccents(word: string): string {
 
 export type TextRange = { from: number; to: number }
 
-/** Finds any word of the names, in order, ignoring accents and case. A word like "Will" must be used as a name. */
+/**
+ * Finds where any word of `names` occurs in the text, in order, ignoring accents and case. A common word such as "Will"
+ * counts only where it is used as a name.
+ */
 export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
   // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
   const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])

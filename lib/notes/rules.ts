@@ -63,7 +63,10 @@ function withoutTrailingPunctuation(url: string): string {
 
 const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
 
-/** Percent-encodes possible markup, except the `~` in `#:~:text=`, which browsers recognize only unencoded. */
+/**
+ * Writes a URL as a Markdown autolink. Percent-encodes characters that could be markup, except the `~` in `#:~:text=`,
+ * which browsers recognize only unencoded.
+ */
 function autolink(url: string): string {
   return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
 }
@@ -83,7 +86,10 @@ function minimalAutolink(url: string): string {
 /** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
 type Escaper = ((text: string) => string) & { links?: true }
 
-/** Makes URLs into links. During escaping, NUL replaces each URL (user text has no NUL). */
+/**
+ * Wraps an escaper so that it also turns URLs into links. While the text is escaped, a NUL character stands in for each
+ * URL; users' text never contains one.
+ */
 function withAutolinks(asText: (text: string) => string): Escaper {
   const escapeText = (text: string) => {
     const links: string[] = []
@@ -218,7 +224,10 @@ export function buildNotesDraftMarkdown(
   return isTooSlowToParse(draft) ? write(escapeAllMarkdown) : draft
 }
 
-/** Fails while the board is open, because the draft generated when it closes would not replace the notes. */
+/**
+ * Checks that an event's notes may be started. Fails while its board is open, because notes started then would not be
+ * replaced by the draft that is generated when the board closes.
+ */
 export function checkMayStartNotes(
   meeting: { startsAt: Date; status: string; board: 'before' | 'running' | 'closed' | null },
   now: Date,
@@ -234,7 +243,10 @@ export function checkMayStartNotes(
 
 export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
 
-/** Every way of publishing calls this. Pass `unreviewed` if no organizer has reviewed the text, as in an import. */
+/**
+ * Checks that notes may be published; every way of publishing them calls this. If no organizer has reviewed the text,
+ * as in an import, pass the event's confidentiality settings as `unreviewed`.
+ */
 export function checkMayPublishNotes(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
   if (markdown.trim() === '')
     return fail('invalid', 'notes-empty', 'There’s nothing to publish yet. Write something first.')

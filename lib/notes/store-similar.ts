@@ -13,7 +13,10 @@ export async function readBoardEventStatus(
 
 const title = Prisma.raw('title')
 
-/** The most similar first. Leaves out hidden, removed and merged topics, and those that are still secret. */
+/**
+ * The topics on a board whose titles are similar to `words`, most similar first. Leaves out hidden, removed and merged
+ * topics, and those that are secret until the meeting starts.
+ */
 export async function findSimilarBoardTopics(
   tx: Tx,
   boardId: string,
@@ -46,7 +49,10 @@ const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
   JOIN "Event" e ON e.id = t."eventId" AND e.status <> 'draft'
   WHERE t.title <> ALL (ARRAY(SELECT h.title FROM "Topic" h WHERE h."boardId" = t."eventId" AND (h.hidden OR h."takenBack")))`
 
-/** The most similar first. Needs a transaction of its own, because it changes planner settings to use the index. */
+/**
+ * The topics of earlier events whose titles are similar to `words`, most similar first. Needs a transaction of its own,
+ * because it changes planner settings to use the index.
+ */
 export async function findSimilarPastTopics(
   tx: Tx,
   exceptEventId: string,

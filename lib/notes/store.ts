@@ -110,7 +110,7 @@ export async function listPublishedNotesRows(tx: Tx, range: { skip: number; take
     orderBy: [{ event: { startsAt: 'desc' } }, { eventId: 'asc' }],
     ...range,
   })
-  // Prisma types `tree` and `photos` only as JSON.
+  // The cast is needed because Prisma types `tree` and `photos` only as JSON.
   return rows as unknown as ListedNotes[]
 }
 
@@ -194,8 +194,8 @@ export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise
 }
 
 /**
- * Whether each event has the Chatham House Rule or private notes. The events need not exist yet. Without a board, the
- * site's default for that rule also counts, because no one knows which rule people met under.
+ * Whether each event has the Chatham House Rule or private notes. The events need not exist yet. For an event without a
+ * board, the site's default for the Chatham House Rule also counts, because no one knows whether it applied.
  */
 export async function readConfidentiality(
   tx: Tx,

@@ -40,8 +40,8 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
   const events = past.map((event) => {
     const { returning = 0, first = 0, topics = null, comparable = false } = counts.get(event.id) ?? {}
     const known = returning + first
-    // A head count entered in the notes overrides the attendance records. If it is below the number of recorded
-    // attendees, don't show returning and new guests.
+    // A head count entered in the notes overrides the attendance records. If that count is below the number of recorded
+    // attendees, the two conflict, so don't show the numbers of returning and new guests.
     const people = comparable && known > 0 && known <= (event.came ?? 0) ? { returning, first } : null
     const rated = ratings.get(event.id)
     return { event, people, topics, rating: rated ? averageRatingOf(rated) : null }
@@ -49,7 +49,7 @@ export async function getTurnout(actor: Actor, wanted: number): Promise<TurnoutP
   return { events, page, pages }
 }
 
-/** How many topics are on an event's board. For organizers and its moderators. */
+/** How many topics are on an event's board. Only organizers and the event's moderators may see the number. */
 export async function getTopicCount(actor: Actor, eventId: string): Promise<number> {
   if (!isOrganizer(actor) && !(await checkMaySeeGuests(actor, eventId)).ok) return 0
   return db().topic.count({ where: { boardId: eventId, hidden: false, status: { notIn: ['merged', 'removed'] } } })

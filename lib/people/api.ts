@@ -62,7 +62,7 @@ export const startProviderSignIn = operation({
   params: providerParams,
   body: providerBody,
   examples: [{ to: '/events' }],
-  // An HTML form gets a page that forwards the browser to the provider: see externalRedirectPage.
+  // A request from an HTML form gets a page that forwards the browser to the provider (`externalRedirectPage`).
   answers: { 200: { files: { 'application/json': z.strictObject({ to: z.url() }), 'text/html': 'text' } } },
   refusals: { 409: ['provider-down'], 429: ['too-many'] },
 })

@@ -7,7 +7,7 @@ import { ok, type Result, signInFirst } from '#lib/result'
 export async function resetCalendarUrl(actor: Actor): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
-    // The URL's token is signed with the generation, so incrementing it revokes the URL.
+    // The token in the calendar URL is signed with `calendarGeneration`, so incrementing it revokes the old URL.
     await tx.person.updateMany({ where: { id: actor.id }, data: { calendarGeneration: { increment: 1 } } })
     return ok(null)
   })
@@ -28,7 +28,7 @@ export async function findCalendarOwner(tx: Tx, text: string): Promise<string | 
   return checkToken(token, calendarTokenScope(token.id, generation), new Date()) === 'good' ? token.id : null
 }
 
-/** A personal calendar URL works until it is replaced, but every token needs an expiry. */
+/** The expiry of calendar tokens is far away: the URL should work until it is replaced, but a token needs one. */
 const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
 function calendarTokenScope(personId: string, generation: number): TokenScope {

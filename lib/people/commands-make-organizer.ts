@@ -10,10 +10,16 @@ import { emailAddress } from '#lib/text'
 import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
-/** No browser matches this placeholder for a browser hash, so only the sign-in link works, not a code. */
+/**
+ * Stands in for the browser's hash in sign-in requests made on the command line. No browser matches it, so only the
+ * request's link works, not its code.
+ */
 const commandLineBrowser = 'the command line'
 
-/** For `npm run organizer`. Returns a sign-in link in case email doesn't work, and revokes its earlier links. */
+/**
+ * Makes the person with this address an organizer, for `npm run organizer`. Returns a sign-in link, in case email
+ * doesn't work. Links that this command made for the address earlier stop working.
+ */
 export async function makeOrganizer(address: string): Promise<Result<{ email: string; link: string }>> {
   const email = parse(emailAddress, address)
   if (!email.ok) return fail('invalid', 'invalid', 'That doesn’t look like an email address.')

@@ -6,7 +6,10 @@ import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
 
-/** Fails if the tags have changed since the form showed them (`seen`, joined by commas). Idempotent. */
+/**
+ * Sets a person's tags. Fails if the stored tags differ from `seen`, the comma-joined tags that the form showed.
+ * Idempotent.
+ */
 export async function setTags(
   actor: Actor,
   change: { personId: string; tags: string[]; seen?: string },

@@ -151,7 +151,8 @@ export async function signInByCode(
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await readDatabaseTime(tx)
     if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
-    // Reject even the right code if the rate limit dropped its email, or more requests would mean more guesses.
+    // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
+    // making more sign-in requests.
     const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.recordWrongCode(tx, request.id)
@@ -177,7 +178,10 @@ export async function signInByLink(
   })
 }
 
-/** The provider must have verified the address. Someone new gets a sign-in link, whose page asks for a name. */
+/**
+ * Signs in with an address that a provider such as GitHub has verified; the caller must check that it has. Someone
+ * without an account gets a sign-in link instead, whose page asks for their name.
+ */
 export async function signInByProvider(
   { email, to }: { email: string; to?: string | undefined },
   browser: string,

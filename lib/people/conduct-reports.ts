@@ -87,7 +87,7 @@ export async function countReportReaders(_actor: Actor): Promise<number> {
 export const reportMails: Pick<MailTemplates, 'report-filed'> = {
   'report-filed': async ({ reportId }) => {
     const report = await findReport(reportId)
-    // Also count later reports, whose own emails the rate limit may have dropped: see fileReport.
+    // Count later reports too, because the rate limit may have dropped their own emails (see `fileReport`).
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
     return renderMail(

@@ -21,8 +21,9 @@ import {
 import { deleteOtherSessions, lockPerson } from './store.ts'
 
 /**
- * Cancels any earlier request. Nothing changes until the old and the new address have both confirmed. The rows, emails
- * and response are the same if the new address is taken, so that no one learns who has an account.
+ * Starts a change of the actor's email address, and cancels any earlier request. Nothing changes until the old and the
+ * new address have both confirmed. The rows, emails and response are the same if the new address is taken, so that no
+ * one learns who has an account.
  */
 export async function requestAddressChange(actor: Actor, input: { email: string }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -64,13 +65,16 @@ export async function findAddressChangeByToken(
   const token = readToken(text)
   const change = token && (await findAddressChange(tx, token.id))
   if (!token || !change) return null
-  // Expired tokens are accepted, since the page says that the link has expired.
+  // Accept expired tokens too, so that the link's page can say that the link has expired.
   const isOf = (side: AddressSide) => checkToken(token, emailChangeTokenScope(change, side), new Date()) !== 'bad'
   const side = (['old', 'new'] as const).find(isOf)
   return side ? { change, side } : null
 }
 
-/** Takes the answer from one of the two addresses. The second confirmation applies the change. Idempotent. */
+/**
+ * Records that the old or the new address confirms or refuses an email change. The change is applied once both have
+ * confirmed. Idempotent.
+ */
 export async function confirmOrRefuseEmailChange(act: {
   token: string
   action: 'confirm' | 'refuse'
@@ -79,7 +83,7 @@ export async function confirmOrRefuseEmailChange(act: {
   try {
     return await transaction(work)
   } catch (error) {
-    // Someone took the address in the meantime. The retry detects that and returns an error.
+    // Someone took the new address in the meantime. Run the transaction again: it then detects that and refuses.
     if (isUniqueViolation(error)) return transaction(work)
     throw error
   }

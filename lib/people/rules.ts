@@ -1,7 +1,7 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
 
-/** How long a sign-in email is valid, and how many wrong codes end the request. */
+/** How many minutes a sign-in email is valid, and how many wrong codes end a sign-in request. */
 export const signInMinutes = 10
 export const signInTries = 5
 

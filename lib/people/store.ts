@@ -7,7 +7,7 @@ import { notify } from '#lib/realtime/port'
 
 type LockedPerson = { person: Person; isNew: boolean }
 
-/** The lock lasts until commit. */
+/** Finds or creates the person with this email address, and locks their row until commit. */
 export async function lockOrCreatePersonByEmail(tx: Tx, email: string, name: string): Promise<LockedPerson> {
   return (await lockOrCreatePeopleByEmail(tx, [{ email, name }]))[0] as LockedPerson
 }
@@ -17,7 +17,7 @@ export async function lockOrCreatePeopleByEmail<T extends { email: string; name:
   tx: Tx,
   wanted: readonly T[],
 ): Promise<(T & LockedPerson)[]> {
-  // Inserted and locked in a fixed order, so that two callers cannot deadlock.
+  // Insert and lock the people in a fixed order, so that two callers cannot deadlock.
   const data = wanted
     .map(({ email, name }) => ({ id: newId(), email, name }))
     .sort((a, b) => (a.email < b.email ? -1 : 1))
@@ -196,7 +196,10 @@ export async function setPersonRole(tx: Tx, personId: string, role: 'member' | '
   if (role === 'organizer') await deleteRsvpLinkSessions(tx, personId)
 }
 
-/** An RSVP link can be forwarded, so a session that came from one must not give organizer rights. */
+/**
+ * Ends the sessions that a person started by an RSVP link. Such a link can be forwarded, so these sessions must not
+ * gain organizer rights.
+ */
 async function deleteRsvpLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }

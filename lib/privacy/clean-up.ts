@@ -9,8 +9,8 @@ import { retentionRules } from './rules-retention.ts'
 const batchSize = 5_000
 
 /**
- * Runs hourly, and deletes unused pictures too. Idempotent. If one retention rule fails, the others still run; the job
- * then throws the first error and is retried.
+ * The hourly job that deletes data past its retention period, and unused pictures. Idempotent. If one retention rule
+ * fails, the others still run; the job then throws the first error and is retried.
  */
 export async function purgeExpiredData(): Promise<void> {
   const errors: unknown[] = []

@@ -104,7 +104,8 @@ async function deletePerson(
     const still = await checkAllowed(tx)
     if (!still.ok) return still
     const person = still.value
-    // Lock the Site row, whose contact may be this person, before any event: saving the settings locks in that order.
+    // Lock the Site row, because this person may be the site's contact. Do so before locking any event, in the same
+    // order as saving the settings does.
     await lockSite(tx)
     const seats = await deleteUpcomingRsvps(tx, personId)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
@@ -129,7 +130,7 @@ async function erasePersonFromBoard(
   copies?: string[],
 ): Promise<void> {
   await anonymizePersonOnBoard(tx, boardId, personId, words, copies)
-  // Regenerate the draft in a job: saving notes must lock them before the board, and the board is already locked.
+  // Regenerate the draft in a job, because notes must be locked before their board, which is already locked here.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 

@@ -14,7 +14,10 @@ export type OwnData = Record<string, unknown> & { about: string; profile: object
 
 type Payload = { reason?: string; note?: string; message?: string; source?: string; parts?: { payload: Payload }[] }
 
-/** An email about a series repeats its note for each date, so the first one is used. */
+/**
+ * The texts that organizers wrote in an email's payload. An email about a series repeats its note for each date, so
+ * only the first note is used.
+ */
 function organizerTextsIn({ reason, note, message, source, parts = [] }: Payload) {
   return { reason, message, source, note: note ?? parts.find(({ payload }) => payload.note)?.payload.note }
 }
@@ -104,7 +107,10 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
   })
 }
 
-/** For the "delete account" page. The deletion itself checks `recent` and `lastOrganizer` again. */
+/**
+ * What the "delete account" page needs to know: whether the actor signed in recently, is the last organizer, or is the
+ * site's contact. The deletion itself checks the first two again.
+ */
 export async function getAccountDeletionEligibility(
   actor: Actor,
 ): Promise<{ recent: boolean; lastOrganizer: boolean; isContact: boolean }> {

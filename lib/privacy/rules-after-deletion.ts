@@ -1,7 +1,13 @@
-/** The privacy page shows `what`. A test compares `columns` with the database, so that no new column is forgotten. */
+/**
+ * One kind of personal data. The privacy page shows `what`. A test compares `columns` with the database, so that no new
+ * column is forgotten.
+ */
 export type StoredData = { what: string; columns: readonly string[] }
 
-/** In the privacy page's order. A column is `Table.column`, or `Table.*` for a whole SQL table. */
+/**
+ * The data that is stored until a person is deleted, in the order of the privacy page. A column is written
+ * `Table.column`, or `Table.*` for a whole SQL table.
+ */
 export const storedUntilDeletion: readonly StoredData[] = [
   {
     what: 'Your email address, your name, and your time zone if you chose one.',

@@ -34,7 +34,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: 'to limit how many requests one address or person can make, without storing who it is',
     seconds: day,
     table: 'RateLimit',
-    // Only `expire` is stored, so count from one day before it. No rate limit's window may exceed a day.
+    // The row stores only when its window ends, so count from a day before that. No window may exceed a day.
     since: `to_timestamp("expire" / 1000.0) - interval '1 day'`,
   },
   {
@@ -199,7 +199,7 @@ export const retentionRules: readonly RetentionRule[] = [
   },
 ]
 
-/** Counted separately for daily backups, those made on the command line, and those made before migrations. */
+/** How many backups are kept of each kind: daily, made on the command line, and made before migrations. */
 export const keptBackups = 14
 
 const units: readonly [number, string][] = [

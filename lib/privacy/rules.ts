@@ -28,7 +28,10 @@ type Topic = {
   board: { stage: Stage; topicsHidden: boolean }
 }
 
-/** For a person's data export. A hidden title is shown only to its author. */
+/**
+ * Returns a function that gives a topic's title as it appears in a person's data export. The title of a hidden, removed
+ * or still secret topic is shown only to its author.
+ */
 export function createExportTopicTitleGetter(personId: string): (topic: Topic) => string {
   return ({ title, status, hidden, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title

@@ -8,12 +8,12 @@ export type SavedTopic = { id: string; slug: string; formerSlugs: string[]; titl
 export type TopicWithSlug = Section & { id?: string; slug: string; formerSlugs: string[] }
 
 const maxFormerSlugs = 20
-/** The most topics on each side of the similarity search, which compares every changed topic with every saved one. */
+/** At most this many changed topics are compared with this many saved ones, because every pair is compared. */
 const maxCompared = 100
 
 /**
- * A topic keeps its id when it is moved, renamed or rewritten. Its slug follows its title, so that a name removed from
- * the title also leaves the URL. The old slug redirects only if it was public.
+ * Gives each topic of the notes its slug. A topic keeps its id when it is moved, renamed or rewritten. Its slug follows
+ * its title, so that a name removed from the title also leaves the URL. The old slug redirects only if it was public.
  */
 export function assignTopicSlugs(
   sections: readonly Section[],

@@ -33,7 +33,10 @@ export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: str
 /** The row limit when searching for topics whose titles contain all the word stems of a subject. */
 const maxLongerMatches = 300
 
-/** From other events, nearest in time first. Leaves out topics that were hidden or withdrawn on the board. */
+/**
+ * The topics on the same subject at earlier or later events, nearest in time first. Leaves out topics that were hidden
+ * or withdrawn on the board.
+ */
 export async function listSameSubjectDiscussions(
   tx: Tx,
   of: TopicRow,

@@ -31,7 +31,10 @@ export type Chapter = {
   parts: ShownPart[]
 }
 
-/** `lead` has the whole event's takeaways. If there are none, `digest` collects those of the topics. */
+/**
+ * The structure of a notes page. `lead` has the takeaways of the whole event. If there are none, `digest` collects the
+ * takeaways of the topics instead.
+ */
 export type Outline = { lead: Element[]; digest: { text: string; anchor: string | null }[]; chapters: Chapter[] }
 
 /** Derives the page structure from the notes' tree. Keeps every word and id, except for "(0 votes)". */
@@ -67,7 +70,10 @@ function takeawayDigestOf({ topic, parts }: Chapter): Outline['digest'] {
 const factsLine =
   /^(?:(\d[\d,]{0,8}) votes?(?:, | · |$))?(?:(?:less than a minute|\d[\d,]{0,8} min(?:utes?)?)(?:(?:, | · )table \d{1,2})?)?$/
 
-/** Generated drafts start a topic with an optional line of votes, time and table, then its optional details. */
+/**
+ * Splits a topic's blocks into its votes, facts and parts. In generated drafts, a topic starts with an optional line of
+ * votes, time and table, followed by its optional details.
+ */
 export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsByHref): TopicBody {
   const blocks = nodes.filter(isElement)
   const [first] = blocks
@@ -92,7 +98,10 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
 const isPlain = (node: ElementContent): boolean =>
   !isElement(node) || (/^(?:p|em|strong)$/.test(node.tagName) && node.children.every(isPlain))
 
-/** A library link on its own line is replaced by its item. One in a sentence stays, and its item is listed last. */
+/**
+ * Styles a topic's parts, and shows the library items that they link to. A link on a line of its own is replaced by its
+ * item. A link within a sentence stays, and its item is added at the end.
+ */
 function prepareTopicPartsForDisplay(parts: readonly NotesPart[], known: LibraryItemsByHref): ShownPart[] {
   const all: ShownPart[] = []
   const listed = new Set<string>()

@@ -31,7 +31,10 @@ async function withLockedOffer(
   })
 }
 
-/** Replies go to the site's contact address. `seen` is how many earlier emails the organizer has read. Idempotent. */
+/**
+ * Sends an organizer's email to the person who made an offer; their reply goes to the site's contact address. `seen` is
+ * how many earlier emails about the offer the organizer has read. Idempotent.
+ */
 export async function answerOffer(
   actor: Actor,
   { id, text, seen = 0 }: { id: string; text: string; seen?: number },
@@ -60,7 +63,10 @@ async function emailOfferAuthor(tx: Tx, offer: Offer, text: string, by: string):
   if (offer.state === 'new') await store.setOfferState(tx, offerId, 'talking', now)
 }
 
-/** Publishes or unpublishes a topic. `seen` is the published topic that the page showed, or empty. Idempotent. */
+/**
+ * Publishes a talk's topic, or unpublishes it if `topic` is null. To detect a concurrent edit, `seen` is the published
+ * topic that the organizer's page showed, or empty. Idempotent.
+ */
 export async function publishTalkTopic(
   actor: Actor,
   { id, topic = null, seen }: { id: string; topic?: string | null; seen?: string | undefined },
@@ -84,7 +90,7 @@ export async function publishTalkTopic(
   })
 }
 
-/** Adds a note that only organizers read. Idempotent. */
+/** Adds a note to an offer. Only organizers can read it. Idempotent. */
 export async function addOfferNote(actor: Actor, { id, text }: { id: string; text: string }): Promise<Result<null>> {
   return withLockedOffer(actor, id, async (tx, _offer, { id: authorId }) => {
     const last = await store.findLatestOfferNote(tx, id)

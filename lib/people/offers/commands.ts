@@ -61,7 +61,10 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
 
 const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer works. Links work for 7 days.')
 
-/** Omits the offer's text. At most three emails an hour; the last is delayed, so that no offer goes unnoticed. */
+/**
+ * Emails the organizers that an offer has arrived, without its text. Each gets at most three such emails an hour. The
+ * last of them is delayed and also covers later offers, so that none goes unnoticed.
+ */
 async function notifyOrganizers(tx: Tx, offerId: string): Promise<void> {
   for (const to of await listOrganizerEmails(tx))
     await enqueueMail(tx, { kind: 'offer-arrived', to, payload: { offerId }, limit: 'offer', late: true })

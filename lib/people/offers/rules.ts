@@ -26,7 +26,10 @@ export function noSuchOfferEvent(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-event', message, { fields: { eventId: [message] } })
 }
 
-/** The organizer must have read (`seen`) all `sent` emails. Returns `again` if an unread one has this same text. */
+/**
+ * Checks that the organizer has read all `sent` emails about an offer; `seen` is how many they have read. Returns
+ * `again` if an unread email has the same text, which means that the request is a repeat.
+ */
 export function checkMaySendOfferEmail(
   sent: readonly string[],
   { text, seen }: { text: string; seen: number },

@@ -100,7 +100,7 @@ export const offerListQuery = z.object({
   state: z.preprocess(upgradeOfferStateName, z.enum(offerStates).catch('new')),
   page: pageNumber,
   kind: z.enum(offerFilters).catch('all'),
-  /** Filters for rooms only: the number of people, the month (YYYY-MM), and step-free access. */
+  /** These filters apply only to offered rooms: the number of people, the month (YYYY-MM), and step-free access. */
   people: z.coerce.number().int().min(1).max(999_999).nullable().catch(null),
   month: z
     .string()

@@ -29,7 +29,7 @@ export type ListedOffer = {
 }
 
 export type OfferView = ListedOffer & {
-  /** The event that it is planned for. */
+  /** The event that the offer is planned for. */
   event: { id: string; title: string; startsAt: Date; timeZone: string; canceled: boolean } | null
   /** The published topic of a talk request or of a planned talk. Null if it is not published. */
   publicTopic: string | null

@@ -55,7 +55,7 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
     if (!request || checkToken(token, subscribeRequestTokenScope(request), await readDatabaseTime(tx)) !== 'good')
       return badSubscriptionLink()
     if ((await lockExistingPerson(tx, request.email))?.removedAt) return personBlockedError()
-    // Check again under the lock, because this address's data may have been deleted in the meantime.
+    // Read the request again under the lock, because this address's data may have been deleted in the meantime.
     if (!(await store.findSubscriptionRequest(tx, request.id))) return badSubscriptionLink()
     const { email, source, createdAt: askedAt, importedFrom, name } = request
     await subscribeConfirmedEmail(tx, { email, source: source as SubscriptionSource, askedAt, importedFrom, name })
@@ -63,7 +63,10 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
   })
 }
 
-/** The id of a subscription (perhaps deleted), or of a past guest who gets emails without one. Null if invalid. */
+/**
+ * The id in an unsubscribe token: that of a subscription, which may have been deleted, or of a past guest who gets
+ * emails without a subscription. Null if the token is invalid.
+ */
 function idFromUnsubscribeToken(text: string): string | null {
   const token = readToken(text)
   return token && checkToken(token, unsubscribeTokenScope(token.id), new Date()) === 'good' ? token.id : null

@@ -23,7 +23,10 @@ export function makeUnsubscribeToken(id: string): string {
   return makeToken(id, unsubscribeExpiry, unsubscribeTokenScope(id))
 }
 
-/** `unsubscribe` is an unsubscribe token if the address is subscribed. Null if the link no longer works. */
+/**
+ * The data for the page that confirms a subscription; null if its link no longer works. `unsubscribe` is an unsubscribe
+ * token if the address is already subscribed.
+ */
 export async function getSubscribePageData(
   _actor: Actor,
   text: string,

@@ -1,10 +1,13 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
 
-/** Unconfirmed requests are deleted after this many days. */
+/** Unconfirmed subscription requests are deleted after this many days. */
 export const confirmationDays = 7
 
-/** Longer than usual, as imported people don't expect the email. No one is asked to subscribe twice in that time. */
+/**
+ * How many days people on an imported list have to confirm a subscription. It is longer than usual, because they don't
+ * expect the email. No one is asked to subscribe twice in that time.
+ */
 export const importRequestDays = 90
 
 /** For this many days after unsubscribing, the same link can undo it. */

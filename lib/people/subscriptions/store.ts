@@ -34,7 +34,10 @@ export type ConsentProof = {
   name?: string | null
 }
 
-/** An active subscription keeps its first proof of consent, unless that was an organizer's statement in an import. */
+/**
+ * Creates or resumes a subscription. One that is already active keeps its first proof of consent, unless that proof was
+ * only an organizer's statement in an import.
+ */
 export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
   const formerIds = (await deleteOptOuts(tx, [agreement.email])).flatMap((optOut) => optOut.formerIds)
@@ -94,7 +97,7 @@ export async function findUnsubscribedAt(tx: Tx, email: string): Promise<Date | 
   return row?.endedAt ?? null
 }
 
-/** Whether an email address gets no bulk emails, because it unsubscribed or they bounced. */
+/** Whether an email address gets no bulk emails, because its owner unsubscribed or emails to it bounced. */
 export async function hasUnsubscribed(tx: Tx, email: string): Promise<boolean> {
   const [row] = await tx.$queryRaw<{ has: boolean }[]>`SELECT has_unsubscribed(${email}) AS "has"`
   return row?.has === true
@@ -158,7 +161,10 @@ async function countSubscribersWhere(where: Prisma.Sql): Promise<number> {
   return row?.count ?? 0
 }
 
-/** Searches email addresses and names, newest first. A page number beyond the end returns the last page. */
+/**
+ * One page of the subscribers whose email address or name matches, newest first. A page number beyond the end returns
+ * the last page.
+ */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersQuery): Promise<SubscribersPage> {
   const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
   const where = search
@@ -178,7 +184,7 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
   return { subscribers: rows, page, pages, found, counts: { subscribed, ended }, unconfirmed }
 }
 
-/** The number of email addresses that were entered and never confirmed. */
+/** The number of email addresses that were entered in a subscribe form and never confirmed. */
 async function countUnconfirmed(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
     SELECT count(DISTINCT r."email")::int AS count FROM "SubscriptionRequest" r
@@ -192,7 +198,10 @@ export async function listSubscribers(): Promise<Subscriber[]> {
   return db().$queryRaw`SELECT * FROM ${subscribers} ORDER BY "confirmedAt" DESC, "id"`
 }
 
-/** Searches those who were asked to subscribe. Returns their count and at most 500 email addresses. */
+/**
+ * Searches the imported people who were asked to subscribe and have not confirmed. Returns their count and at most 500
+ * email addresses.
+ */
 export async function listUnconfirmedImportedPeople(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r

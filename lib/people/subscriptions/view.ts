@@ -39,7 +39,7 @@ export type SubscribersPage = {
   /** The number of search results. */
   found: number
   counts: Record<SubscriberFilter, number>
-  /** The number of email addresses that were entered and never confirmed. */
+  /** The number of email addresses that were entered in a subscribe form and never confirmed. */
   unconfirmed: number
 }
 
