@@ -56,7 +56,7 @@ const rules = {
       ? null
       : 'must be one address, such as Coffee Chat <hello@example.org>',
   MAIL_RATE: (text) =>
-    // A job worker sleeps until it may send, so a rate below 0.1 would hold up other jobs.
+    // The rate must be 0 (no limit) or at least 0.1. A worker sleeps between emails, so less would hold up other jobs.
     /^(?:\d{1,4}|\d{0,4}\.\d+)$/.test(text) && (Number(text) === 0 || Number(text) >= 0.1)
       ? null
       : 'must be a number of emails a second, such as 10 or 0.5 (at least 0.1), or 0 for no limit',

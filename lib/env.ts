@@ -9,12 +9,15 @@ export type SignInProvider = { name: string; clientId: string; clientSecret: str
   | { id: 'google' | 'oidc'; issuer: string }
 )
 
-/** `lasts`: it is persistent, which is false in a container without a volume. `embedded`: it holds the database. */
+/**
+ * The site's data folder. `lasts` says whether it is persistent, which it isn't in a container without a volume.
+ * `embedded` says whether it holds the database.
+ */
 export type DataFolder = { folder: string; lasts: boolean; embedded: boolean }
 
 export type Env = {
   mode: 'local' | 'production'
-  /** Origin without a trailing slash. */
+  /** The site's origin, without a trailing slash. */
   siteUrl: string
   host: string
   port: number

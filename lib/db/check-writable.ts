@@ -9,7 +9,10 @@ type Outcome = 'up' | 'disk-full' | 'read-only'
 
 let last: { at: number; answer: Promise<Outcome> } | null = null
 
-/** Writes some hundred KB: a single row would fit into existing pages on a full disk. Cached for five seconds. */
+/**
+ * Tests whether the database accepts writes, and caches the result for five seconds. The test writes a few hundred KB,
+ * because a single row would still fit into the existing pages of a full disk.
+ */
 export function checkWritable(): Promise<Outcome> {
   const now = performance.now()
   if (!last || now - last.at > cacheMs) last = { at: now, answer: tryTestWrite() }
@@ -22,7 +25,7 @@ async function tryTestWrite(): Promise<Outcome> {
     return 'up'
   } catch (error) {
     if (isDiskFull(error)) return 'disk-full'
-    // An error other than an outage, such as a missing privilege, says nothing about writes.
+    // Other errors, such as a missing privilege, don't show that the database refuses writes, so it counts as up.
     return isOutage(error) ? 'read-only' : 'up'
   }
 }

@@ -36,7 +36,7 @@ function createPrismaClient(max: number, name: string): PrismaClient {
   // Every query reports database outages, because any query of a page can be the first to fail.
   return new PrismaClient({
     adapter: new PrismaPg(pool, { disposeExternalPool: true }),
-    // The other formats capture a stack trace for every query.
+    // Prisma's other error formats capture a stack trace for every query.
     errorFormat: 'minimal',
     transactionOptions: { maxWait: 10_000, timeout: 10_000 },
   }).$extends({

@@ -1,4 +1,4 @@
-/** How many transactions `limitConcurrency` runs at once. The main pool has ten connections. */
+/** How many transactions that need a contended lock may run at once. The main pool has ten connections. */
 const maxConcurrent = 4
 let running = 0
 const waiting: (() => void)[] = []

@@ -5,7 +5,7 @@ const certificates = /CERT|ISSUER|SIGNATURE|ALTNAME|certificate/i
 /** Explains in one line why a connection failed, and what to do. Never includes the password. */
 export function explainConnectionFailure(error: unknown, url: string): string {
   const { message = '', code = '' } = error as Failure
-  // The AggregateError of a refused `localhost` has no message of its own.
+  // When `localhost` refuses the connection, Node's AggregateError has an empty message, so its code is used.
   const reason = (message || code || 'no answer').split('\n')[0]
   const advice = connectionAdviceFor(error as Failure, new URL(url))
   return advice ? `${reason?.replace(/\.$/, '')}. ${advice}` : `${reason}`
@@ -39,9 +39,9 @@ function connectionAdviceFor({ message = '', code = '', hostname }: Failure, url
 export type RolePrivileges = {
   role: string
   database: string
-  /** May create schemas and extensions. */
+  /** Whether the role may create schemas and extensions. */
   database_create: boolean
-  /** May create tables. */
+  /** Whether the role may create tables. */
   schema_create: boolean
   /** The role that owns our tables. Null if the current role is that role or a member of it. */
   owner: string | null

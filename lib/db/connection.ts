@@ -9,7 +9,7 @@ const connectTimeoutMs = 10_000
 
 declare module 'pg' {
   interface Client {
-    /** The parameters of the startup message. */
+    /** The parameters that pg sends to PostgreSQL when it opens the connection. */
     getStartupConf(): Record<string, string>
   }
 }

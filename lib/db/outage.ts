@@ -57,7 +57,10 @@ export function outageMessage(error: unknown): string {
     : 'We can’t reach our database. Try again in a minute.'
 }
 
-/** Subscribers run in the failed query's async context. Channels are global by name, so Next's bundles share it. */
+/**
+ * The diagnostics channel that reports database outages. Its subscribers run in the failed query's async context.
+ * Node's channels are global by name, so all of Next's bundles share this one.
+ */
 export const outageChannel = channel('quorum:database-outage')
 
 /** Awaits the work. If it fails because of an outage, publishes the error on `outageChannel` and rethrows it. */

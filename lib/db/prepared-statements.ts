@@ -5,7 +5,7 @@ import { RetryingPool } from './retrying-pool.ts'
 import { SequentialClient } from './sequential-client.ts'
 
 // PostgreSQL keeps a prepared statement on one connection. A pooler such as PgBouncer may switch connections between
-// transactions, so client.ts uses these classes only without a pooler.
+// transactions, so client.ts uses this file's client and pool classes only without a pooler.
 
 const preparedMarker = '/* prepared */'
 

@@ -7,7 +7,10 @@ const maxAttempts = 3
 /** The event loop utilization above which a delay is blamed on this process rather than on the database. */
 const busyUtilization = 0.9
 
-/** The returned function says whether this process was busy since. If so, a timeout isn't the database's fault. */
+/**
+ * Returns a function that says whether this process has been busy since this call. If it has, a timeout isn't the
+ * database's fault.
+ */
 export function watchEventLoopLoad(): () => boolean {
   const before = performance.eventLoopUtilization()
   return () => performance.eventLoopUtilization(before).utilization > busyUtilization

@@ -12,15 +12,20 @@ export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
   return new Date(startsAt.getTime() - opensEarlyMs)
 }
 
-/** In ms: how long the meeting stays open after the event is over, for guests who reconnect while it runs over. */
+/**
+ * How long the online meeting stays open after the event is over, in ms, so that guests can reconnect if it runs late.
+ */
 export const staysOpenMs = 60 * 60_000
 
-/** The scope of a personal link's token. It leaves out the email address, so the link survives a change of address. */
+/**
+ * What the token in a guest's personal meeting link is signed for. It leaves out the email address, so the link
+ * survives a change of address.
+ */
 export function meetingLinkTokenScope(rsvp: { eventId: string; generation: number }): TokenScope {
   return { purpose: 'join', subject: rsvp.eventId, generation: rsvp.generation }
 }
 
-/** Why a personal link does not lead to the meeting now. */
+/** The reason why a guest's personal meeting link does not lead to the meeting right now. */
 export type JoinBarrier =
   | 'event-canceled'
   | 'over'

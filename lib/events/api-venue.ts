@@ -29,7 +29,10 @@ export function splitPlaceLabel(label: string, place: string | null): [name: str
   return joint && rest ? [name, joint, rest] : [label, '', '']
 }
 
-/** Omits "We’ll email you the link" if the link is shown, or the viewer's RSVP has ended. */
+/**
+ * The event's place as this viewer sees it. The label omits "We’ll email you the link" if the page already shows the
+ * meeting link, or the viewer's RSVP has ended.
+ */
 export function placeLabelForViewer(
   event: { mode: EventMode; place: string | null; status: string },
   past: boolean,
@@ -90,7 +93,7 @@ export const changePlace = operation({
   byToken: true,
   params: eventParams,
   body: placeBody,
-  // Fits a 12 MB photo, which base64 makes a third larger.
+  // The size limit fits a 12 MB photo, which base64 makes a third larger.
   maxBytes: 17 * 1024 * 1024,
   examples: [{ directions: 'The blue door.', doorCode: '4711#' }],
   answers: { 200: z.null() },

@@ -78,12 +78,15 @@ export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome
   return changeEvent(actor, id, { action: 'unpublish' })
 }
 
-/** Idempotent, but a second call with a different reason fails, since guests already got the first. */
+/** Cancels an event. Idempotent, but a second call with another reason fails, since guests already got the first. */
 export function cancelEvent(actor: Actor, id: string, reason: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'cancel', reason }, choices)
 }
 
-/** Idempotent. Only until the event is over. It gets back its seats and waitlist, and any edits to its series. */
+/**
+ * Restores a canceled event that is not over yet. The event gets back its seats and waitlist, and takes on any edits
+ * made to its series meanwhile. Idempotent.
+ */
 export function restoreEvent(actor: Actor, id: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'restore' }, choices)
 }
@@ -101,7 +104,8 @@ async function changeEvent(
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)
     if (done?.refusal) return { ok: false, failure: done.refusal }
-    // Compare with the title as typed, since automatic renumbering is not the organizer's edit.
+    // Remember which of the series' settings this edit overrides. The title counts as the organizer typed it, since
+    // automatic renumbering is not their edit.
     if (request.action === 'edit' && done?.after.seriesId)
       await markSettingsOverridden(
         tx,

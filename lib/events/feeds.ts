@@ -22,7 +22,10 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }
 
-/** Private: a person's RSVPs and the events they moderate, with the links to join. Null if the token is invalid. */
+/**
+ * A person's private iCalendar feed: their RSVPs and the events they moderate, with the links to join. Null if the
+ * token is invalid.
+ */
 export async function getPersonalCalendarFeed(actor: Actor, token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null
@@ -124,7 +127,7 @@ function calendarFeedDateRange(now: Date): FeedSpan {
   return { endedAfter: before(365), cancelledAfter: before(30), limit: 1_000 }
 }
 
-/** Leaves out `joinUrl` and `joinDetails`, so that a public feed cannot leak them. */
+/** The event columns for public feeds. `joinUrl` and `joinDetails` are left out, so that no feed can leak them. */
 const publicColumns = {
   id: true,
   uid: true,

@@ -24,7 +24,7 @@ import { storeEventUids } from './uids.ts'
 
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
 
-/** Also stores the event's calendar UID, so that the UID can't change after it was sent. */
+/** Loads an RSVP for an email. Also saves the event's calendar UID, so that it can't change once it has been sent. */
 export async function loadRsvpForMail(id: string, to: string): Promise<RsvpForMail | null> {
   const rsvp = await store.findRsvpForMail(id, to)
   if (!rsvp || rsvp.event.uid !== null) return rsvp
@@ -78,7 +78,7 @@ export async function eventCard(
   }
 }
 
-/** For a recipient who has no seat, so the card has no meeting link. */
+/** Loads an event's card for an email to someone without a seat. The card therefore has no meeting link. */
 export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'hourCycle'>): Promise<EventCard> {
   return eventCard(await tx.event.findUniqueOrThrow({ where: { id } }), site, false)
 }
@@ -179,7 +179,10 @@ export async function calendarInvitationMail(
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }
 }
 
-/** Attaches nothing if `sequence` is null, which means that the guest never got a calendar invitation. */
+/**
+ * Attaches a calendar cancellation to an email. Attaches nothing if `sequence` is null, which means that the guest
+ * never got a calendar invitation.
+ */
 export function withCalendarCancellation(
   mail: RenderedMail,
   rsvp: RsvpForMail,

@@ -6,7 +6,7 @@ import { mapUrl } from './api-venue.ts'
 import { joinDetailsOf } from './rules.ts'
 import { readVenue } from './store-venue.ts'
 
-/** An event as the email's recipient attends it. */
+/** An event's details for one recipient of an email. `mode` is how that recipient attends. */
 type Attended = { id: string; mode: string; place: string | null; joinDetails: string }
 
 /** Instructions for joining online, door code, directions and map. Only for people who may see the door code. */
@@ -24,7 +24,10 @@ export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<Mai
   ]
 }
 
-/** For a guest with a seat. Only those in person get the QR code. `link` is their RSVP page, with the same code. */
+/**
+ * The directions for a guest with a seat, and the check-in QR code if they attend in person. `link` is their RSVP page,
+ * which shows the same code.
+ */
 export async function directionsAndQrCodeBlocks(
   { event, personId }: { event: Attended; personId: string },
   link: string,

@@ -44,7 +44,10 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
 
 type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>>
 
-/** Null if the link is not valid. It does not expire before the event is over, even if the event is moved. */
+/**
+ * Finds the RSVP of a personal meeting link; null if the link is not valid. The token's expiry is ignored, so that the
+ * link works until the event is over, even if the event is moved.
+ */
 async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
   const rsvp = token && (await findRsvpForMeetingLink(tx, token.id))
@@ -55,11 +58,11 @@ async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
 /** The data for a personal link's page. It reveals only the guest's name, since people share such links. */
 export type JoinView = {
   name: string
-  /** Null if the meeting can be joined now. */
+  /** Why the guest can't join the meeting now; null if they can. */
   barrier: JoinBarrier | null
   title: string
   slug: string
-  /** ISO strings. */
+  /** This time and the next three are ISO strings. */
   opensAt: string
   startsAt: string
   endsAt: string
@@ -102,7 +105,10 @@ export async function findPersonalMeetingPath(eventId: string, personId: string)
   return seat && personalMeetingPathOf({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
 }
 
-/** For someone with a seat online. Null for organizers and moderators, who use the meeting's own URL. */
+/**
+ * The member's personal meeting link, if they have a seat online. Null for organizers and moderators, who use the
+ * meeting's own URL.
+ */
 export async function getMyJoinPath(
   actor: Actor,
   event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,

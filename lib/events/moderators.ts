@@ -30,7 +30,10 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
   })
 }
 
-/** Called on sign-in by email. An RSVP link does not prove enough, since emails get forwarded. */
+/**
+ * Makes an invited person a moderator when they sign in by email. Opening an RSVP link is not enough proof of who they
+ * are, since emails get forwarded.
+ */
 export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
@@ -69,7 +72,8 @@ export async function assignModerator(
       await recordAuditEntry(tx, actor, { act: 'moderator-chosen', subject: 'event', subjectId: eventId, detail })
       return ok(null)
     }
-    // Deletes an invitation from before they had an account. It would make them a moderator again after their removal.
+    // Delete any invitation from before the person had an account. Otherwise it would make them a moderator again after
+    // an organizer removes them.
     await deleteModeratorInvitation(tx, eventId, email)
     const isNew = await addModerator(tx, eventId, person.id)
     await deleteModeratorVolunteerRow(tx, eventId, person.id)
@@ -82,7 +86,7 @@ export async function assignModerator(
   })
 }
 
-/** Idempotent. */
+/** Removes a moderator from an event. Idempotent. */
 export async function unassignModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
@@ -169,7 +173,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
   },
 }
 
-/** Returns false if they were already invited. */
+/** Saves an invitation to moderate an event. Returns false if this address was already invited. */
 async function addModeratorInvitation(tx: Tx, eventId: string, email: string): Promise<boolean> {
   return (await tx.moderatorInvitation.createMany({ data: [{ eventId, email }], skipDuplicates: true })).count === 1
 }

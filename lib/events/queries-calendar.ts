@@ -32,7 +32,7 @@ type CalendarFields = Pick<
   | 'timeZone'
 >
 
-/** The site's host, which is part of new UIDs. */
+/** The site's host name, which is part of the calendar UID of new events. */
 export function calendarHost(): string {
   return new URL(env().siteUrl).hostname
 }
@@ -41,7 +41,10 @@ export function uidOf(event: { id: string; uid?: string | null }): string {
   return event.uid ?? `${event.id}@${calendarHost()}`
 }
 
-/** Uses the sender's address, because email programs distrust invitations whose ORGANIZER differs from it. */
+/**
+ * The ORGANIZER of a calendar invitation. It has the address that our emails are sent from, because email programs
+ * distrust an invitation if the two differ.
+ */
 export function calendarOrganizerOf(community: string): CalendarPerson {
   return { name: community, email: senderAddressOf(env().mailFrom) }
 }
@@ -59,7 +62,7 @@ export function calendarEvent(
 ): Omit<CalendarEvent, 'description'> {
   return {
     uid: uidOf(event),
-    // A guest can download the entry before their first invitation.
+    // The sequence is -1 until a guest's first invitation, but they can download the calendar entry before that.
     sequence: Math.max(0, sequence),
     title: `${isolateBidi(event.title)}, ${community}`,
     location: event.place ?? joinUrl,

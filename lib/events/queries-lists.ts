@@ -16,8 +16,8 @@ export async function getTitleForEventCopy(actor: Actor, title: string): Promise
 }
 
 /**
- * Upcoming events come soonest first, past ones latest first. Organizers also see drafts. Returns the last page if
- * `wanted` is too high. `among` limits the list to these ids.
+ * A page of upcoming events (soonest first) or past ones (latest first). Organizers also see drafts. Returns the last
+ * page if the page number `wanted` is too high. `among` limits the list to these ids.
  */
 export async function getEventsPage(
   actor: Actor,

@@ -61,7 +61,10 @@ export async function getMeetingUrl(actor: Actor, eventId: string): Promise<stri
   return event && joinLink(event)
 }
 
-/** Guests with a seat, who are signed in or have an RSVP link, get their own invitation with the link to join. */
+/**
+ * An event's iCalendar file. A guest with a seat who is signed in or has an RSVP link gets their own invitation, with
+ * the link to join. Everyone else gets the public entry.
+ */
 export async function getEventCalendar(
   actor: Actor,
   slug: string,
@@ -148,7 +151,7 @@ export type RsvpLinkView = {
   topic: string
   mode: SeatMode | null
   plusOnes: number
-  /** Null if the guest has not seen the questions. */
+  /** The guest's answers to the event's RSVP questions. Null if the guest has not seen the questions. */
   answers: Answer[] | null
   /** Whether the unconfirmed request asks for emails about future events. */
   subscribe: boolean
@@ -213,7 +216,10 @@ function existingGuestDetailsOf(person: Person, rsvp: Rsvp | null, typed: string
   }
 }
 
-/** `first`: confirming signs this visitor in. `mayActForGuest`: they may change the name and propose topics. */
+/**
+ * What a visitor may do with an RSVP link. `first` means that confirming also signs them in. `mayActForGuest` means
+ * that they may change the name and propose topics.
+ */
 async function rsvpLinkPermissionsOf(
   actor: Actor,
   { request, rsvp }: RsvpLink,

@@ -14,7 +14,7 @@ export function setBackupService(backupService: BackupService): void {
   shared.__quorumBackups = backupService
 }
 
-/** Throws if the process was not started with `npm start` or `npm run dev`. */
+/** Returns the backup service. Throws if the process was not started with `npm start` or `npm run dev`. */
 export function backupService(): BackupService {
   if (!shared.__quorumBackups) throw new Error('There is no folder for backups; start with npm start or npm run dev.')
   return shared.__quorumBackups

@@ -19,8 +19,8 @@ const USUAL_FOLDERS = [
 ]
 
 /**
- * Prefers the version that we download on first use, and falls back to the newest on this machine. `major` is the
- * version of an existing database, whose files no other major version can open.
+ * Finds PostgreSQL's programs: preferably those that we download on first use, else the newest on this machine. `major`
+ * is the version of an existing database, whose files no other major version can open.
  */
 export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Promise<Binaries> {
   let failure = ''
@@ -52,7 +52,7 @@ export function postgresVersionOf({ postgres }: Binaries): string {
   return /\d+(?:\.\d+)?/.exec(spawnSync(postgres, ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[0] ?? ''
 }
 
-/** The installed servers, newest first. */
+/** The PostgreSQL versions that are installed on this machine, newest first. */
 function listInstalledPostgres(folders: string[]): { binaries: Binaries; major: number }[] {
   return [...(process.env.PATH ?? '').split(delimiter), ...globSync(folders)]
     .map(binariesIn)

@@ -10,7 +10,10 @@ export function clusterFolderOf(launchConfig: LaunchConfig): string {
   return join(launchConfig.home, 'postgres')
 }
 
-/** Generated once and readable only by us. Needed because every account of this machine can connect to 127.0.0.1. */
+/**
+ * Returns the database's password, which is generated once and readable only by our account. A password is needed
+ * because every account of this machine can connect to 127.0.0.1.
+ */
 export async function ensureDatabasePassword(dataDir: string): Promise<string> {
   const file = join(dataDir, 'postgres-password')
   if (!existsSync(file)) {
@@ -45,7 +48,10 @@ export async function ensureCluster(launchConfig: LaunchConfig, password: string
   }
 }
 
-/** Search needs a locale that knows all alphabets, which "C" does not. Windows and older macOS have no C.UTF-8. */
+/**
+ * The locale options for initdb. Search needs a locale that knows all alphabets, which "C" does not. Windows and older
+ * macOS have no C.UTF-8, so they get other options.
+ */
 function localeOptions(): string[] {
   if (process.platform === 'darwin') return ['--locale=C', '--lc-ctype=en_US.UTF-8']
   if (process.platform === 'win32') return ['--locale=C', '--lc-ctype=en-US']

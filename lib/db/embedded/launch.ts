@@ -18,7 +18,10 @@ export type LaunchConfig = {
   runAs: Owner | undefined
   /** The folder that contains PostgreSQL's data folder. */
   home: string
-  /** On Windows, only pg_ctl can start the server for an administrator, or send it a signal. */
+  /**
+   * Whether pg_ctl starts and stops the server. On Windows, nothing else can start it for an administrator, or send it
+   * a signal.
+   */
   byPgCtl: boolean
 }
 
@@ -52,7 +55,10 @@ export async function binariesFor(dataDir: string): Promise<Binaries> {
   return findBinaries(existsSync(version) ? Number(readFileSync(version, 'utf8')) : undefined)
 }
 
-/** Releases up to 0.2.0 moved the database out of a root-only data folder, and left its new path in a file. */
+/**
+ * The folder that contains PostgreSQL's data folder, normally `dataDir`. If only root could enter `dataDir`, releases
+ * up to 0.2.0 put the database elsewhere, and left its path in a file.
+ */
 function databaseHomeOf(dataDir: string): string {
   const note = join(dataDir, 'postgres-elsewhere')
   if (!existsSync(note)) return dataDir

@@ -6,7 +6,10 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 
 const LOCK_TIMEOUT_MS = 60_000
 
-/** Takes over the lock of a dead process; waits for a live one, by default for a minute. */
+/**
+ * Runs the work while holding a lock file. If the lock's owner is dead, takes the lock over. If the owner is alive,
+ * waits for it, by default for a minute.
+ */
 export async function withLock<T>(
   file: string,
   work: () => Promise<T>,
@@ -31,7 +34,7 @@ async function tryAcquireLock(file: string): Promise<boolean> {
   try {
     await writeFile(draft, owner).then(
       () => link(draft, file),
-      // A short symbolic link fits on a full disk, so a backup to another disk can still take its locks.
+      // On a full disk, the lock is a short symbolic link, which still fits. So a backup to another disk can run.
       (error) => (isDiskFull(error) ? symlink(owner, file) : Promise.reject(error)),
     )
     return true
@@ -46,7 +49,10 @@ async function tryAcquireLock(file: string): Promise<boolean> {
 
 const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
-/** Stale means that its owner is dead. Renames it first, so that two processes can't delete each other's new lock. */
+/**
+ * Removes a lock file whose owner is dead. The file is renamed first, so that two processes that both do this can't
+ * delete each other's new lock.
+ */
 async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)
@@ -54,6 +60,6 @@ async function removeStaleLock(file: string, aside: string): Promise<void> {
     await rename(file, aside)
     if ((await lockOwnerOf(aside)) !== holder) await link(aside, file)
   } catch {
-    // Another process removed it first; the caller tries again.
+    // Another process removed the stale lock first. The caller tries again to take the lock.
   }
 }

@@ -34,7 +34,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   const [pid, , , port] = readLines(file).map(Number)
   if (!pid || !isProcessAlive(pid)) return undefined
   const processIds = processesWorkingInFolder(cluster)
-  // Also checks the command line: in a container, even root may not see another account's working directory.
+  // Check the command line too, because in a container even root may not see another account's working directory.
   const isOurs =
     !processIds || processIds.includes(pid) || findPostmastersByDataFolder(clusterFolderOf(launchConfig)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined
@@ -43,7 +43,10 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   return undefined
 }
 
-/** Uses a separate process group, so that Ctrl-C reaches only us. Waits until PostgreSQL accepts connections. */
+/**
+ * Starts PostgreSQL and waits until it accepts connections. It gets its own process group, so that Ctrl-C reaches only
+ * our process.
+ */
 export async function startPostmaster(
   launchConfig: LaunchConfig,
   dataDir: string,
@@ -66,7 +69,7 @@ export async function startPostmaster(
   }
 }
 
-/** Fast shutdown: ends sessions and writes everything to disk. Resolves when the process has exited. */
+/** Stops PostgreSQL by a fast shutdown, which ends sessions and writes all data to disk. Waits for its exit. */
 export async function stopPostmaster(pid: number, launchConfig?: LaunchConfig): Promise<void> {
   for (const signal of ['INT', 'QUIT']) {
     if (!isProcessAlive(pid)) return

@@ -22,7 +22,10 @@ export function isSignatureAlive(written: string): boolean {
   return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }
 
-/** A postmaster and its children have their data folder as their working directory. Undefined without /proc. */
+/**
+ * The ids of the processes whose working directory is this folder; undefined without /proc. All of PostgreSQL's
+ * processes work in their data folder.
+ */
 export function processesWorkingInFolder(folder: string): number[] | undefined {
   return allProcessIds()?.filter((pid) => workingFolderOfProcess(pid) === folder)
 }
@@ -66,7 +69,10 @@ function workingFolderOfProcess(pid: number): string | undefined {
   }
 }
 
-/** Fields 3 and 22 of /proc/<pid>/stat. The name in field 2 may contain spaces and parentheses. */
+/**
+ * Reads a process's state and start time: fields 3 and 22 of /proc/<pid>/stat. The name in field 2 may contain spaces
+ * and parentheses.
+ */
 function readProcessStat(pid: number): { state: string; startedAt: string } | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')

@@ -5,7 +5,10 @@ import { applyMigrations } from './migrate.ts'
 import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
 import { emptySchemaFilter, withSchemaEngine } from './schema-engine.ts'
 
-/** The SQL from prisma/migrations to prisma/schema and prisma/sql, or null. `scratchUrl` must be an empty database. */
+/**
+ * The SQL that a new migration needs so that the database matches prisma/schema and prisma/sql; null if nothing
+ * differs. `scratchUrl` must be an empty database.
+ */
 export async function diffSchema(scratchUrl: string): Promise<string | null> {
   await applyMigrations(scratchUrl)
   const files = (await readSchema()).map(([path, content]) => ({ path, content }))

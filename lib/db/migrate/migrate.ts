@@ -27,7 +27,7 @@ export async function migrate(
     const { isNew, pending } = await pendingMigrations(client)
     if (!isNew && pending.length > 0) await before(pending)
     if (!isNew && pending.includes(utcMigration)) {
-      // Loaded only when it is needed: the time zone data is large.
+      // Import this module only when it is needed, because its time zone data is large.
       const { correctShiftedTimes } = await import('./shifted-times.ts')
       await correctShiftedTimes(client, await defaultTimeZone(databaseUrl))
     }
@@ -38,7 +38,7 @@ export async function migrate(
   })
 }
 
-/** Changes nothing. Throws a DatabaseError with what to do first, if `migrate` would fail. */
+/** Checks without changing anything that `migrate` can run. If not, throws a DatabaseError that says what to do. */
 export async function checkMigratable(databaseUrl: string): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-migrate')
   await client.connect()
@@ -97,7 +97,7 @@ const createHistory = `CREATE TABLE IF NOT EXISTS public._prisma_migrations (
   logs text, rolled_back_at timestamptz, started_at timestamptz NOT NULL DEFAULT now(),
   applied_steps_count integer NOT NULL DEFAULT 0)`
 
-/** Leaves out the job queue's migrations. Throws a DatabaseError with PostgreSQL's message. */
+/** Applies our pending migrations, but not the job queue's. Throws a DatabaseError with PostgreSQL's message. */
 export async function applyMigrations(databaseUrl: string, only?: readonly string[]): Promise<string[]> {
   const client = newClient(databaseUrl, 'quorum-migrate')
   await client.connect()
@@ -112,7 +112,10 @@ export async function applyMigrations(databaseUrl: string, only?: readonly strin
   }
 }
 
-/** Runs and records it in one transaction, unlike Prisma's engine, so that a failed or killed one can run again. */
+/**
+ * Runs a migration and records it in the same transaction, unlike Prisma's engine. A migration that fails or is killed
+ * can therefore run again.
+ */
 async function applyMigration(client: Client, name: string, script: string): Promise<void> {
   try {
     await client.query('BEGIN; SET LOCAL statement_timeout = 0')

@@ -32,7 +32,10 @@ export async function assertDatabaseUsable(url: string, variable: string): Promi
   }
 }
 
-/** Some poolers ignore the requested settings. Tests winter and summer, because London is on UTC in winter. */
+/**
+ * Throws unless the connection uses UTC and ISO dates, since some poolers ignore the requested settings. It tests a
+ * winter and a summer date, because London is on UTC in winter.
+ */
 async function assertUtc(client: Client, where: string): Promise<void> {
   const { rows } = await client.query<{ zone: string; style: string; role: string }>(
     `SELECT current_setting('TimeZone') AS zone, current_setting('DateStyle') AS style,
@@ -56,7 +59,10 @@ export function assertSupportedVersion(version: string, where: string): void {
   )
 }
 
-/** Locks, LISTEN and prepared statements need a session that lasts between transactions. Throws a DatabaseError. */
+/**
+ * Throws a DatabaseError if the URL leads through a pooler that lends connections for one transaction at a time. Locks,
+ * LISTEN and prepared statements need a session that lasts between transactions.
+ */
 export async function assertNoTransactionPooler(client: Client, url: string): Promise<void> {
   const mark = randomUUID()
   const isMarked = async (asked: Client) => {
@@ -100,7 +106,7 @@ export async function assertPrivileges(client: Client): Promise<void> {
   await assertPgTrgmOnSearchPath(client)
 }
 
-/** Managed databases often put pg_trgm in a separate schema for extensions. */
+/** Throws if the extension pg_trgm is outside the search path. Managed databases often put it in a separate schema. */
 async function assertPgTrgmOnSearchPath(client: Client): Promise<void> {
   const { rows } = await client.query<{ schema: string; role: string; database: string }>(
     `SELECT quote_ident(n.nspname) AS schema, quote_ident(current_user) AS role, quote_ident(current_database()) AS database

@@ -17,7 +17,10 @@ export type SchemaAdapter = SqlMigrationAwareDriverAdapterFactory & { close(): P
 
 type Query = (...args: unknown[]) => Promise<{ fields?: pg.FieldDef[] }>
 
-/** Has a workaround: Prisma's adapter (7.10.1) cannot read the catalog's "char" columns, which every diff needs. */
+/**
+ * The database adapter for Prisma's schema engine. It is patched, because Prisma's own (7.10.1) cannot read the
+ * catalog's "char" columns, which every schema diff needs.
+ */
 export function schemaAdapter(databaseUrl: string): SchemaAdapter {
   const opened: Adapter[] = []
   const open = async (connecting: Promise<Adapter>) => {
@@ -35,7 +38,10 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
   }
 }
 
-/** The adapter can read "char" arrays, so such columns are declared as arrays, and corrected in the result. */
+/**
+ * Lets the adapter read "char" columns. It can read arrays of "char", so these columns are declared as arrays, and
+ * their type is corrected in the result.
+ */
 function patchCharColumns(adapter: Adapter): SqlDriverAdapter {
   const pool = adapter.underlyingDriver()
   const query = pool.query.bind(pool) as Query

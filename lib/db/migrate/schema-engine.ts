@@ -9,7 +9,7 @@ export type SchemaEngine = bindings.SchemaEngine
 
 export const emptySchemaFilter: bindings.SchemaFilter = { externalTables: [], externalEnums: [] }
 
-/** `files` is the Prisma schema as [name, content] pairs, if the work needs it. */
+/** Runs the work with Prisma's schema engine. `files` is the schema as [name, content] pairs, if the work needs it. */
 export async function withSchemaEngine<T>(
   databaseUrl: string,
   work: (engine: SchemaEngine) => Promise<T>,
@@ -37,7 +37,10 @@ function loadEngineOnce(): Promise<void> {
   return shared.__quorumSchemaEngine
 }
 
-/** Loads the module as the package's own entry does for bundlers: Node needs a flag to import .wasm files. */
+/**
+ * Loads the engine's WebAssembly by hand, with the same steps as the package's entry file for bundlers. Node would need
+ * a flag to import a .wasm file.
+ */
 async function instantiateEngine(): Promise<void> {
   // Called when the engine panics.
   const registry = { set_message: (message: string) => throwEnginePanic(message) }
@@ -52,7 +55,10 @@ async function instantiateEngine(): Promise<void> {
   if (typeof start === 'function') start()
 }
 
-/** The engine never clears its 10-second lock timeout, which would keep the process alive. */
+/**
+ * Replaces the engine's `setTimeout` with one that doesn't keep the process alive, because the engine never clears its
+ * 10-second lock timeout.
+ */
 function unrefTimers([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
   if (!name.startsWith('__wbg_setTimeout')) return [name, value]
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]

@@ -89,7 +89,10 @@ async function readEventTimeSamples(client: Client): Promise<EventSample[]> {
   })
 }
 
-/** For sites without events. The latest sign-in request was made ten minutes before its expiry, set by the database. */
+/**
+ * Reads the creation time of the latest sign-in request, which shows the shift even on a site without events. The
+ * correct time is ten minutes before the request's expiry, which the database's clock set.
+ */
 async function readSignInTimeSamples(client: Client): Promise<Sample[]> {
   const { rows } = await client.query<Sample>(
     `SELECT "createdAt" AS "stored", "createdAt" + interval '15 minutes'
@@ -110,7 +113,10 @@ async function inferZoneFromTimeShifts(client: Client, samples: Sample[], likely
   return rows[0]?.name ?? 'UTC'
 }
 
-/** After the correction, the earlier release would email wrong times and store shifted ones again. */
+/**
+ * Throws if the earlier release still runs. After the correction, it would email wrong times and store shifted ones
+ * again.
+ */
 async function assertOldReleaseStopped(client: Client): Promise<void> {
   // Only look for direct connections. A pooler keeps its own open after the site has stopped.
   const { rowCount } = await client.query(

@@ -24,7 +24,10 @@ export function rsvpButton(event: Event, recipient: Recipient | null): { link: M
   return { link: { label: rsvpButtonLabel(event), url } }
 }
 
-/** Falls back to plain text if the Markdown can't be parsed: earlier releases didn't limit its nesting. */
+/**
+ * The organizer's note as part of an email. It is shown as plain text if its Markdown can't be parsed, which can happen
+ * because earlier releases didn't limit nesting.
+ */
 function organizerNoteBlock(note: string): MailBlock {
   const rendered = renderMarkdown(note)
   return rendered.ok ? { markdown: rendered.value.tree, siteUrl: env().siteUrl } : { text: note }
@@ -87,7 +90,10 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
   })
 }
 
-/** Not sent if the subscriber has unsubscribed or RSVP’d meanwhile, or the event is canceled. */
+/**
+ * The announcement's template. It sends nothing if the subscriber has unsubscribed or RSVP’d meanwhile, or the event is
+ * canceled.
+ */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)

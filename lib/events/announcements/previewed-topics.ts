@@ -7,7 +7,10 @@ import type { MailBlock } from '#lib/mail/layout'
 
 const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
 
-/** `topics` has the hashes of the listed topics. Saving it as `Event.inviteTopics` approves them. */
+/**
+ * Builds the announcement's list of topics for the organizer's preview. The returned `topics` has the hashes of their
+ * titles. Saving it as `Event.inviteTopics` approves these topics for the emails.
+ */
 export async function previewAnnouncementTopics(
   event: { id: string },
   teaser: TopicTeaser,

@@ -13,7 +13,10 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { checkMayAnnounceEvent } from './rules.ts'
 
-/** The invitation as plain text, for organizers only. Null for drafts, and for canceled and past events. */
+/**
+ * The invitation as plain text to post on social media. Only organizers get it. Null for drafts, and for canceled and
+ * past events.
+ */
 export async function getSocialMediaPost(actor: Actor, id: string): Promise<string | null> {
   const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
   if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null

@@ -16,9 +16,9 @@ import { countRecipients, findAnnouncement, listUnannouncedEvents } from './stor
 export type AnnouncementState =
   /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
   | { state: 'open'; recipients: number; sendsAt?: Date | undefined }
-  /** Announced. `mailed` grows until `finished`. `late` counts the subscribers who can still be invited. */
+  /** The event was announced. `mailed` counts the emails so far; `late`, the subscribers who can still be invited. */
   | { state: 'sent'; at: Date; mailed: number; finished: boolean; late: number }
-  /** Cannot be announced: a draft, canceled or over. */
+  /** The event cannot be announced, because it is a draft, canceled or over. */
   | { state: 'closed'; reason: string }
 
 /** The state of an event's announcement. Null for everyone but organizers. */

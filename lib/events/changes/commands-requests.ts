@@ -28,8 +28,8 @@ export type ChangeRequest =
   | { action: 'cancel'; reason: string }
 
 /**
- * Locks the series too, and writes nothing. Returns the event's change, then the renumbering of others in its series.
- * Empty if the event already has the requested status.
+ * Locks an event and its series, and turns a request into changes without saving them. The event's own change comes
+ * first, then the renumbered titles of others in its series. Empty if the event already has the requested status.
  */
 export async function lockAndComputeEventChanges(
   tx: Tx,
@@ -95,7 +95,7 @@ function changeForStatusRequest(
     }
     case 'restore': {
       if (event.status === 'published') return ok(null)
-      // The series may have changed while the event was canceled.
+      // Apply the series' current settings, because the series may have changed while the event was canceled.
       const row = series && applySeriesSettings(event, series, event.seriesDate, now, titles).row
       if (row && !row.ok) return row
       const possible = checkMayCancelOrRestore({ ...event, ...row?.value }, now)

@@ -144,7 +144,10 @@ function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }
   })
 }
 
-/** A calendar app may read only the first attachment, so the others are sent again shortly before their events. */
+/**
+ * Merges each recipient's emails into one. A calendar app may read only the first attachment, so the other calendar
+ * invitations are sent again shortly before their events.
+ */
 async function mergeMailsByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
   const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]
   const later = byRecipient.flatMap(([, parts]) =>

@@ -22,7 +22,7 @@ const openings = {
 /** The parts of an email that depend on how its recipient was invited. `last` has a subscriber's unsubscribe link. */
 type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
 
-/** Null if the address wasn't invited to the event, or has answered. */
+/** The RSVP button and footer of an email to an invited person. Null if they weren't invited, or have answered. */
 export async function readInviteeButtonAndFooter(event: Event, to: string): Promise<InviteeParts | null> {
   const [invitee] = await listUnansweredInvitees(db(), event.id, to)
   if (!invitee) return null
@@ -32,7 +32,10 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
   return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberFooter(invitee.id), headers }
 }
 
-/** Skipped if the invited person has since answered or unsubscribed, or the email is out of date. */
+/**
+ * The email that tells an invited person about a change to the event. It is skipped if they have since answered or
+ * unsubscribed, or if it is out of date.
+ */
 export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
   'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)

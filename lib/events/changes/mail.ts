@@ -71,7 +71,10 @@ async function updatedInvitationMail(
   })
 }
 
-/** Replaces the email to a guest who has canceled their RSVP but still has a role at the event. Null without a role. */
+/**
+ * The email about a change for someone who has canceled their RSVP but still has a role at the event. They get it
+ * instead of the guests' email. Null if they have no role.
+ */
 export function roleHolderUpdateMail(
   { eventId, person }: RsvpForMail,
   news: MailPayloads['role-news']['news'],
@@ -167,7 +170,7 @@ const rsvpStateTexts: Partial<Record<string, string>> = {
   'to-approve': 'Your RSVP is waiting for approval.',
 }
 
-/** One event of a merged email, with the recipient's RSVP, invitation or role. */
+/** Loads the event that one part of a merged email is about, with the recipient's RSVP, invitation or role. */
 async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   const rsvp = 'rsvpId' in payload && payload.rsvpId ? await loadRsvpForMail(payload.rsvpId, to) : null
   const event = rsvp?.event ?? ('eventId' in payload ? await findEvent(payload.eventId) : null)
@@ -184,7 +187,10 @@ async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   return { event, reader: invitee, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
-/** Each part is first rendered alone, to check that it is still current and to get its calendar file. */
+/**
+ * Builds one email out of several about a series' events. Each is first rendered alone, to check that it is still
+ * current and to get its calendar file.
+ */
 export async function mergedSeriesMail(
   templates: MailTemplates,
   { parts }: MailPayloads['series-changed'],

@@ -40,7 +40,7 @@ export type ChangeContext = {
   messages: readonly { id: string; subject: string; sendAt: Date | null }[]
   /** Whether the notes are published, so that guests get them after the end. */
   hasNotes: boolean
-  /** Those of the event's old and new place that have saved directions, a door code or a photo. */
+  /** Which of the event's two places, the old and the new, have saved directions, a door code or a photo. */
   knownPlaces: readonly string[]
   /** The kinds of webhook message that at least one active webhook subscribes to. */
   webhookKinds: readonly string[]

@@ -19,7 +19,10 @@ export type NotifiedFields = {
   timeZone: string
 }
 
-/** `title`, `link` and `details` are emailed only to guests with a seat, who have the event in their calendar. */
+/**
+ * What an edit changed. Changes to `title`, `link` and `details` are emailed only to guests with a seat, who have the
+ * event in their calendar.
+ */
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
 export function notifiableChangesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {
@@ -97,7 +100,7 @@ function placeChangeText(before: EventBefore, current: CurrentEvent): string {
   return before.place ? newAndOld(place, isolateBidi(before.place)) : place
 }
 
-/** The changes that affect one recipient. `maySeeJoinLink` is true for those with a seat, for example. */
+/** Describes the changes that affect one recipient. `maySeeJoinLink` is true for a guest with a seat, for example. */
 function changeTextsOf(
   before: EventBefore,
   current: CurrentEvent,

@@ -27,7 +27,10 @@ export type SeatChanges = {
   excess: number
 }
 
-/** If an online event gets separate seats, guests who never chose a mode stay online. */
+/**
+ * How a guest attends after a change. If an online event gets separate in-person and online seats, guests who never
+ * chose between them stay online.
+ */
 export function seatModeAfterChange(before: EventVersion, after: EventVersion, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }

@@ -12,7 +12,10 @@ const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL
    WHERE q."eventId" = ${eventId} AND q."confirmedAt" IS NULL`
 
-/** By event id. Joining the board doesn't count, nor does the automatic RSVP of a regular who wasn't emailed yet. */
+/**
+ * The kinds of records that depend on each of these events, by event id. Merely joining the board doesn't count, nor
+ * does the automatic RSVP of a regular who wasn't emailed yet.
+ */
 export async function readDependentRecordKinds(
   tx: Tx,
   eventIds: readonly string[],
@@ -40,8 +43,9 @@ export async function readDependentRecordKinds(
 }
 
 /**
- * Leaves out unsubscribed and blocked people. Someone who was invited both as a subscriber and as an imported guest is
- * listed as a subscriber. `only` limits the result to one email address.
+ * The people who were invited to an event and have not answered, except unsubscribed and blocked ones. Someone invited
+ * both as a subscriber and as an imported guest is listed as a subscriber. `only` limits the result to one email
+ * address.
  */
 export async function listUnansweredInvitees(tx: Tx, eventId: string, only?: string): Promise<Invitee[]> {
   const event = Prisma.sql`${eventId}::uuid`

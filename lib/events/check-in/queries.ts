@@ -9,7 +9,10 @@ import { listCheckInGuests } from './store.ts'
 import { listWalkIns } from './store-walk-ins.ts'
 import type { CheckInGuest } from './view.ts'
 
-/** Organizers always may. Once it is published, so may moderators, and hosts an organizer assigned or accepted. */
+/**
+ * Checks that the actor may check guests in. Organizers always may. Once the event is published, so may its moderators,
+ * and the hosts whom an organizer assigned or accepted.
+ */
 export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Result<Event>> {
   const event = await checkMaySeeGuests(actor, eventId)
   if (event.ok || event.failure.kind !== 'forbidden' || actor.kind !== 'member') return event

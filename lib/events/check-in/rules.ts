@@ -24,7 +24,10 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isEndedByOrganizer(state)
 }
 
-/** Only organizers get the reason, since a host could type any email address to learn about its owner. */
+/**
+ * The error for a guest who may not be checked in. Only organizers get the reason, since a host could type any email
+ * address to learn about its owner.
+ */
 export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'
@@ -32,9 +35,12 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
   return fail('forbidden', 'removed', message)
 }
 
-/** Every word must match. Accents, apostrophes, hyphens and spaces are ignored: "obrien" finds O’Brien. */
+/**
+ * Whether the text contains every typed word. Accents, apostrophes, hyphens and spaces are ignored: "obrien" finds
+ * O’Brien.
+ */
 export function matchesSearch(text: string, typed: string): boolean {
-  // Unicode counts the apostrophes in names like Kaʻiulani as letters.
+  // Remove the apostrophes in names like Kaʻiulani separately, because Unicode counts them as letters.
   const wordsOf = (any: string) => normalizeSearchText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
   const letters = wordsOf(text).join('')
   return wordsOf(typed).every((word) => letters.includes(word))

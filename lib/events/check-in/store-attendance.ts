@@ -26,7 +26,10 @@ export const guestAttended: Prisma.Sql = Prisma.sql`EXISTS (SELECT FROM ${knownV
 export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" w WHERE w."eventId" = e."id")
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`
 
-/** SQL for visit `v` at event `e`. With check-ins, people without an RSVP are already counted as walk-ins. */
+/**
+ * SQL: whether visit `v` (a row of `knownVisits`) adds to the attendance of event `e`. If the event had check-ins, a
+ * person without an RSVP doesn't, because they are already counted as a walk-in.
+ */
 export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
 
@@ -59,7 +62,10 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
 const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
   THEN greatest(${knownAttendeeCount}, ${attendanceByCheckInOrLink}, ${boardAttendance})::int END`
 
-/** SQL for event `e`; null if it is not over or wasn't counted. A number in published notes overrides the count. */
+/**
+ * SQL: the attendance of event `e`; null if the event is not over or no one counted. A number in the published notes
+ * overrides the recorded attendance.
+ */
 export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
 

@@ -44,7 +44,7 @@ export async function seatAtCheckIn(tx: Tx, { eventId, personId }: Key): Promise
      WHERE "eventId" = ${eventId}::uuid AND "personId" = ${personId}::uuid AND "status" <> 'going'`
 }
 
-/** `personId` is the id of the person, or of the row in `WalkIn` if they gave no email address. */
+/** Deletes a walk-in. `personId` is the person's id, or the id of the `WalkIn` row if they gave no email address. */
 export async function removeWalkIn(tx: Tx, { eventId, personId }: Key): Promise<boolean> {
   const unnamed = await tx.walkIn.deleteMany({ where: { id: personId, eventId } })
   const known = await tx.rsvp.deleteMany({ where: { eventId, personId, status: 'going', seatedFrom: 'none' } })

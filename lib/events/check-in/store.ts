@@ -22,8 +22,8 @@ export async function listCheckInGuests(eventId: string, viewer: Actor): Promise
 }
 
 /**
- * A second check-in keeps the first time. Returns null if there is no such RSVP. `online` means that the guest joined
- * the online meeting by their personal link.
+ * Saves or clears a guest's check-in time; a second check-in doesn't change it. Returns null if there is no such RSVP.
+ * `online` means that the guest joined the online meeting by their personal link.
  */
 export async function setCheckIn(
   tx: Tx,

@@ -5,7 +5,7 @@ import { matchesSearch, mayCheckIn } from './rules.ts'
 export type CheckInGuest = {
   personId: string
   name: string
-  /** Null for everyone but organizers. */
+  /** The guest's email address. Null unless the viewer is an organizer. */
   email: string | null
   state: RsvpState
   status: RsvpStatus
@@ -13,7 +13,7 @@ export type CheckInGuest = {
   came: boolean
   /** Whether they joined the online meeting by their personal link, instead of being checked in. */
   online: boolean
-  /** Whether their seat is online, at an event that separates seats. */
+  /** Whether the guest's seat is online, at an event with separate in-person and online seats. */
   seatOnline: boolean
   /** Whether the guest came without an RSVP. Undoing the check-in removes such a guest from the list. */
   walkIn: boolean

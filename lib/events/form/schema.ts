@@ -17,12 +17,15 @@ export const coverAndVenueBody = z.object({
   coverSeed: optional(z.coerce.number(badSeed).int(badSeed).min(1, badSeed).max(largestSeed, badSeed)),
   coverRemoved: optionalBoolean,
   photoRemoved: optionalBoolean,
-  /** The form's initial values. Only changes are saved, so a door code never moves to a new place by itself. */
+  /**
+   * The values that the form was opened with. Only fields that differ from them are saved, so an old place's door code
+   * is never saved for a new place by accident.
+   */
   coverAltWas: texts.coverAlt,
   photoAltWas: texts.photoAlt,
   directionsWas: directions,
   doorCodeWas: doorCode,
-  /** The versions that the form was opened with, to refuse a stale save. */
+  /** The cover and place that the form was opened with. Saving is refused if someone has changed them since. */
   coverSeen: z.string().default(''),
   placeSeen: z.string().default(''),
   placeRevision: revisionNumber.default(0),

@@ -39,7 +39,7 @@ export async function readEventForm(
     else refused.push({ ...stored.failure, fields: { [name]: [stored.failure.message] } })
   }
   if (refused[0]) return { values, failure: refused[0] }
-  // A form that was opened before an upgrade has the questions as text.
+  // Convert the question rows to text. A form opened before an upgrade has no rows, and already sends text.
   if ('questionText1' in values) {
     const questions = questionsFromRows(values)
     if (!questions.ok) return { values, failure: questions.failure }

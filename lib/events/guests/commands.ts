@@ -117,7 +117,10 @@ export async function approveGuests(
   return ok(guests)
 }
 
-/** Gives a waiting guest a free seat and emails them. For the last 2 hours, when the waitlist stops. Idempotent. */
+/**
+ * Gives a waitlisted guest a free seat and emails them. Organizers need this in the last 2 hours before the start, when
+ * the waitlist no longer fills seats by itself. Idempotent.
+ */
 export async function seatGuest(actor: Actor, eventId: string, personId: string): Promise<Result<ChangedGuest>> {
   return withLockedGuest(actor, eventId, personId, async (tx, { seats, person, rsvp, state }) => {
     if (!isOnWaitlist(state)) return ok(null)

@@ -14,7 +14,7 @@ import type { GuestListOptions, GuestsPage, ManagedGuest } from './view.ts'
 
 type ListedModerator = Awaited<ReturnType<typeof listModerators>>[number]
 
-/** For organizers. Moderators of a published event get the list without email addresses. */
+/** A page of an event's guest list, for organizers. Moderators of a published event get it without email addresses. */
 export async function getGuests(actor: Actor, eventId: string, query: GuestListOptions): Promise<Result<GuestsPage>> {
   const event = await checkMaySeeGuests(actor, eventId)
   return event.ok ? ok(await store.listGuestsPage(eventId, query, actor)) : event

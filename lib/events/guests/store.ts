@@ -39,7 +39,10 @@ function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql 
   return show === 'waitlisted' ? onWaitlistSql('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 
-/** If no name matches the search, it lists similar names. A page number that is too high returns the last page. */
+/**
+ * A page of an event's guest list. If no name matches the search, it lists similar names. A page number that is too
+ * high returns the last page.
+ */
 export async function listGuestsPage(
   eventId: string,
   { search, show, sort, page }: GuestListOptions,

@@ -28,7 +28,7 @@ export const guestListFilters = [
 /** A filter of the guest list. `came`: known to have attended. `absent`: a no-show at an event with check-ins. */
 export type GuestListFilter = (typeof guestListFilters)[number]
 
-/** `order`: seated guests, then the waitlist, then cancellations. `latest`: newest first. */
+/** The ways to sort a guest list. `order`: seated guests, then waitlist, then cancellations. `latest`: newest first. */
 export const guestSorts = ['order', 'name', 'latest'] as const
 export type GuestSort = (typeof guestSorts)[number]
 
@@ -40,7 +40,7 @@ export type ManagedGuest = {
   /** The person's id. */
   id: string
   name: string
-  /** Null for everyone but organizers. */
+  /** The guest's email address. Null unless the viewer is an organizer. */
   email: string | null
   state: RsvpState
   status: RsvpStatus

@@ -42,7 +42,9 @@ function isRepeatedSendRequest(
   )
 }
 
-/** `intent` says whether to only save, send a test to the organizer, or send. A second Send changes nothing. */
+/**
+ * Saves a message. `intent` says whether to also send it, or a test to the organizer. A second Send changes nothing.
+ */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
   const { id, eventId, revision, subject, intent } = input

@@ -107,7 +107,7 @@ export const messageMails: Pick<MailTemplates, 'guest-message'> = {
     const message = await findMessage(payload.messageId)
     const event = message?.eventId ? await findEvent(message.eventId) : null
     const recipient = message && (await readPersonalizedMailParts(payload, to))
-    // A draft has no public page for the email to link to.
+    // Only a test is sent while the event is a draft, because a draft has no public page for the email to link to.
     const hidden = event?.status === 'draft' && !payload.test
     // A message meant for before the event, such as “See you tonight”, is dropped once the event is over.
     const late = event && message?.sendAt && message.sendAt < event.startsAt && isOver(event)

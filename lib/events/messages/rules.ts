@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '#lib/result'
 export const audiences = ['going', 'waitlist', 'last', 'subscribers'] as const
 export type Audience = (typeof audiences)[number]
 
-/** The stored form: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen. */
+/** A message's audience as it is stored: group names, plus `tag:<tag>` and `pool:<in-person or online>` if chosen. */
 export function encodeAudience(
   chosen: Record<Audience, boolean> & { tag?: string | undefined; pool?: string | undefined },
 ): string[] {

@@ -25,11 +25,11 @@ const messageFields = {
   time: optional(timeOfDay),
 }
 
-/** Null for a message to subscribers that is about no event. */
+/** The id of the message's event. Null for a message to subscribers that belongs to no event. */
 const eventId = optional(id).transform((given) => given ?? null)
 
 export const messageBody = z.object({
-  /** Generated when the page is rendered, so that submitting twice creates only one message. */
+  /** The message's id is generated when the page is rendered, so that submitting twice creates only one message. */
   id,
   eventId,
   ...messageFields,

@@ -120,7 +120,7 @@ export async function unscheduleMessage(tx: Tx, id: string): Promise<void> {
   await tx.guestMessage.update({ where: { id }, data: { sendAt: null, revision: { increment: 1 } } })
 }
 
-/** `reached` is the batch's last email address, or null if no recipients are left. */
+/** Saves how far a message's sending has got. `reached` is the batch's last address, or null if no one is left. */
 export async function saveMessageSendProgress(
   tx: Tx,
   id: string,

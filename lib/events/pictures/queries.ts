@@ -20,7 +20,7 @@ export async function getVenuePhoto(_actor: Actor, event: { place: string | null
   return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 
-/** If no public page shows the picture, it is returned only to organizers and to editors of notes that use it. */
+/** A stored picture. If no public page shows it, only organizers and the editors of notes that use it get it. */
 export async function getPicture(
   actor: Actor,
   id: string,

@@ -77,7 +77,10 @@ const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one 
 /** The hue to use for a dark shade. Dark yellow looks muddy, so yellow hues shift toward brown. */
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
 
-/** The accent, a dark and a pale shade of it, and six other hues whose saturation follows the accent's. */
+/**
+ * The background colors for covers: the site's accent color, a dark and a pale shade of it, and six other hues whose
+ * saturation follows the accent's.
+ */
 function backgroundsOf(accent: Oklch): Oklch[] {
   const [lightness, chroma, hue] = accent
   const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]
@@ -89,7 +92,7 @@ function backgroundsOf(accent: Oklch): Oklch[] {
   const vivid = Math.min(1, 0.78 + chroma * 1.5)
   const nearest = baseColors.reduce((best, one) => (hueDistance(one[2], hue) < hueDistance(best[2], hue) ? one : best))
   const rest = baseColors.filter((one) => one !== nearest).map(([l, c, h]): Oklch => [l, c * vivid, h])
-  // The palette's second color must differ from the accent.
+  // Reverse the other hues if the first is too close to the accent color, which comes right before it.
   if (hueDistance(rest[0]?.[2] ?? 0, hue) < 50) rest.reverse()
   return [accent, ...rest.slice(0, 3), deep, ...rest.slice(3, 5), pale, ...rest.slice(5)]
 }
@@ -110,7 +113,7 @@ export function coverColors(accent: string | null, seed: number): CoverColors {
   }
 }
 
-/** Only the background of `coverColors`, which lists show behind each cover while it loads. */
+/** The background color of a generated cover. Lists show it in the cover's place while the cover loads. */
 export function coverBackground(accent: string | null, seed: number): string {
   return backgroundOf(accent ?? defaultAccent, seed).hex
 }

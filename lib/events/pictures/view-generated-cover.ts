@@ -57,7 +57,10 @@ export function distanceBetween(one: PlacedItem, other: PlacedItem): number {
   return Math.sqrt(min) - one.radius - other.radius
 }
 
-/** An item looks right in every crop if each edge misses it or clearly cuts it. Small items are never cut. */
+/**
+ * Whether an item looks right however the cover is cropped: each edge of a crop must either miss the item or clearly
+ * cut it. Small items must never be cut.
+ */
 function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))

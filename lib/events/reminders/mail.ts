@@ -21,7 +21,7 @@ import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
 import { markReminderUnsent } from './store.ts'
 
-/** For guests with a seat. A reminder is skipped if the event has since been moved or canceled. */
+/** The reminder email for guests with a seat. It is skipped if the event has since been moved or canceled. */
 export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-reminder'> => ({
   'event-reminder': async ({ rsvpId, reminder }, to) => {
     const rsvp = await loadRsvpForMail(rsvpId, to)

@@ -15,9 +15,9 @@ export type ReminderView = {
   /** Whether the reminder is on for this event. In the site-wide settings, whether it is on for all events. */
   on: boolean
   offForSite: boolean
-  /** Null in the site-wide settings, and for the thank-you email, which has no fixed time. */
+  /** When the reminder is due. Null in the site-wide settings, and for the thank-you email, which has no fixed time. */
   at: Date | null
-  /** Whether it is too late to send it. */
+  /** Whether it is too late to send the reminder. */
   over: boolean
   sent: number
 }

@@ -8,17 +8,23 @@ export type Reminder = (typeof reminders)[number]
 export const optionalMails = ['week', 'day', 'thanks', 'hour'] as const
 export type OptionalMail = (typeof optionalMails)[number]
 
-/** In ms before the start. Due at `from`; after downtime or a move it is sent late, but not after `until`. */
+/**
+ * When each reminder is sent, in ms before the event's start. It is due at `from`. After downtime, or if the event was
+ * moved, it is sent late, but not after `until`.
+ */
 export const reminderTimes: Readonly<Record<Reminder, { from: number; until: number }>> = {
   week: { from: 7 * dayMs, until: 3 * dayMs },
   day: { from: dayMs, until: 2 * hourMs },
   hour: { from: hourMs, until: 0 },
 }
 
-/** A reminder skips guests who got their seat later than this many ms before it was due. */
+/** A guest gets a reminder only if they got their seat at least this many ms before the reminder was due. */
 export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: dayMs, day: dayMs, hour: 0 }
 
-/** A postponement this long resends the reminder. `day` and `week` are an hour short, for daylight saving time. */
+/**
+ * If an event is postponed by at least this many ms, the reminder is sent again. `day` and `week` are an hour short, to
+ * allow for daylight saving time.
+ */
 export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = {
   week: 7 * dayMs - hourMs,
   day: dayMs - hourMs,
@@ -38,7 +44,10 @@ export function isReminderDue(reminder: Reminder, startsAt: Date, now: Date): bo
   return reminderTime(reminder, startsAt) <= now && !isTooLateForReminder(reminder, startsAt, now)
 }
 
-/** From the day-before reminder until they answer. A guest who just saved a seat gets no reminder and isn't asked. */
+/**
+ * Whether to ask a guest “Still coming?”. They are asked from the day-before reminder until they answer. A guest who
+ * only just got a seat gets no such reminder, and so isn't asked.
+ */
 export function shouldAskIfStillComing(
   rsvp: { status: string; dayReminder: Date | null; keptAt: Date | null },
   startsAt: Date,

@@ -56,7 +56,7 @@ export async function markReminderUnsent(rsvpId: string, reminder: Reminder): Pr
   await db().$executeRaw`UPDATE "Rsvp" SET ${columns[reminder]} = NULL WHERE "id" = ${rsvpId}::uuid`
 }
 
-/** Returns false if there is no such event. */
+/** Switches a reminder off or on for one event. Returns false if there is no such event. */
 export async function setReminderMutedForEvent(
   tx: Tx,
   id: string,
@@ -69,7 +69,7 @@ export async function setReminderMutedForEvent(
   return count === 1
 }
 
-/** Returns false if the site has no settings yet. */
+/** Switches a reminder off or on for all events. Returns false if the site has no settings yet. */
 export async function setReminderMutedForSite(tx: Tx, reminder: OptionalMail, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Site" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})

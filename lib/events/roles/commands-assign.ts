@@ -15,12 +15,18 @@ import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
 import { type EventRole, volunteerNotPendingError } from './rules.ts'
 import * as store from './store.ts'
 
-/** `claimed` is set to accept or decline a volunteer. The request then fails if another organizer did the opposite. */
+/**
+ * An organizer's request to assign or remove a role. `claimed` is true if they accept or decline a volunteer. The
+ * request then fails if another organizer has done the opposite meanwhile.
+ */
 type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
 
 const isUpcoming = ({ event, now }: LockedSeats) => event.status === 'published' && now < event.overAt
 
-/** Works even if the role is filled. Also accepts a member who volunteered to moderate or host. Idempotent. */
+/**
+ * Gives someone a role at an event, even if the role already has enough people. It is also how an organizer accepts a
+ * member who volunteered to moderate or host. Idempotent.
+ */
 export async function assignRole(
   actor: Actor,
   eventId: string,
@@ -61,7 +67,10 @@ export async function removeRole(
   return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
 }
 
-/** Gives a role for an organizer, and emails the person. Idempotent. The caller must lock the Person and Event rows. */
+/**
+ * Gives a person a role on behalf of an organizer, and emails them. Idempotent. The caller must lock the Person and
+ * Event rows.
+ */
 export async function giveRole(
   tx: Tx,
   actor: Actor,
@@ -78,7 +87,10 @@ export async function giveRole(
   await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
 }
 
-/** Emails the person. Returns false if they didn't have the role. The caller must lock the Person and Event rows. */
+/**
+ * Takes a role away from a person, and emails them. Returns false if they didn't have the role. The caller must lock
+ * the Person and Event rows.
+ */
 export async function revokeRole(
   tx: Tx,
   actor: Actor,

@@ -73,7 +73,10 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
   })
 }
 
-/** Applies to the actor as a guest and in all their roles. Works after the event too. */
+/**
+ * Sets whether the event's page shows the actor's name, as a guest and in all their roles. This can be changed after
+ * the event too.
+ */
 export async function setOwnNameShownOnEvent(
   actor: Actor,
   eventId: string,

@@ -109,7 +109,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       )
     },
     'event-roles-changed': async (change, to) => {
-      // Changes over the hourly limit got no email of their own, so this one includes them.
+      // An organizer gets only a few of these emails an hour, so this one also reports the changes that got none.
       const changes = [change, ...(await readRateLimitedPayloads(db(), { kind: 'event-roles-changed', to }))]
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readRoleSummary))
       const [first, ...more] = found.filter((news) => news !== null)

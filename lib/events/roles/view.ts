@@ -35,7 +35,10 @@ export type RoleView = {
   open: number
   /** The people who agreed to be named. */
   names: string[]
-  /** Null unless the viewer has the role. `agreed`: they may be named. `waits`: an organizer has yet to accept them. */
+  /**
+   * The viewer's own state in this role; null if they don't have it. `agreed` means that they may be named, and `waits`
+   * that an organizer has yet to accept them.
+   */
   mine: { agreed: boolean; waits: boolean } | null
 }
 
@@ -54,7 +57,7 @@ export type RoleHolderView = {
   role: EventRole
   personId: string
   name: string
-  /** Null for everyone but organizers. */
+  /** The person's email address. Null unless the viewer is an organizer. */
   email: string | null
   /** Whether they still have to be accepted by an organizer. */
   waits: boolean

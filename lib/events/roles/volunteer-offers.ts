@@ -47,7 +47,10 @@ export async function markVolunteerOfferPlanned(
   return setPlannedEventOfOffer(actor, input, () => ({ state: 'planned', eventId: input.eventId ?? null }))
 }
 
-/** For a planned talk, the speaker gets the role and a seat at that event, and loses the role at the previous one. */
+/**
+ * Saves an offer's state and event. If the offer is a talk that gets planned, its speaker gets the speaker role and a
+ * seat at that event, and loses the role at the event where it was planned before.
+ */
 async function setPlannedEventOfOffer(
   actor: Actor,
   seen: SeenOffer,
