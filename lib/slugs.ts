@@ -1,7 +1,7 @@
 import { slugify } from 'transliteration'
 import { z } from 'zod'
 
-/** Returns ASCII that is safe in URLs, headers and file names. Empty if the text has neither letters nor digits. */
+/** Makes a slug: ASCII that is safe in URLs, headers and file names. Empty if the text has no letters or digits. */
 export function slugFrom(text: string, max: number): string {
   // Lowercases first, because `slugify` drops some capitals, such as ẞ.
   const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’]/g, '')
@@ -19,7 +19,7 @@ export const librarySlugOf = (title: string): string => slugFrom(title, 80) || '
 
 export const topicSlugOf = (title: string): string => slugFrom(title, 60) || 'topic'
 
-/** The slug to try at this attempt, from 1: `tea`, `tea-2`, `tea-3`. */
+/** Returns the slug to try at an attempt: `tea` for attempt 1, then `tea-2`, `tea-3` and so on. */
 export const numberedSlug = (wanted: string, attempt: number): string =>
   attempt === 1 ? wanted : `${wanted}-${attempt}`
 
@@ -38,7 +38,10 @@ export function uniqueSlugMaker(isTaken: (slug: string) => boolean): (wanted: st
   }
 }
 
-/** Allows any single path segment, since earlier releases also stored periods, `_`, `~` and letters of any script. */
+/**
+ * The schema of a slug that is already stored. It allows any single path segment, since earlier releases also stored
+ * periods, `_`, `~` and letters of any script.
+ */
 export const storedSlug = z
   .string()
   .min(1)

@@ -1,14 +1,14 @@
 // The tracking parameters that social networks, ads and newsletters add to links. The SQL function `url_key`
 // (prisma/sql/links.sql) also ignores `anySite` and `largeSites`, which a test checks. Changing those two needs a
-// migration, because its keys are stored.
+// migration, because the results of `url_key` are stored.
 
 /** Patterns of tracking parameters, grouped by the sites on which they can be removed safely. */
 export const trackingNames = {
   anySite:
     'utm_.*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|mkt_tok|ref_src|li_fat_id',
-  /** Removed only from links to YouTube, Spotify and LinkedIn. Other sites may need parameters with these names. */
+  /** These parameters are removed only from links to YouTube, Spotify and LinkedIn. Other sites may need them. */
   largeSites: 'si|trk|trackingid',
-  /** Ignored only in requests to this site, whose pages never read them. */
+  /** These parameters are ignored only in requests to this site, whose pages never read them. */
   thisSite: 'gad_campaignid|gad_source|lipi|rcm|ref|srsltid',
 } as const
 

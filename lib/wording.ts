@@ -1,4 +1,4 @@
-// English plurals and lists.
+// This file formats English plurals and lists.
 
 const conjunction = new Intl.ListFormat('en-US')
 const disjunction = new Intl.ListFormat('en-US', { type: 'disjunction' })

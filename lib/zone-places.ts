@@ -40,7 +40,10 @@ const places = {
   'Australia/Brisbane': 'Gold Coast',
 }
 
-/** Place names beyond each zone's four largest cities in @vvo/tzdb. Forms suggest these zones first, in order. */
+/**
+ * More place names by which people can find a time zone, besides its four largest cities from @vvo/tzdb. Forms suggest
+ * these zones first, in this order.
+ */
 export const zonePlaces: ReadonlyMap<string, string[]> = new Map(
   Object.entries(places).map(([zone, names]) => [zone, names.split(/,\s+/)]),
 )

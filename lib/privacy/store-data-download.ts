@@ -21,7 +21,7 @@ export async function readPerson(tx: Tx, personId: string) {
       regularAt: { select: { createdAt: true, series: { select: { title: true } } } },
       suggestions: { omit: { id: true, personId: true }, orderBy: { createdAt: 'asc' } },
       offerMessages: { select: { kind: true, createdAt: true }, orderBy: { createdAt: 'asc' } },
-      // Take all columns, so that a new one can't be forgotten.
+      // Uses `omit` instead of `select`, so that a column added to RSVPs later is in the download too.
       rsvps: {
         omit: { personId: true, eventId: true, participantId: true },
         include: { event },
@@ -31,7 +31,7 @@ export async function readPerson(tx: Tx, personId: string) {
   })
 }
 
-/** Reads the rows stored under any of a person's addresses, but the subscription only for the current one. */
+/** Reads the rows stored under any of a person's email addresses. The subscription is read only for `current`. */
 export async function readRowsByEmail(tx: Tx, current: string, addresses: readonly string[]) {
   const email = { in: [...addresses] }
   const byTime = { orderBy: { createdAt: 'asc' } } as const
@@ -146,7 +146,7 @@ export async function readBoardParticipations(tx: Tx, personId: string) {
   })
 }
 
-/** Events by id. A board has the same id as its event. */
+/** Reads the events with these ids. Board ids work too, because a board has the same id as its event. */
 export async function readEventsById(tx: Tx, ids: readonly string[]) {
   const rows = await tx.event.findMany({ where: { id: { in: [...ids] } }, select: { id: true, ...event.select } })
   return new Map(rows.map(({ id, ...meeting }) => [id, meeting]))

@@ -95,7 +95,7 @@ const serverName = (hostname) => (isIP(hostname) ? '' : hostname)
 /** @type {(request: http.ClientRequest, event: string) => ReturnType<typeof once>} */
 function sendAndAwaitEvent(request, event) {
   request.setTimeout(IDLE_TIMEOUT_MS, () => request.destroy(new Error('no answer')))
-  // Ignores errors after the headers, because the response stream reports them too.
+  // Ignores errors that occur after the response's headers arrive, because the response stream reports them too.
   request.on('error', () => {})
   return once(request.end(), event)
 }

@@ -29,7 +29,7 @@ const programs = {
     before: '19',
     file: windows ? 'Library/bin/postgres.exe' : 'bin/postgres',
   },
-  // Only for `npm run test:browsers`.
+  // Firefox's WebDriver server is installed only for `npm run test:browsers`.
   geckodriver: { title: 'geckodriver', since: '0.37', before: '1', file: 'bin/geckodriver' },
 }
 
@@ -100,7 +100,7 @@ async function installFromCondaForge(name) {
     // Removes what an interrupted installation may have left.
     rmSync(place, { recursive: true, force: true })
     const installer = await ensureMicromamba(programsFolder()).catch((error) => throwInstallError(title, error.message))
-    // The package cache is in the programs folder, because this account may not be able to write anywhere else.
+    // The package cache is in the programs folder, because the system user may not be able to write anywhere else.
     const cache = join(programsFolder(), 'cache')
     const args = ['create', '--yes', '--quiet', '--prefix', place, '--channel', 'conda-forge', '--override-channels']
     const env = { ...process.env, ...proxySettings(), MAMBA_ROOT_PREFIX: process.env.MAMBA_ROOT_PREFIX || cache }

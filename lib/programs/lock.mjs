@@ -69,13 +69,13 @@ function removeStaleLock(file) {
     if (readFileSync(aside, 'utf8') !== holder) linkSync(aside, file)
     rmSync(aside)
   } catch {
-    // Another process removed it first; the caller tries again.
+    // Another process removed the lock file first. The caller then tries to take the lock again.
   }
 }
 
 /** @type {(pid: number) => boolean} */
 function isAlive(pid) {
-  if (!pid) return true // The holder has not written its id yet, so the file's age decides.
+  if (!pid) return true // The lock file has no process id yet, so only its age can make it stale.
   try {
     process.kill(pid, 0)
     return true

@@ -13,7 +13,10 @@ class Listener {
   #client: pg.Client | null = null
   /** The same connection as `#client` once it has run LISTEN for all channels; null until then. */
   #listening: pg.Client | null = null
-  /** The last query queued on the LISTEN connection. `#nextPing` is the ping that is queued but not sent yet. */
+  /**
+   * `#last` is the last query queued on the LISTEN connection. `#nextPing` is the result of the empty query that
+   * `caughtUp` has queued but not sent yet.
+   */
   #last: Promise<unknown> = Promise.resolve()
   #nextPing: Promise<boolean> | null = null
   #stopped = false

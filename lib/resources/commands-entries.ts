@@ -55,7 +55,7 @@ export async function createEntry(
   })
 }
 
-/** `slug` gets a numeric suffix if it is taken. The page is a draft if `publishedAt` is null. */
+/** A library page to store. `slug` gets a numeric suffix if it is taken. A null `publishedAt` means a draft. */
 type EntryToStore = store.EntryText & { id: string; slug?: string; formerTitles?: string[]; publishedAt: Date | null }
 
 /** Creates or replaces a library page, for imports. A page that was ever published keeps its slug. */
@@ -88,7 +88,10 @@ async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null)
   return slug
 }
 
-/** Stores the old and new text as versions. Returns the slug, or null if the revision has changed since `before`. */
+/**
+ * Updates a library page, and stores its old and new text as versions. Returns its slug, or null if the page has
+ * changed since `before` was read.
+ */
 async function updateLibraryPageWithHistory(
   tx: Tx,
   before: EntryForEditor & { updatedAt: Date },
@@ -103,7 +106,10 @@ async function updateLibraryPageWithHistory(
   return names.slug ?? before.slug
 }
 
-/** A page that was never published gets a new slug and no former titles, so that its earlier titles stay private. */
+/**
+ * Renaming a published page adds the old title to `formerTitles`. A page that was never published gets a new slug and
+ * no former titles, so that its earlier titles stay private.
+ */
 async function slugAndTitlesAfterRename(
   tx: Tx,
   before: EntryForEditor,
@@ -114,7 +120,8 @@ async function slugAndTitlesAfterRename(
     return isRenamed
       ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-maxFormerTitles) }
       : {}
-  // A draft with former titles is reset even without a rename: earlier releases kept drafts' old slugs and titles.
+  // A never-published draft with former titles gets a new slug and loses those titles even without a rename, because
+  // earlier releases kept drafts' old slugs and titles.
   if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
   return { slug: await store.findFreeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
 }

@@ -21,7 +21,7 @@ export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   year: year ?? null,
 })
 
-/** Ignores the resource `ownId`. Locks the library until commit, so that the URL stays free. */
+/** Fails if a resource other than `ownId` has this URL. Locks the library until commit, so the URL stays free. */
 export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string): Promise<Result<null>> {
   await store.lockLibrary(tx)
   const found = await findResourceByUrl(tx, url)
@@ -62,7 +62,8 @@ export async function editResource(
   return transaction(async (tx) => {
     const before = await store.readResource(tx, id)
     if (!before) return noSuchResource()
-    // Check only a changed URL. Earlier releases allowed duplicate URLs, and those resources must stay editable.
+    // Check for a duplicate URL only if the URL changed. Earlier releases allowed duplicates, and those resources must
+    // stay editable.
     const [key, keyBefore] = await readNormalizedUrlKeys(tx, [input.url ?? '', before.url ?? ''])
     const claimed = input.url && key !== keyBefore ? await lockAndCheckUrlIsFree(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
@@ -100,7 +101,7 @@ export async function dismissSuggestedUrl(actor: Actor, url: string): Promise<Re
   })
 }
 
-/** Deletes a resource. Idempotent. */
+/** Deletes a resource. Deleting it a second time changes nothing. */
 export async function removeResource(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   if (!isId(id)) return noSuchResource()

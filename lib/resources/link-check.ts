@@ -17,7 +17,7 @@ import {
 /** How many links one job checks. They are checked in parallel, so that the job doesn't hold up queued emails. */
 const batchSize = 8
 
-/** The retry of failed links, in ms: the pause before it starts, and the timeout for each request. */
+/** The pause before failed links are checked a second time, and the timeout for each of those requests, in ms. */
 const retrySettings = { pauseMs: 30_000, timeoutMs: 15_000 }
 
 const enqueueCheck = (tx: Tx, runAt?: Date) =>
@@ -87,14 +87,17 @@ async function cancelPendingLinkChecks(tx: Tx): Promise<boolean> {
 /** A URL to check. `again` is true if this is a retry. */
 type UncheckedLink = { resourceId: string; url: string; again: boolean }
 
-/** The next URLs to check, retries last. They are sorted by random ids, which spreads out the requests to one site. */
+/**
+ * Lists the next URLs to check, retries last. Sorting by the resources' random ids mixes the websites, so that one
+ * website doesn't get many requests at once.
+ */
 async function listUncheckedLinks(tx: Tx, limit: number): Promise<UncheckedLink[]> {
   return tx.$queryRaw<UncheckedLink[]>`
     SELECT "resourceId", "url", "problem" IS NOT NULL AS "again" FROM "LinkCheck" WHERE "checkedAt" IS NULL
     ORDER BY "again", "resourceId" LIMIT ${limit}`
 }
 
-/** Saves nothing if the check was stopped. A result that isn't `final` leaves the URL to be retried. */
+/** Saves one URL's result, unless the link check was stopped. The URL is retried if the result isn't `final`. */
 async function saveLinkCheckResult(
   tx: Tx,
   { resourceId, url }: UncheckedLink,

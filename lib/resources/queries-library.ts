@@ -23,7 +23,7 @@ const perPage = 24
 const tagsOffered = 24
 const duplicatesShown = 5
 
-/** One page of resources and library pages. Only organizers get drafts. `ids` are the search's matches, if any. */
+/** Reads one page of resources and library pages; only organizers get drafts. `ids` limits it to search matches. */
 export async function getLibrary(
   actor: Actor,
   filters: LibraryFilters = {},
@@ -43,7 +43,7 @@ export async function getLibrary(
   const kinds = libraryKindOrder.map((each) => ({ kind: each, count: counts.get(each) ?? 0 }))
   const found = sumOf(counts, kind ? [kind] : libraryKindOrder)
   const pages = Math.max(1, Math.ceil(found / perPage))
-  // A shared URL may have a page number that is now past the end.
+  // A bookmarked or shared link may ask for a page that no longer exists, so fall back to the last page.
   const page = Math.min(filters.page ?? 1, pages)
   const items = requestedItems.length === 0 && found > 0 ? await read(page) : requestedItems
   return { items, found, kinds: kinds.filter(({ count }) => count > 0), page, pages }
@@ -109,7 +109,7 @@ export async function getPossibleDuplicates(
     : noSuchResource()
 }
 
-/** Leaves out URLs that are in the library, dismissed, suggested or in published notes. For organizers only. */
+/** Filters out URLs that are in the library or in published notes, or were suggested or dismissed. Organizers only. */
 export async function getUrlsUnknownToLibrary(actor: Actor, urls: readonly string[]): Promise<Result<string[]>> {
   return mayEditLibrary(actor) ? ok(await listUrlsUnknownToLibrary(db(), urls)) : libraryEditRefusal()
 }

@@ -15,7 +15,10 @@ const kindNouns: readonly [RegExp, ResourceKind][] = [
   [/^ask hn$/, 'discussion'],
 ]
 
-/** These count only in a description: a title with one of them is usually an article about a tool. */
+/**
+ * Nouns that mark a resource as a tool, but only in its description: in a title, they usually mean an article about a
+ * tool.
+ */
 const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
 
 /** The opening noun phrase of a text, up to the first preposition. Empty if it is a clause, like "Writing a book". */

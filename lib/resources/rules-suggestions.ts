@@ -28,7 +28,7 @@ export type PageMetadata = { title: string; author: string; year: string }
 export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageMetadata {
   const { title, meta } = parseHtmlTitleAndMetaTags(decodeHtmlBytes(bytes, contentType))
   const first = (...names: string[]) => names.flatMap((name) => meta.get(name) ?? [])[0]
-  // Papers have one tag per author. `article:author` is often a profile's URL, so URLs are skipped.
+  // Pages of papers have one <meta> tag per author. URLs are skipped, as `article:author` is often a profile's URL.
   const authors = ['citation_author', 'author', 'dc.creator', 'article:author']
     .map((name) => [...new Set(meta.get(name))].filter((author) => !/^https?:/i.test(author)))
     .find((names) => names.length > 0)
@@ -40,7 +40,7 @@ export function parsePageMetadata(bytes: Uint8Array, contentType: string): PageM
   }
 }
 
-/** Decodes by the charset in the header, else by the one near the start of the page, else as UTF-8. */
+/** Decodes HTML with the charset in `contentType`, or else the one declared near its start, or else as UTF-8. */
 function decodeHtmlBytes(bytes: Uint8Array, contentType: string): string {
   const start = new TextDecoder().decode(bytes.subarray(0, 1024))
   const [, charset = 'utf-8'] = /charset=["']?([\w-]+)/i.exec(`${contentType} ${start}`) ?? []
@@ -51,7 +51,10 @@ function decodeHtmlBytes(bytes: Uint8Array, contentType: string): string {
   }
 }
 
-/** A limit on parsed tags, because the parser's time is superlinear in open tags. A real head has far fewer. */
+/**
+ * The most HTML tags to parse, because the parser's time grows faster than the number of unclosed tags. A real <head>
+ * has far fewer.
+ */
 const maxTags = 2_000
 
 function parseHtmlTitleAndMetaTags(html: string): { title: string; meta: Map<string, string[]> } {

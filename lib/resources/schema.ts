@@ -14,7 +14,7 @@ const linesOf = (text: string) =>
 const normalizeUrlInput = (value: unknown) =>
   (typeof value === 'string' && value.length < 10_000 && asWebUrl(value.trim())) || value
 
-/** One source per line: a label, then its URL if it has one. */
+/** Parses a library page's sources, one per line: a label, followed by a URL if the source has one. */
 const sourceLines = prose('The sources', 4000).transform((text) =>
   linesOf(text).map((line) => {
     const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []

@@ -21,7 +21,9 @@ export type NewResource = {
 
 type ResourceRef = { id: string; slug: string }
 
-/** For each item, a key that is equal for duplicates (`same`), and the existing resource that it matches, if any. */
+/**
+ * Returns for each item the existing resource that it matches (`known`), and a key that its duplicates share (`same`).
+ */
 async function matchExistingResources(
   tx: Tx,
   items: readonly NewResource[],
@@ -45,7 +47,7 @@ export async function findResources(tx: Tx, items: readonly NewResource[]): Prom
   return (await matchExistingResources(tx, items)).map(({ known }) => known)
 }
 
-/** Skips duplicates and leaves existing resources unchanged. Returns one result per item, in input order. */
+/** Adds resources, skipping duplicates and leaving existing ones unchanged. Returns one result per item, in order. */
 export async function addManyResources(
   tx: Tx,
   items: readonly NewResource[],

@@ -124,7 +124,7 @@ export type EntryChange = {
   now: Date
 }
 
-/** Saves a library page, unless it was changed since `revision`. Returns false if it was. */
+/** Saves a library page. Saves nothing and returns false if the page has changed since `revision`. */
 export async function updateEntry(tx: Tx, id: string, revision: number, change: EntryChange): Promise<boolean> {
   const { content, slug, formerTitles, status, publishedAt, now } = change
   const saved = await tx.entry.updateMany({

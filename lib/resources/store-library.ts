@@ -10,7 +10,7 @@ export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {
   drafts?: boolean
 }
 
-/** The SQL condition for a selection. It works on both "Resource" and "Entry". */
+/** The SQL condition for the filters `tag`, `discussed` and `ids`. It works on both "Resource" and "Entry". */
 function libraryFilterSql({ tag, discussed, ids }: Selection): Prisma.Sql {
   return Prisma.sql`true
     ${tag ? Prisma.sql`AND "tagKeys" @> ARRAY[tag_key(${tag})]` : Prisma.empty}
@@ -39,8 +39,8 @@ const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
 /**
- * Sorting by latest mention counts a page's own date as a mention, so that a new page is near the top. Without `kinds`,
- * all kinds are listed.
+ * Lists resources and library pages, of all kinds unless `kinds` is given. Sorting by latest mention counts a page's
+ * own date as a mention, so that a new page is near the top.
  */
 export async function listLibraryItems(
   tx: Tx,

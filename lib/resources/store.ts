@@ -50,7 +50,10 @@ export async function recordDismissedUrl(tx: Tx, url: string): Promise<boolean> 
   return (await tx.declinedAddress.createMany({ data: [{ url }], skipDuplicates: true })).count === 1
 }
 
-/** Leaves out URLs in the library or published notes, dismissed or suggested ones, and later variants of a URL. */
+/**
+ * Filters out URLs that are in the library or in published notes, or were suggested or dismissed. Of several variants
+ * of one URL, only the first is kept.
+ */
 export async function listUrlsUnknownToLibrary(tx: Tx, urls: readonly string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ url: string }[]>`
     SELECT DISTINCT ON (given."key") given."url"
@@ -63,7 +66,10 @@ export async function listUrlsUnknownToLibrary(tx: Tx, urls: readonly string[]):
   return rows.map(({ url }) => url)
 }
 
-/** Same URL first, then titles similar to `words`. Needs its own transaction, since it changes planner settings. */
+/**
+ * Lists possible duplicates of the resource `id`: those with its URL, then those with a title similar to `words`. Needs
+ * its own transaction, since it changes planner settings.
+ */
 export async function listPossibleDuplicates(
   tx: Tx,
   id: string,

@@ -55,7 +55,10 @@ const shown = 30
 const byMembers = { personId: { not: null } }
 const byImports = { personId: null }
 
-/** Checks the library and suggestions, or else fetches the page to prefill the form, which stays empty on failure. */
+/**
+ * Reports whether a URL is already in the library or suggested. For a new URL, fetches the web page to prefill the
+ * form; if that fails, the fields stay empty.
+ */
 export async function lookUpUrlForSuggestionForm(
   actor: Actor,
   typed: string,
@@ -96,7 +99,10 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
   return mayEditLibrary(actor) ? countSuggestions(db()) : 0
 }
 
-/** The oldest suggestions from members and imports, and the latest new links in published notes. Organizers only. */
+/**
+ * Reads the oldest pending suggestions of members and imports, and the latest links in published notes that are not in
+ * the library. Only for organizers.
+ */
 export async function getSuggestions(actor: Actor): Promise<
   Result<{
     waiting: number

@@ -36,7 +36,7 @@ const tagsPerPage = 120
 const discussionsShown = 8
 const itemsShown = 6
 
-/** The kinds that have a section of their own on a tag's page. The others share the last one. */
+/** The kinds of library items that have their own section on a tag's page. All other kinds share a final section. */
 const featured: readonly LibraryKind[] = ['page', 'talk', 'interview']
 const sections = [
   ...featured.map((kind) => ({ title: libraryKinds[kind].many, kind, kinds: [kind] })),

@@ -27,7 +27,10 @@ export type LibraryFilters = {
   page?: number | undefined
 }
 
-/** `meetingCount` counts the events' notes that link to the item; `mentionCount` also counts library pages. */
+/**
+ * A resource or library page in a list. `meetingCount` is how many events' notes link to it; `mentionCount` also
+ * includes the library pages that link to it.
+ */
 export type LibraryItem = {
   id: string
   slug: string

@@ -38,7 +38,7 @@ export type ResourceView = {
   line: string
 }
 
-/** A resource in the editor. */
+/** A resource with its id and tags, as organizers see it in the editor. */
 export type ManagedResource = ResourceView & { id: string; tags: string[] }
 
 export type SavedResource = ManagedResource & { otherNames: string[]; revision: number }

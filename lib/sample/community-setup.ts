@@ -30,7 +30,10 @@ export type Welcome = {
   name: string
 }
 
-/** `local` is true in local mode on the site’s own machine, where anyone can sign in as the organizer. */
+/**
+ * Reads the data for the setup form, or refuses if the site is already set up or the actor may not set it up. `local`
+ * is true in local mode on the site’s own machine, where anyone can sign in as the organizer.
+ */
 export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
   const { stage = 'empty', name = '' } = (await readSite(tx)) ?? {}
   if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: backupService().folder, name: '' })
@@ -41,8 +44,8 @@ export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db
 }
 
 /**
- * Sets up an empty site, or replaces the sample after a backup. All or nothing. Returns a session if the organizer is new.
- * `logo` is the uploaded file, which may be empty.
+ * Sets up a community on an empty site, or backs up the sample and replaces it, in one transaction. Returns a session
+ * id if the organizer was not signed in. `logo` is the uploaded file, which may be empty.
  */
 export async function setUpCommunity(
   actor: Actor,
@@ -65,7 +68,8 @@ export async function setUpCommunity(
     await lockFirstOrganizerCreation(tx)
     const still = await getSetupFormData(actor, local, tx)
     if (!still.ok) return still
-    // Keep `logoVersion` and `revision` rising: browsers cache a logo by version, and open forms submit a revision.
+    // Read `logoVersion` and `revision` before deleting the sample, so that the new site's values can be higher:
+    // browsers cache a logo by version, and open forms submit a revision.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
     if (backupFolder) await deleteEverything(tx)
 

@@ -22,7 +22,10 @@ export async function ensureSampleGuests(tx: Tx): Promise<Member[]> {
   return store.findPeople(tx, emails)
 }
 
-/** How many different guests have come by each month of the past year. The others first come to the next event. */
+/**
+ * The running total of different sample guests, for each month of the past year. The remaining guests first come to the
+ * upcoming event.
+ */
 const guestsByMonth = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
 /** The guests of the nth month: its first-timers and some returning guests. The earliest guests return most often. */

@@ -19,7 +19,10 @@ import { seedNotes, seedPastEvents } from './past-event.ts'
 import { seedPastMeetings } from './past-meetings.ts'
 import * as store from './store.ts'
 
-/** Existing rows, found by their natural keys, are not changed. Idempotent. Never runs in production. */
+/**
+ * Loads the sample community, but never in production. Rows that already exist (by their natural keys) stay unchanged,
+ * so it is safe to run again.
+ */
 export async function seedSample(now: Date = new Date()): Promise<void> {
   if (env().mode === 'production') throw new Error('The sample community cannot be loaded in production.')
   // The timeout is long because loading takes about a second, but many times as long on a busy machine.

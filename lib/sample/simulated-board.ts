@@ -48,7 +48,7 @@ export class SimulatedBoard {
     this.#now = now
   }
 
-  /** Sets the topics of earlier boards that can be carried over. */
+  /** Sets the topics of earlier boards that the simulated meeting can carry over to this board. */
   setCarrySources(sources: Sources): void {
     this.#sources = sources
   }

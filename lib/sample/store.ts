@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import type { SeedPerson } from '#prisma/seed/types'
 
-/** Creates people whose address does not exist yet. Existing ones are not changed. */
+/** Creates the sample's people, except those whose email address is already stored. Those stay unchanged. */
 export async function createPeople(tx: Tx, people: readonly SeedPerson[]): Promise<void> {
   await tx.person.createMany({ data: people.map((person) => ({ id: newId(), ...person })), skipDuplicates: true })
 }
@@ -25,7 +25,7 @@ export async function hasUpcomingEvent(tx: Tx, now: Date): Promise<boolean> {
   return (await tx.event.count({ where: { status: 'published', overAt: { gt: now } } })) > 0
 }
 
-/** The number of past and future events whose title begins like this, without drafts. */
+/** The number of past and future events whose title starts with `title`. Drafts don't count. */
 export async function countEventsByTitle(tx: Tx, title: string): Promise<number> {
   return tx.event.count({ where: { status: { not: 'draft' }, title: { startsWith: title } } })
 }

@@ -25,7 +25,10 @@ async function parseSearchAndResolveDates(text: string, now: Date): Promise<Resu
   return ok(resolveTimeExpressions(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))
 }
 
-/** True without exact matches, or with only a few for a sentence, whose words a long text may contain by chance. */
+/**
+ * Whether to look for partial matches: if nothing matched exactly, or if a sentence had under 5 exact matches, which
+ * may be long texts that contain its words by chance.
+ */
 function needsPartialMatches(query: Query, found: number): boolean {
   if (found === 0) return hasWords(query)
   return found < 5 && query.isSentence && query.terms.length > 2 && query.phrases === ''
@@ -72,7 +75,10 @@ export async function findSearchWithoutFilters(actor: Actor, text: string): Prom
 /** The ids of a list's items that match a search. `problem` says what is wrong with the search. */
 export type Filter = { ids: ReadonlySet<string>; similar: boolean; problem: string | null }
 
-/** Only items the actor may see. Falls back to partial matches. Null for an empty search, which shows everything. */
+/**
+ * Finds the ids of the items that match a list's search field and that the actor may see. Falls back to partial
+ * matches. Returns null for an empty search, so that the list shows everything.
+ */
 export async function filterListBySearch(
   actor: Actor,
   text: string,
@@ -86,7 +92,7 @@ export async function filterListBySearch(
   const exact = await store.listMatchingIds(db(), query.value, indexQuery, who)
   if (exact.length > 0 || !hasWords(query.value)) return { ids: new Set(exact), similar: false, problem: null }
   const { items } = await transaction((tx) => findClosestMatches(tx, query.value, indexQuery, who, maxSimilar))
-  // Returns only the best partial matches, because the list is not sorted by relevance.
+  // Keep only the partial matches that lack the fewest words, because the list is not sorted by relevance.
   const fewest = Math.min(...items.map(({ missing }) => missing.length))
   const ids = items.filter(({ missing }) => missing.length === fewest).map(({ id }) => id)
   return { ids: new Set(ids), similar: ids.length > 0, problem: null }

@@ -12,7 +12,7 @@ const fillers = new Set(
 
 const speaker = '(?:somebody|someone|we|they|he|she|i|you|people|who|guy|person)'
 
-/** Filler phrases such as “someone shared”. Elsewhere their words are still searched for, as in “shared cache”. */
+/** Filler phrases such as “someone shared”. Outside these phrases the words are searched for, as in “shared cache”. */
 const phrases = new RegExp(
   `(?<=^| )(?:${[
     `${speaker} (?:had |has |have |once )?(?:shared|linked|posted|showed|suggested|quoted|brought|saw|read|watched|heard|spoke|covered|say|talk|go)`,
@@ -24,7 +24,7 @@ const phrases = new RegExp(
     'show me',
     'to talk',
     'a while (?:ago|back)',
-    // “Go” as a verb. Elsewhere it is the programming language, as in “from go to rust”.
+    // Matches “go” as a verb, as in “go wrong”. Otherwise it is the programming language, as in “from go to rust”.
     'go(?= (?:wrong|back|down|away|through|up)\\b)',
     '(?<=(?:^| )(?:it|things|should|can|could|will|would|do|does|did|not|let|lets|how to|where to) )go',
   ].join('|')})(?= |$)`,

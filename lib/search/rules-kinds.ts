@@ -6,12 +6,12 @@ type Kind = {
   /** `name` is the label on a search result, and `filter` the label of the kind's filter, if it has one. */
   name: string
   filter: string | null
-  /** The words in a search that suggest this kind. */
+  /** Words that, when typed in a search, suggest that the user is looking for this kind of item. */
   words: readonly string[]
   seenBy: 'everyone' | 'members'
   /** Where an item's date comes from: its event, or the item itself. */
   date: 'event' | 'own' | null
-  /** Set if this kind has thousands of items. It is then queried separately, so that it can't crowd out the others. */
+  /** Set if this kind has thousands of items. It is then queried separately, so it can't crowd out other kinds. */
   numerous?: true
 }
 

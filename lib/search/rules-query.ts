@@ -18,7 +18,10 @@ import {
   wordsOf,
 } from './rules-words.ts'
 
-/** PostgreSQL rejects a 2 KB word, and `normalizeSearchText` makes scripts such as Korean several times as long. */
+/**
+ * The most bytes that a part of a search may have after `normalizeSearchText`, which makes scripts such as Korean
+ * several times as long. PostgreSQL rejects a word of 2 KB.
+ */
 const maxFoldedBytes = 2_000
 
 /** A parsed search. Its strings are input for PostgreSQL's `to_tsquery`; empty ones have no effect. */
@@ -36,7 +39,7 @@ export type Query = {
   without: string
   /** A `tsquery` string for the `kind:` and `tag:` filters, and for excluded text in scripts without spaces. */
   marks: string
-  /** Exclusive limits for the date, as YYYY, YYYY-MM or YYYY-MM-DD. */
+  /** An item's date must be before `before` and after `after`. Each is YYYY, YYYY-MM or YYYY-MM-DD. */
   before: string | null
   after: string | null
 }
@@ -82,7 +85,7 @@ function filterQueryOf(field: string, value: string): string {
   return anyWordQuery([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
-/** Parses a search's unquoted words and drops filler words. If all are filler and `needsWords` is set, keeps them. */
+/** Parses a search's unquoted words and drops filler words, unless nothing would remain and `needsWords` is set. */
 function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = separateUnspacedScripts(text)
   const words = parseSearchWords(spaced)

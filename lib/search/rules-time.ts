@@ -100,7 +100,7 @@ function tokensOfMonthOrSeason({ which, name = '', year }: TimeExpression, { tod
   const startIn = (each: number) => each * 12 + start
   if (year) {
     const first = startIn({ 'last year': thisYear - 1, 'this year': thisYear }[year] ?? Number(year))
-    // The winter of 2026 may have begun in 2025.
+    // “Winter 2026” may also mean the winter that began in 2025, so its months are a possible meaning (`fair`).
     return {
       ...tokensOfMonthRange(first, length),
       fair: start + length > 12 ? monthTokens(range(first - 12, length)) : [],
@@ -130,7 +130,7 @@ function tokensOfRelativeTime({ which = '', count = '', unit = '' }: TimeExpress
   const [least, most] = counts[count] ?? [back, back]
   if (unit === 'month') return tokensOfMonthRange(now - most, most - least + 1)
   if (unit === 'year') return tokensOfYearRange(Math.floor(now / 12) - most, most - least + 1)
-  // The index has no tokens for days or weeks, so these are rounded to months.
+  // The index has no tokens for days or weeks, so expressions such as “two weeks ago” are rounded to months.
   const monthBefore = (units: number) =>
     monthOf(new Date(Date.parse(today) - units * (daysIn[unit] ?? 1) * 86_400_000).toISOString())
   const margin = unit === 'week' ? 0.5 : 0

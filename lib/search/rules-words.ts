@@ -12,7 +12,7 @@ export type Term = {
   /** Queries for `to_tsquery`: `whole` matches the whole word, `start` matches it as a prefix. */
   whole: string
   start: string
-  /** For scripts without spaces: the pairs of adjacent characters, for a cast to `tsquery`. */
+  /** For scripts without spaces, such as Japanese: a `tsquery` text that matches the word's pairs of characters. */
   pairs: string
   /** Metadata tokens, such as `kind:paper` for “paper”, that can match instead of the word, best first. */
   hints: readonly Hint[]
@@ -21,9 +21,9 @@ export type Term = {
   /** For highlighting: `spelled` has all spellings of the word, and `needle` is highlighted wherever it occurs. */
   spelled: readonly string[]
   needle: string | null
-  /** The word to check for typos. */
+  /** The normalized word, used to find typo corrections and acronyms. Null if the term gets neither. */
   plain: string | null
-  /** The word's letters, if it is also searched for as initials. */
+  /** The acronym in lower case, such as `ddia`, if the term is also matched against initials. Otherwise null. */
   initials: string | null
 }
 
@@ -71,7 +71,10 @@ export function separateUnspacedScripts(text: string): { runs: string[]; rest: s
 
 const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 
-/** For scripts such as Japanese. Drops particles, and appends lone characters to the last word. */
+/**
+ * Splits text in a script without spaces, such as Japanese, into words. Drops grammatical particles, and appends a
+ * single character to the word before it.
+ */
 export function splitUnspacedWords(run: string): string[] {
   const words = ['']
   for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
@@ -82,7 +85,10 @@ export function splitUnspacedWords(run: string): string[] {
   return found.length > 0 ? found : [run]
 }
 
-/** For scripts such as Japanese. The term matches anywhere, since the index has all character pairs. */
+/**
+ * Builds the search term for text in a script without spaces, such as Japanese. It matches anywhere in an item, since
+ * the index has all pairs of adjacent characters.
+ */
 export function unspacedTextTerm(run: string): Term {
   const characters = [...run]
   const pairs = characters.slice(1).map((character, at) => `'${characters[at]}${character}'`)
@@ -134,7 +140,10 @@ function spellingsOf(word: string): string[] {
   return [...new Set([word, ...others, ...same])]
 }
 
-/** Matches by stem and, from three letters on, as a prefix. `vue.js` matches both of its parts, or `vuejs`. */
+/**
+ * Builds the search term for a word. It matches by stem and, from three letters on, as a prefix. `vue.js` matches items
+ * with both of its parts, or with `vuejs`.
+ */
 export function searchTermOfWord({ key, typed, isName }: Word): Term {
   const parts = key.split('_')
   const keywords = parts.filter((part) => !isCommonWord(part))
@@ -158,14 +167,17 @@ export function searchTermOfWord({ key, typed, isName }: Word): Term {
   }
 }
 
-/** The tokens for an acronym of a title, then of a phrase in a text. Empty if the term can’t be an acronym. */
+/**
+ * The index tokens that match a term as an acronym: of a title (`initials:`), then of a phrase in a text (`phrase:`).
+ * Empty if the term can’t be an acronym.
+ */
 export function acronymTokensOf({ typed, plain }: Term): string[] {
   // Drops the plural s of “RPCs”.
   const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain
   return letters && /^(?!\d+$)[a-z\d]{3,8}$/.test(letters) ? [`initials:${letters}`, `phrase:${letters}`] : []
 }
 
-/** Lets a term also match these acronym tokens (`marks`), with a lower score than the word itself in a short text. */
+/** Lets a term also match these acronym tokens (`marks`). Such a match scores less than the word in a short text. */
 export function withAcronymTokens(term: Term, marks: readonly string[]): Term {
   const hints = marks.map((mark) => ({ marks: [mark], worth: mark.startsWith('initials:') ? 0.6 : 0.4 }))
   return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }
@@ -180,7 +192,10 @@ const maxCorrectedLength = 20
 
 const alphabet = [...'abcdefghijklmnopqrstuvwxyz']
 
-/** All words one typo away. None for words of up to three letters, since too many others are that close. */
+/**
+ * Lists all strings that are one typo away from a word. Empty for up to three letters, because too many real words
+ * would be that close.
+ */
 export function typoCandidates(word: string): string[] {
   if (word.length < 4 || word.length > maxCorrectedLength) return []
   const letters = [...word]

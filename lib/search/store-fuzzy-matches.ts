@@ -94,7 +94,10 @@ function searchTermWeightOf({ count, isGuess }: CountedTerm): number {
   return isGuess ? 0.8 : 1 + 0.25 * Math.log(maxRanked / Math.max(count, 1))
 }
 
-/** Common words match too much to score, so the items with all of them, or all but one, are looked up separately. */
+/**
+ * Builds the index queries that find candidates for partial matches. Common words match too many items to score them
+ * all, so the items with all common words, or all but one, get queries of their own.
+ */
 function partialMatchQueries(terms: readonly CountedTerm[]): string[] {
   const rare = terms.filter(({ count }) => count < maxRanked).map(tsqueryOfTerm)
   const common = terms.filter(({ count }) => count >= maxRanked).map((term) => tsqueryOfTerm(asWholeWordTerm(term)))
@@ -114,7 +117,7 @@ export async function findClosestMatches(
   most: number,
 ): Promise<FoundItems> {
   const all = [...exact.terms, ...exact.phraseTerms].slice(0, maxTerms)
-  // A single word without filters needs no count: the exact search has already shown that no item has it.
+  // For a single word without filters, skip counting its items: the exact search has already found none.
   const isAlone = all.length === 1 && !exact.phrases && !exact.marks && !query.before && !query.after
   const counted = isAlone
     ? all.map((term) => ({ ...term, count: 0, isGuess: false }))

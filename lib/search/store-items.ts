@@ -55,7 +55,10 @@ export const anyOf = joined(' | ')
 const textArray = (list: readonly Prisma.Sql[]) =>
   Prisma.sql`ARRAY[${list.length > 0 ? Prisma.join(list) : Prisma.empty}]::text[]`
 
-/** SQL condition: row `s` of the index is of one of these kinds. They are inlined, so that the planner can use them. */
+/**
+ * SQL condition: the index row `s` is of one of these kinds. The kinds are literals instead of parameters, so that the
+ * query planner can use them.
+ */
 const isOfKind = (kinds: readonly ItemKind[]) =>
   Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
 
@@ -101,12 +104,15 @@ export async function compileQuery(
   }
 }
 
-/** Row `s` is a topic that only its author and moderators may read yet (`isSecret` in lib/board/model/state.ts). */
+/**
+ * SQL condition: the index row `s` is a topic that so far only its author and moderators may read (`isSecret` in
+ * lib/board/model/state.ts).
+ */
 const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
   SELECT t."boardId", t."id" FROM "Board" b JOIN "Topic" t ON t."boardId" = b."id"
   WHERE b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL))`
 
-/** `s` is a row of the index, and `e` is its event. Topics and notes are visible if their event is. */
+/** SQL condition: the searcher may see the index row `s`. Topics and notes are visible if their event `e` is. */
 const isVisibleSql = ({ organizer, member }: Searcher) => Prisma.sql`
   ${organizer ? Prisma.sql`true` : Prisma.sql`s."public" AND (e."id" IS NULL OR e."status" <> 'draft') AND NOT ${isSecret}`}
   AND ${member ? Prisma.sql`true` : Prisma.sql`NOT ${isOfKind(filterSearchableKinds(({ seenBy }) => seenBy !== 'everyone'))}`}`
@@ -115,11 +121,14 @@ const isWithinDates = ({ before, after }: Query, date: Prisma.Sql) => Prisma.sql
   ${before === null ? Prisma.sql`true` : Prisma.sql`${date} COLLATE "C" < ${before}`}
   AND ${after === null ? Prisma.sql`true` : Prisma.sql`left(${date}, length(${after})) COLLATE "C" > ${after}`}`
 
-/** SQL expression: a day within the limits of the query on which resource `s` was mentioned, or null. */
+/** SQL expression: a day on which the resource `s` was mentioned and that passes the date filters, or null. */
 const mentionDayInRangeSql = (query: Query) => Prisma.sql`CASE WHEN s."mentioned" <> '{}'
   THEN (SELECT day FROM unnest(s."mentioned") day WHERE ${isWithinDates(query, Prisma.sql`day`)} LIMIT 1) END`
 
-/** The index rows `s`, with their events `e`, that meet `where` and the date filters, and the searcher may see. */
+/**
+ * The SQL FROM and WHERE clauses for the index rows `s` (with their events `e`) that meet `where` and the date filters,
+ * and that the searcher may see.
+ */
 function matchingRowsSql(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
   // The `::int = 1` below makes the planner expect few rows from the date filter. Otherwise it would scan the table,
   // expecting to reach the LIMIT early.
@@ -170,7 +179,7 @@ function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[]
   const mentioned = Prisma.sql`(
     SELECT 'resource', m."resourceId", m."resourceId", max(e."date")
     FROM (${events} LIMIT ${most}) e JOIN "Mention" m ON m."eventId" = e."id" WHERE m."resourceId" IS NOT NULL GROUP BY 2)`
-  // Uses the same collation as the index.
+  // Compare days in the "C" collation, because the database index on "day" uses it.
   const date = Prisma.sql`s."day" COLLATE "C"`
   const { after } = query
   const ofTheirOwn = filterSearchableKinds((kind) => kind.date === 'own').map(
@@ -236,7 +245,10 @@ export async function readRankedItems(
   return { items, stems, initials: terms.flatMap(({ initials }) => initials ?? []) }
 }
 
-/** Usually only the last word is incomplete, so the others match as prefixes only if nothing is found otherwise. */
+/**
+ * Finds one page of the items that match all search terms. Usually only the last word is incomplete, so the other words
+ * match as prefixes only if nothing is found otherwise.
+ */
 export async function findItems(
   tx: Tx,
   query: Query,

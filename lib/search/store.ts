@@ -14,7 +14,7 @@ export function isSimilarTitle(title: Prisma.Sql, words: string): Prisma.Sql {
   return Prisma.sql`(${title} %> ${words} OR ${title} % ${words})`
 }
 
-/** SQL expression: the similarity from 0 to 1, for sorting. */
+/** SQL expression: how similar a title is to these keywords, from 0 to 1, for sorting. */
 export function titleSimilaritySql(title: Prisma.Sql, words: string): Prisma.Sql {
   return Prisma.sql`(word_similarity(${words}, ${title}) + similarity(${words}, ${title})) / 2`
 }
@@ -33,8 +33,8 @@ export async function resetPlannerSettings(tx: Tx): Promise<void> {
 }
 
 /**
- * Each typed word must be part of the name or email address, in any order. Ignores case, and accents in names. `person`
- * is the alias of a "Person" row, and `more` is further text to search, in lower case.
+ * SQL condition: each typed word is part of a person's name or email address. Ignores case, and accents in names.
+ * `person` is the alias of a "Person" row, and `more` is further text to search, in lower case.
  */
 export function personMatchesSql(person: Prisma.Sql, typed: string, more = Prisma.sql`''`): Prisma.Sql {
   const words = typed.split(/\s+/).filter(Boolean)
@@ -53,7 +53,7 @@ export function personMatchesSql(person: Prisma.Sql, typed: string, more = Prism
   return words.length > 0 ? Prisma.join(words.map(has), ' AND ') : Prisma.sql`true`
 }
 
-/** The threshold of 0.5 allows two swapped letters. */
+/** SQL condition: a person's name is similar to the typed text. The threshold of 0.5 allows two swapped letters. */
 export function hasSimilarNameSql(person: Prisma.Sql, typed: string): Prisma.Sql {
   return Prisma.sql`word_similarity(search_fold(${typed}), search_fold(${person}."name")) >= 0.5`
 }

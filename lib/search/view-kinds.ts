@@ -1,6 +1,6 @@
 const kindPart = /(?<=^|\s)kind:(\S+)\s*/i
 
-/** The kind that a search is limited to; empty for all. */
+/** The value of the `kind:` filter in a typed search, or an empty string if the search has no such filter. */
 export function kindInQuery(typed: string): string {
   return kindPart.exec(typed)?.[1]?.toLowerCase() ?? ''
 }

@@ -35,7 +35,7 @@ export type Matcher = (text: string) => { index: number; length: number }[]
  */
 export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
   const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']
-  // A topic without a slug (`address`) is on a board, not in the notes, so it doesn't duplicate them.
+  // A topic without a slug (`address`) comes from a board, not from the notes, so it is no duplicate of the notes.
   const isOfNotes = ({ kind, address }: FoundItem) => kind === 'notes' || (kind === 'topic' && address !== null)
   const replacementOf = (item: FoundItem) =>
     item.kind === goes && isOfNotes(item)

@@ -45,7 +45,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
   })
 }
 
-/** Replaces the logo, unless its version is no longer `seen`. The caller must first resize it with `prepareLogo`. */
+/** Replaces the logo, unless it has changed since the version `seen`. Resize `bytes` with `prepareLogo` first. */
 export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, seen?: number): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('change site settings')
   const type = checkPicture(bytes, 'logo')

@@ -12,12 +12,15 @@ export async function getSite(_actor: Actor): Promise<SiteView> {
   return (await store.readSite(db())) ?? defaultSite
 }
 
-/** True only in local mode: sample data restored in production counts as real. */
+/** Whether the site shows the sample community. Only in local mode: a sample restored in production counts as real. */
 export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
-/** For link previews, feeds and calendars, which don't show the notice about the sample that pages do. */
+/**
+ * The site's name, marked if the site is the sample. It is for link previews, feeds and calendars, which lack the
+ * notice about the sample that pages show.
+ */
 export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
 }

@@ -36,7 +36,10 @@ function mixColorUntilLuminance(color: string, other: string, isEnough: (luminan
   return other
 }
 
-/** Takes #rrggbb. Contrast depends only on luminance, so the limits below give WCAG AA contrast for any hue. */
+/**
+ * Derives both themes' shades from an accent color (#rrggbb). Contrast depends only on luminance, so the limits below
+ * give WCAG AA contrast for any hue.
+ */
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]

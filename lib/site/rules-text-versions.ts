@@ -1,25 +1,30 @@
 import { type ArrayChange, diffArrays, diffWordsWithSpace } from 'diff'
 
-/** A version in the list. `isAutosave` marks what the reader typed and did not save. */
+/**
+ * One entry in the list of a text's earlier versions. `isAutosave` marks text that the viewer typed but never saved.
+ */
 export type VersionItem = { id: string; savedAt: string; author: string | null; isAutosave: boolean }
 
 /** What an editor form needs for autosaves and earlier versions. */
 export type TextHistory = {
   /** A new id for the autosaves of this form. */
   formId: string
-  /** Latest first. */
+  /** The text's earlier versions, latest first. */
   versions: VersionItem[]
-  /** The unsaved text that the editor resumes, and the revision that it was based on. */
+  /** The autosaved text that the editor opens with, if any, and the revision that it was based on. */
   resumed: { id: string; markdown: string; revision: number; savedAt: string } | null
   timeZone: string
 }
 
-/** Lines of a comparison. `marked` pieces are the words that differ. A `gap` stands for unchanged lines. */
+/**
+ * A block of lines in a diff. The `marked` pieces are the words that differ. A `gap` stands for omitted unchanged
+ * lines.
+ */
 export type DiffBlock = { kind: 'same' | 'removed' | 'added' | 'gap'; pieces: { text: string; marked: boolean }[] }
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n'))
 
-/** Replaces the lines of a text from `from` up to, but not including, `to`. */
+/** An edit that replaces the lines from index `from` up to, but not including, `to` with `lines`. */
 type Edit = { from: number; to: number; lines: string[] }
 
 function diffLinesToEdits(before: string[], after: string[]): Edit[] {
@@ -61,7 +66,10 @@ function hunksOf(theirs: Edit[], mine: Edit[]): Hunk[] {
 const containsLines = (all: string[], part: string[]) =>
   part.length === 0 || `\n${all.join('\n')}\n`.includes(`\n${part.join('\n')}\n`)
 
-/** Merges line by line. Where the edits conflict, both versions are kept, `theirs` first, and `overlaps` is true. */
+/**
+ * Merges two people's edits of `base` line by line. Where they conflict, both versions are kept, `theirs` first, and
+ * `overlaps` is true.
+ */
 export function mergeTexts(base: string, theirs: string, mine: string): { text: string; overlaps: boolean } {
   const lines = linesOf(base)
   const parts: string[][] = []
@@ -81,7 +89,7 @@ export function mergeTexts(base: string, theirs: string, mine: string): { text: 
 
 type Fields = Record<string, string>
 
-/** Fields that list one thing per line. */
+/** The names of the form fields that hold a list, with one item per line. */
 const lists = ['photos', 'ideas', 'sources']
 
 /** Merges two people's edits of a form's list fields, so that each list has the lines of both. */

@@ -79,7 +79,7 @@ export const timeboxesText = z.string('List the timeboxes.').transform((text, co
   return z.NEVER
 })
 
-/** The timeboxes after the first one. May be empty. */
+/** The form field that lists the lengths of a topic's extensions: the timeboxes after the first. It may be empty. */
 export const extensionsText = z.preprocess(
   (text) => (typeof text === 'string' && text.trim() === '' ? undefined : text),
   timeboxesText.optional(),

@@ -67,7 +67,7 @@ export const siteSettings = z
     notesHidden: checkbox,
     chathamHouse: checkbox,
     admission: boardRules.shape.admission.default(defaultBoard.admission),
-    /** All timeboxes of a topic, or only the first one if the others are in `extensions`. */
+    /** The lengths of all of a topic's timeboxes, or only of the first if the form sends the rest in `extensions`. */
     ladder: timeboxesText.default(defaultBoard.ladder),
     extensions: extensionsText,
     romanVoteSeconds: z.preprocess(

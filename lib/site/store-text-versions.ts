@@ -3,13 +3,13 @@ import type { Prisma } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import type { VersionItem } from './rules-text-versions.ts'
 
-/** The notes or the page that versions belong to. Both ids are null for a page that was never saved. */
+/** The notes or library page that a text's versions belong to. Both ids are null for a page that was never saved. */
 export type VersionOwner = { notesId: string | null; entryId: string | null }
 
 /** A saved text. `fromBoard` marks a draft that was generated from a board. */
 export type SavedText = { markdown: string; revision: number; updatedAt: Date; fromBoard?: boolean }
 
-/** Identifies a form's autosaves: its own, and the earlier autosave that it resumed. */
+/** Identifies an editor form's autosaves: those that it made, and the earlier autosave that it was opened with. */
 export type OwnAutosaves = { formId: string; resumedId?: string | undefined }
 
 const maxVersions = 100
@@ -18,7 +18,10 @@ const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma
 
 const isUnsaved = { formId: { not: null }, setAside: false }
 
-/** A person may read saved versions and their own autosaves, but no drafts from a board. */
+/**
+ * A Prisma filter for the versions that a person may read: saved ones and their own autosaves, but no drafts generated
+ * from a board.
+ */
 const readableBy = (owner: VersionOwner, authorId: string) => ({
   ...owner,
   fromBoard: false,
@@ -43,7 +46,7 @@ export function readTextAtRevision(
   })
 }
 
-/** The earlier drafts that a board has made of these notes. */
+/** Reads the earlier drafts of these notes that were generated from the event's board. */
 export async function readBoardDrafts(tx: Tx, notesId: string): Promise<string[]> {
   const rows = await tx.textVersion.findMany({ where: { notesId, fromBoard: true }, select: { markdown: true } })
   return rows.map(({ markdown }) => markdown)
@@ -80,18 +83,21 @@ export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resume
   await tx.textVersion.deleteMany({ where: { authorId, OR: [{ formId }, ...resumed] } })
 }
 
-/** Sets aside a person's autosaves of a text, so that the editor opens with the saved text. */
+/** Marks a person's autosaves of a text as set aside, so that the editor opens with the saved text instead. */
 export async function markAutosavesNotToResume(tx: Tx, owner: VersionOwner, authorId: string): Promise<void> {
   await tx.textVersion.updateMany({ where: { ...owner, authorId, formId: { not: null } }, data: { setAside: true } })
 }
 
-/** Deletes the saved versions of a text, unless someone has unsaved changes, whose merge needs them. */
+/** Deletes a text's saved versions, unless someone has unsaved changes, because merging those needs the versions. */
 export async function deleteVersionsUnlessBeingEdited(tx: Tx, owner: VersionOwner): Promise<void> {
   const unsaved = await tx.textVersion.count({ where: { ...owner, ...isUnsaved } })
   if (unsaved === 0) await tx.textVersion.deleteMany({ where: { ...owner, formId: null } })
 }
 
-/** Adds an autosave. Each gets a new id, so that a form which resumed an earlier one never deletes a later one. */
+/**
+ * Adds an autosave. Each gets a new id, so that a form that was opened with an older autosave, and later deletes it by
+ * id, never deletes a newer one.
+ */
 export async function createAutosave(
   tx: Tx,
   owner: VersionOwner,
@@ -133,7 +139,7 @@ export async function readVersion(
   return row && { version: toVersionListItem(row), markdown: row.markdown }
 }
 
-/** A person's unsaved copy of a text: their latest autosave that is not set aside. */
+/** Reads a person's latest autosave of a text, ignoring those that `markAutosavesNotToResume` has set aside. */
 export async function readLatestAutosave(
   tx: Tx,
   owner: VersionOwner,

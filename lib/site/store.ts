@@ -15,7 +15,7 @@ import {
 
 const siteId = 1
 
-// Leaves out the logo’s bytes, since every page reads these columns.
+// The columns of the site's settings to read. The logo's bytes are left out, since every page reads these.
 const columns = {
   name: true,
   stage: true,
@@ -120,7 +120,10 @@ export async function lockLogo(tx: Tx): Promise<number> {
   return row?.logoType ? row.logoVersion : 0
 }
 
-/** Increments the version in the logo's URL, so that browsers reload it. False if the site has no settings yet. */
+/**
+ * Saves the logo, or removes it if null, and increments the version in its URL so that browsers reload it. Returns
+ * false if the site has no settings yet.
+ */
 export async function saveLogo(
   tx: Tx,
   logo: { bytes: Uint8Array<ArrayBuffer>; type: string } | null,

@@ -1,4 +1,4 @@
-/** The code of conduct until organizers write their own, in Markdown. */
+/** The default code of conduct, in Markdown. The site shows it until organizers write their own. */
 export const defaultConduct = `You’re welcome here, whether it’s your first event or your fiftieth, whatever you call yourself, wherever you come
 from, and however much or little you know about the topic on the table.
 

@@ -15,9 +15,9 @@ export type SiteView = {
   name: string
   stage: SiteStage
   headline: string
-  /** What follows “Hosted by” on events. */
+  /** The text that is shown after “Hosted by” on events. */
   hosts: string
-  /** As #rrggbb; null for the standard color. */
+  /** The accent color as #rrggbb, or null for the default color. */
   accent: string | null
   tagline: string
   frequency: string
@@ -38,7 +38,10 @@ export type SiteView = {
 export const siteTextKeys = ['about', 'format', 'problems', 'credits', 'call', 'conduct', 'privacy', 'imprint'] as const
 export type SiteTextKey = (typeof siteTextKeys)[number]
 
-/** How a site text is rendered. The code of conduct is an article, since it is usually pasted with wrapped lines. */
+/**
+ * Which Markdown mode renders a site text. The code of conduct uses `article`, since it is usually pasted with line
+ * breaks inside its paragraphs.
+ */
 export function siteTextKind(key: string): 'text' | 'article' {
   return key === 'conduct' ? 'article' : 'text'
 }

@@ -49,7 +49,7 @@ export async function resolveLinks(
     : withLinkTitles(resolved, await store.findResourceTitles(db(), [...new Set(urls)]))
 }
 
-/** The resources and published pages that a resolved tree links to, by the `href` of each link. */
+/** The resources and published pages that a text links to, by `href`. `tree` is the result of `resolveLinks`. */
 export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<Map<string, LibraryItem>> {
   const hrefs = linksIn(tree).map(({ properties }) => String(properties.href))
   const uniqueHrefs = [...new Set(hrefs.filter((href) => /^(?:https?:|\/resources\/)/.test(href)))]
@@ -98,7 +98,10 @@ export async function getLibraryItemsLinkedByTopic(_actor: Actor, topicId: strin
   return listLibraryItemsLinkedByTopic(db(), topicId, listLimits.linked)
 }
 
-/** A resource by its slug, or by the slug of one merged into it. Null if not found. `page` paginates its mentions. */
+/**
+ * Finds a resource by its slug, or by the slug of a resource that was merged into it. Null if not found. `page` is the
+ * page number of its list of mentions.
+ */
 export async function getResourcePage(actor: Actor, slug: string, page = 1): Promise<ResourcePage | null> {
   const [target] = (await store.findLinkTargets(db(), [paths.resource(sanitizeName(slug))])).values()
   const resource = target?.kind === 'resource' ? await readResource(db(), target.id) : null

@@ -1,4 +1,7 @@
-/** The `rank` of a "LibraryKey" row for a resource's former title or URL, which another resource may take over. */
+/**
+ * "LibraryKey" maps titles and URLs to library items. This `rank` marks a resource's former title or URL, which another
+ * resource may take over.
+ */
 export const formerKeyRank = 4
 
 /** The `rank` of the "LibraryKey" rows for the title and URL of a resource that was merged into another. */

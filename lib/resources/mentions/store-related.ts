@@ -2,14 +2,18 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { LibraryLink } from './view.ts'
 
-// These limits keep the query's cost constant as the library grows.
+// How many topics, tags and items per tag are read to find related items, so the cost stays constant as the library
+// grows.
 const scanLimits = { topics: 10, tags: 6, perTag: 40 }
 
 const columns = Prisma.sql`
   CASE WHEN r."id" IS NULL THEN 'page' ELSE 'resource' END AS "kind", coalesce(r."slug", p."slug") AS "slug",
   coalesce(r."title", p."title") AS "title", coalesce(r."kind", p."kind") AS "type", coalesce(r."author", p."author") AS "author"`
 
-/** Items in the same topics come first, then those that share tags. Rare tags count more, very common ones never. */
+/**
+ * Lists the library items related to one item: first those linked from the same topics, then those that share its tags.
+ * Rare tags count more, and very common tags don't count.
+ */
 export async function listRelatedLibraryItems(
   tx: Tx,
   of: { id: string; tags: string[] },

@@ -50,7 +50,10 @@ export async function listLinksNotInLibrary(tx: Tx, limit: number): Promise<Link
      ORDER BY m."day" DESC, m."eventId", m."position" LIMIT ${limit}`
 }
 
-/** Resolves `[[link]]` names or paths to the targets saved for `source`, or else by name. Omits broken links. */
+/**
+ * Finds the target of each `[[link]]` name or path: the target saved for it in the text `source`, or else the item with
+ * that name. Omits broken links.
+ */
 export async function findLinkTargets(
   tx: Tx,
   names: readonly string[],

@@ -17,7 +17,7 @@ export function withLinkTargets(tree: Root, targets: ReadonlyMap<string, LinkTar
   })
 }
 
-/** The `#` part for `[[name#Heading]]`. The heading may also be given by its id. */
+/** The URL fragment (`#…`) for a link like `[[name#Heading]]`. The link may give the heading's text or its id. */
 function fragmentOf({ properties: { dataHeading: heading } }: Element, { kind }: LinkTarget): string {
   if (typeof heading !== 'string' || (kind !== 'page' && kind !== 'notes')) return ''
   if (/^[sh]-\S+$/.test(heading)) return `#${heading}`

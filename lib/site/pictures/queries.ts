@@ -21,7 +21,7 @@ export type Upload = { open: SharpConstructor; upright: () => Sharp; hasAlpha: b
 
 const decodeTimeout = { seconds: 20 }
 
-/** The picture in a form; empty if there is none. */
+/** Reads the bytes of the picture uploaded in a form's field. Empty if there is none. */
 export async function readUpload(form: unknown, field: string): Promise<Bytes> {
   const file = form instanceof FormData ? form.get(field) : null
   // One byte over the limit is enough to refuse the file, so read no more.
@@ -83,7 +83,7 @@ async function loadSharp(): Promise<SharpConstructor> {
 
 const within = (side: number) => ({ width: side, height: side, fit: 'inside', withoutEnlargement: true }) as const
 
-/** The background color behind light drawings. */
+/** The dark background that is put behind a light picture with transparent parts. */
 export const darkBackground = '#171e2d'
 
 /** The lightness of a picture's non-transparent part, and that part's share of the picture. Both from 0 to 1. */
@@ -100,7 +100,7 @@ export async function measureLightness(picture: Sharp): Promise<{ lightness: num
 
 export async function resizePictureForStorage(bytes: Bytes): Promise<Result<NewPicture>> {
   return convertPicture(bytes, 'picture', async ({ open, upright, hasAlpha }) => {
-    // Decodes once for both sizes, because decoding is the slowest step.
+    // Decode the upload once and make both stored sizes from its pixels, because decoding is the slowest step.
     const { data, info } = await upright()
       .resize(within(pictureSides.large))
       .raw()
@@ -124,7 +124,7 @@ const square = (side: number) => (picture: Sharp) =>
 const copies = {
   icon: square(192),
   app: square(512),
-  // Always 96 pixels high, so that an email needs to state only the height.
+  // The logo banner is always 96 pixels high, so that an email needs to state only the height.
   banner: (picture: Sharp, ratio: number) =>
     picture.resize(Math.min(576, Math.ceil(96 * ratio)), 96, { fit: 'contain', background: '#fff' }).png(),
   cover: (picture: Sharp) => picture.resize(within(1024)).jpeg({ quality: 85 }),
@@ -134,10 +134,10 @@ const copies = {
 
 export type PictureCopy = { bytes: Bytes; type: string; width: number; height: number }
 
-/** A cache of the latest copies, since every recipient of an email requests the same one. */
+/** Caches the latest PNG and JPEG conversions, since every recipient of an email requests the same picture. */
 const copyCache = lruCache<Promise<PictureCopy>>(32)
 
-/** A stored picture as PNG or JPEG, on white. */
+/** Converts a stored picture to PNG or JPEG with a white background, in the size and format that `kind` names. */
 export function convertPictureToPngOrJpeg(bytes: Bytes, kind: keyof typeof copies): Promise<PictureCopy> {
   const key = createHash('sha256').update(kind).update(bytes).digest('base64')
   return copyCache(key, () => encodePictureOnWhite(bytes, kind))

@@ -12,17 +12,20 @@ export function srcsetOf({ url, width, height }: PictureView): string {
   return small === width ? `${url} ${width}w` : `${url}?size=small ${small}w, ${url} ${width}w`
 }
 
-/** For a form's `coverSeen` field. It works as a revision, since a picture's URL changes with its content. */
+/**
+ * Identifies a cover's state for a form's `coverSeen` field, to detect concurrent edits. This works because a picture's
+ * URL changes with its content.
+ */
 export const coverVersion = (cover: { url: string; alt: string } | null): string =>
   cover ? `${cover.url} ${cover.alt}` : ''
 
 /** The types of pictures that we read. No SVG, because it can contain scripts. */
 export type PictureType = 'image/png' | 'image/jpeg' | 'image/webp' | 'image/gif' | 'image/avif'
 
-/** What an uploaded picture is for: the name of its form field, and part of the codes of refusals. */
+/** What an uploaded picture is for. The value is also the name of its form field, and part of its refusal codes. */
 export type PictureUse = 'logo' | 'picture'
 
-/** The limits of an uploaded picture, above what phones produce. The server makes it smaller. */
+/** The limits of an uploaded picture. They are above what phones produce, since the server shrinks each upload. */
 export const maxPictureBytes = 25 * 1024 * 1024
 export const maxPicturePixels = 100_000_000
 
@@ -38,7 +41,7 @@ const riff = [0x52, 0x49, 0x46, 0x46]
 const webp = [0x57, 0x45, 0x42, 0x50]
 const gif = [0x47, 0x49, 0x46, 0x38]
 
-/** The brands in a HEIF file's header, which tell AVIF from the iPhone's HEIC. Empty for other files. */
+/** The format codes ("brands") in a HEIF header, which tell AVIF from the iPhone's HEIC. Empty for other files. */
 function heifBrands(bytes: Uint8Array): string[] {
   const box = String.fromCharCode(...bytes.subarray(4, Math.min(bytes[3] ?? 0, 64)))
   return box.startsWith('ftyp') ? (box.slice(4).match(/[\s\S]{4}/g) ?? []) : []

@@ -33,10 +33,16 @@ const uses = Prisma.sql`
   UNION ALL SELECT true, NULL FROM "SiteText" t WHERE ${refersToPicture('t."markdown"')}
   UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${refersToPicture('o."markdown"')}`
 
-/** `isEdited`: the reader needs the picture to edit notes, as it is in their event's notes or is not used yet. */
+/**
+ * A picture's file and who may see it. `isEdited` is true if the reader may need it to edit notes: they are a moderator
+ * or note-taker, and the picture is in their event's notes or is not used yet.
+ */
 type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
-/** A stored file, and who may see it. Null if nothing refers to it, unless it was uploaded in the editor or an event's form. */
+/**
+ * Reads a picture's file and who may see it. Returns null for an unused picture, unless it was uploaded in the editor
+ * or an event's form.
+ */
 export async function readPicture(
   tx: Tx,
   id: string,
@@ -58,7 +64,7 @@ export async function readPicture(
   return row
 }
 
-/** Pictures uploaded in the last day stay, since an open form may still use them. */
+/** Deletes unused pictures, except those uploaded in the last day, since an open form may still use them. */
 export async function deleteUnusedPictures(tx: Tx): Promise<void> {
   await tx.$executeRaw`
     DELETE FROM "Picture" p WHERE p."createdAt" < ${new Date(Date.now() - 86_400_000)} AND NOT EXISTS (${uses})`

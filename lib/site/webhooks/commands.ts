@@ -26,7 +26,10 @@ import { maxWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
-/** Whether the host name resolves to a public IP address is checked at each delivery, because DNS can change. */
+/**
+ * Adds a webhook. Its host name is not resolved here: DNS can change, so each delivery checks that the IP address is
+ * public.
+ */
 export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,
@@ -43,7 +46,7 @@ export async function addWebhook(
   })
 }
 
-/** Removes a webhook and its log. Idempotent. */
+/** Removes a webhook and its delivery log. Removing it a second time changes nothing. */
 export async function removeWebhook(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
   return transaction(async (tx) => {

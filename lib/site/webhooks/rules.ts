@@ -20,7 +20,7 @@ const errorMessages: Record<string, string> = {
   CERT_HAS_EXPIRED: 'The server’s certificate has expired.',
 }
 
-/** Why a message did not arrive, for organizers. */
+/** Turns an error into a text that tells organizers why a webhook message did not arrive. */
 export function deliveryErrorOf(error: unknown): string {
   const code = String((error as { code?: unknown }).code ?? '')
   return Object.hasOwn(errorMessages, code)
@@ -28,7 +28,10 @@ export function deliveryErrorOf(error: unknown): string {
     : `The request failed${code ? ` (${code})` : ''}.`
 }
 
-/** Discord and Slack send these with a 404 for a deleted webhook. Any other 404 may be temporary, as in a deploy. */
+/**
+ * Discord and Slack send these texts with a 404 if the webhook was deleted. Any other 404 may be temporary, as during a
+ * deployment.
+ */
 const deletedWebhookText = /Unknown Webhook|^no_service$/
 
 /** Returns `sent` for 2xx, `gone` for 410 or a deleted webhook's 404, and otherwise `failed`. */
@@ -48,7 +51,7 @@ export function deliveryOutcomeOf({ status, text }: { status: number; text: stri
 /** The longest pause that a Retry-After header can cause, in ms. */
 const maxPauseMs = 86_400_000
 
-/** The end of the pause that a Retry-After header asks for, in seconds or as a date. Null if it asks for none. */
+/** When sending may resume, given a Retry-After header (seconds or a date). Null if the header asks for no pause. */
 export function retryAfterDate(retryAfter: string, now: Date): Date | null {
   const pause = /^[\d.]+$/.test(retryAfter) ? Number(retryAfter) * 1_000 : Date.parse(retryAfter) - now.getTime()
   return pause > 0 ? new Date(now.getTime() + Math.min(pause, maxPauseMs)) : null
@@ -75,7 +78,7 @@ export function convertWebhookBody(body: string, format: WebhookFormat): string 
   const card = {
     type: 'AdaptiveCard',
     version: '1.2',
-    // Unlike a TextBlock, a TextRun is not read as Markdown.
+    // Use a TextRun, because Teams would read the text of a TextBlock as Markdown.
     body: lines.map((line) => ({ type: 'RichTextBlock', inlines: [{ type: 'TextRun', text: line }] })),
     actions: url ? [{ type: 'Action.OpenUrl', title: 'Open', url }] : [],
   }

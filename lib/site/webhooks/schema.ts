@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { id, webAddress } from '#lib/text'
 import { type WebhookFormat, type WebhookKind, webhookFormats, webhookKinds } from './view.ts'
 
-/** The form of a new webhook: a checkbox for each kind, with the kind as its name. */
+/** The form that adds a webhook. It has a checkbox for each kind of message, whose field name is that kind. */
 export const webhookBody = z
   .looseObject({ url: webAddress, format: z.enum(webhookFormats, 'Choose one from the list.').optional() })
   .transform(({ url, format, ...boxes }) => ({

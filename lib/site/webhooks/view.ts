@@ -1,7 +1,7 @@
 export const webhookKinds = ['event.published', 'rsvp.changed', 'notes.published', 'event.changed'] as const
 export type WebhookKind = (typeof webhookKinds)[number]
 
-/** The formats of a message's body. Mattermost and Teams reject the standard one. */
+/** The formats of a webhook message's body. `text` is for Mattermost and `teams` for Teams, which reject `standard`. */
 export const webhookFormats = ['standard', 'text', 'teams'] as const
 export type WebhookFormat = (typeof webhookFormats)[number]
 
