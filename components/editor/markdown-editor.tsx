@@ -168,6 +168,9 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   )
 }
 
-/** Word processors and spreadsheets also copy an image of the selected text. */
+/**
+ * Whether the clipboard holds formatted text. Word processors and spreadsheets also copy an image of the selected text,
+ * which must not be uploaded.
+ */
 const isTextPaste = (copied: DataTransfer) =>
   copied.types.includes('text/html') && copied.getData('text/plain').trim() !== ''

@@ -2,7 +2,7 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 
 const noSubscription = () => () => undefined
 
-/** Keeps the typed text, which React would otherwise replace with the server's text. */
+/** Keeps what the user typed into the textarea `id` before hydration, when React resets it to the server's text. */
 export function useTextTypedBeforeHydration(id: string): void {
   const isHydrating = useSyncExternalStore(
     noSubscription,

@@ -30,7 +30,7 @@ export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | 
       event.stopImmediatePropagation()
       showToast('A picture is still uploading. Try again in a moment.')
     }
-    // Listen in the capture phase, so that autosave and the tab's draft don't mistake the blocked submit for a save.
+    // Stop the submit in the capture phase, so that autosave and the stored draft don't mistake it for a save.
     form.addEventListener('submit', blockSubmit, true)
     return () => form.removeEventListener('submit', blockSubmit, true)
   }, [isBusy, field])

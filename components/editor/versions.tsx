@@ -13,7 +13,10 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
   )
 }
 
-/** Each version is a submit button, so that choosing one keeps the typed text. Place this after the Save button. */
+/**
+ * Lists a text's saved versions. Each is a submit button, so that choosing one keeps the typed text. Place the list
+ * after the Save button, since Enter triggers a form's first submit button.
+ */
 export function VersionList({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
   return (

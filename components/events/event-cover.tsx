@@ -27,7 +27,7 @@ export function EventCover({
   photo?: PictureView | null | undefined
   /** Loads the picture lazily. Use it for pictures below the fold. */
   lazy?: boolean
-  /** Hides an upload's description from screen readers, as on cards, where the title says enough. */
+  /** Hides the picture's alt text from screen readers. Cards do this, since their title says enough. */
   decorative?: boolean
   className?: string
 }): ReactNode {
@@ -66,7 +66,7 @@ export function EventCover({
   )
 }
 
-/** Tints the top of the page, behind the header. Put it anywhere outside positioned elements. It takes no space. */
+/** Tints the page's top with the cover's colors. It takes no space, and goes anywhere outside positioned elements. */
 export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
   const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : coverBackgroundOf(event)
   return (

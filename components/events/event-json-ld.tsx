@@ -10,7 +10,10 @@ const attendanceModes = {
   hybrid: 'https://schema.org/MixedEventAttendanceMode',
 } as const
 
-/** Splits "Corner Café, 12 Main Street". A first part with a digit may be the street, so the address keeps it. */
+/**
+ * Splits "Corner Café, 12 Main Street" into name and address. If the first part has a digit, it may be the street, so
+ * it also stays in the address.
+ */
 function splitVenueNameAndAddress(place: string): { name: string; address?: string } {
   const [name = place, ...rest] = place.split(',')
   const address = /\d/.test(name) ? place : rest.join(',').trim()
@@ -30,7 +33,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
     name: event.title,
     description: describeEvent(event, 300),
     image: event.cover ? [new URL(event.cover.url, url).href, picture] : picture,
-    // The date in the event’s time zone. In UTC it can be the day before.
+    // An event without a time gets its date in its own time zone, since the UTC date can be a day earlier.
     startDate: event.hasTime
       ? formatWithOffset(event.startsAt, event.timeZone)
       : dayOf(new Date(event.startsAt), event.timeZone),

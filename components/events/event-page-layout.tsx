@@ -17,7 +17,10 @@ type Props = {
   aside: ReactNode
 }
 
-/** On wide screens, the cover, `people` and `aside` form a side column. Phones follow the order of these props. */
+/**
+ * The layout of an event's page. On wide screens, the cover, `people` and `aside` form a side column. On phones, the
+ * parts appear in the order of the props.
+ */
 export function EventPageLayout({ event, compact = false, kicker, facts, people, children, aside }: Props): ReactNode {
   const { cover, title, status } = event
   // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.

@@ -19,7 +19,7 @@ const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
   return { accent: fill, rim, logoVersion }
 }
 
-/** Without a seat limit, there is one dot per guest, and at least 7. */
+/** The dots that show taken seats in a link preview. Without a seat limit, there is one per guest, and at least 7. */
 function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
   if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }

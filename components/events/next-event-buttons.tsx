@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 
 export const homeRsvpFormId = 'save-a-seat'
 
-/** "January 14", for buttons and headings. */
+/** Formats an event's date as "January 14", for buttons and headings. */
 export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 

@@ -4,7 +4,7 @@ import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
 
-/** Renders nothing if seats are unlimited. The parent must be a wrapping flex row. */
+/** Shows how many seats are free, or nothing if they are unlimited. The parent must be a wrapping flex row. */
 export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
   const { pools } = event
   if (!pools && event.capacity === null) return null

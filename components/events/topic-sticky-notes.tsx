@@ -8,7 +8,7 @@ export type DisplayedTopic = { id: string; title: string; votes?: number; mine: 
 
 type Props = { topics: readonly DisplayedTopic[]; waiting: readonly { id: string; title: string }[] }
 
-/** Like the public view of a board, it shows no authors. `waiting` are topics left over from earlier events. */
+/** Shows topics without authors, as a board's public view does. `waiting` are topics left from earlier events. */
 export function TopicStickyNotes({ topics, waiting }: Props): ReactNode {
   return (
     <ol className="topic-notes">

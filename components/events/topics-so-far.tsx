@@ -15,8 +15,8 @@ export type TopicsView = {
 }
 
 /**
- * Links to the board unless it is running, when the page has that link at the top. While the board accepts new topics,
- * a short list is padded with topics left over from earlier events.
+ * An event's topics, with a link to the board. While the board is running, the page has that link at the top instead.
+ * While the board accepts new topics, a short list is padded with topics left over from earlier events.
  */
 export function TopicsSoFar({
   board,

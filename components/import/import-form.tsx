@@ -16,7 +16,7 @@ import { UploadFields } from './upload-fields.tsx'
 // A ref callback that focuses each new step, since the button that had the focus is gone by then.
 const focus = (element: HTMLElement | null) => element?.focus()
 
-/** `asked` also keeps the questions of earlier previews of this upload. */
+/** The import report on screen. `asked` holds its questions, and those of earlier previews of the same upload. */
 type ShownReport = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
 type Props = {
@@ -27,7 +27,7 @@ type Props = {
   zones: string[]
 }
 
-/** Imported people become guests of `eventId`, or subscribers if there is no event. */
+/** The form to import files. Imported people become guests of `eventId`, or subscribers if there is no event. */
 export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): ReactNode {
   const [options, setOptions] = useState<ImportOptions>({ eventId })
   const [shown, setShown] = useState<ShownReport | null>(null)

@@ -47,7 +47,7 @@ export async function sendImport(
       body: JSON.stringify({ ...options, ...upload }),
       signal,
     })
-    // A proxy can have a lower size limit than ours, and answers with HTML instead of JSON.
+    // A 413 without JSON comes from a reverse proxy whose size limit is lower than ours.
     if (response.status === 413 && !response.headers.get('content-type')?.includes('json'))
       return fail(
         'too-large',

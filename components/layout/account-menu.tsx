@@ -12,7 +12,10 @@ const LinkMenu = lazy(fetchMenu)
 
 export type MenuLink = { label: string; href: string }
 
-/** A plain `<details>` without JavaScript. Once its code has loaded, it supports arrow keys, typeahead and Escape. */
+/**
+ * The signed-in person's menu. It is a plain `<details>` until its code loads and adds arrow keys, typeahead and
+ * Escape.
+ */
 export function AccountMenu({ name, links }: { name: string; links: readonly MenuLink[] }): ReactNode {
   const summary = useRef<HTMLElement>(null)
   const signOut = useRef<HTMLFormElement>(null)

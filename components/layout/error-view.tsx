@@ -10,7 +10,10 @@ type Props = {
   typed?: readonly { name: string; label: string; value: string }[]
 }
 
-/** `code` identifies the error in the server log. `typed` shows a failed form's text, so that it is not lost. */
+/**
+ * The error page. `code` identifies the error in the server log. `typed` is a failed form's text, which is shown so
+ * that it is not lost.
+ */
 export function ErrorView({ action, code, typed = [] }: Props): ReactNode {
   return (
     <Page width="narrow">

@@ -12,7 +12,7 @@ export function linkPreviewMetadata(
   }
 }
 
-/** Next.js inserts the title with `String.replace`, where patterns such as `$&` have a special meaning. */
+/** Escapes `$`, since Next.js inserts the title with `String.replace`, where patterns such as `$&` are special. */
 export function escapeTitle(words: string): string {
   return words.replaceAll('$', '$$$$')
 }

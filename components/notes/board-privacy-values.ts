@@ -2,8 +2,8 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import type { Privacy } from '#lib/board/model/state'
 
 /**
- * Leaves out untouched settings, since a moderator may have changed them meanwhile. Saving a draft never changes
- * `notesHidden`, because its checkbox starts out checked.
+ * Returns only the privacy settings that were changed in the form, since a moderator may have changed the others
+ * meanwhile. Saving a draft never changes `notesHidden`, because its checkbox starts out checked.
  */
 export function changedPrivacySettings(values: FormValues, isPublic: boolean): Partial<Privacy> {
   const names = isPublic ? (['notesHidden', 'chathamHouse'] as const) : (['chathamHouse'] as const)

@@ -27,7 +27,10 @@ function attendanceHint({ extras }: NonNullable<NotesForEditor['notes']>, came: 
   return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
 }
 
-/** Don't use the revision as its `key`: without JavaScript, React could not match the action's result to the form. */
+/**
+ * The form to edit an event's notes. Don't use the notes' revision as this component's `key`: without JavaScript, React
+ * could not match the action's result to the form.
+ */
 export function NotesForm({
   who,
   action,

@@ -4,7 +4,7 @@ import { cx } from '#components/ui/cx.ts'
 import type { EventWithCover } from '#lib/events/pictures/view'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
 
-/** The photos of an event, the first one large, each a link to its full size. Without photos, its cover. */
+/** An event's photos, the first one large, each linked to its full size. Shows the event's cover if it has none. */
 export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: EventWithCover }): ReactNode {
   if (photos.length === 0)
     return (

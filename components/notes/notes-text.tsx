@@ -29,7 +29,7 @@ const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 /** How many levels to shift a text's headings so that the top level becomes h2. */
 const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
-/** If there is a `next` board, topics that came from a board get a "Propose again" link. */
+/** Renders an event's notes. If there is a `next` board, topics from a board get a "Propose again" link. */
 export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
   const { chapters, ...summary } = notesOutlineOf(tree, known)
   const shift = headingShiftOf(tree)

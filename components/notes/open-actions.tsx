@@ -45,8 +45,8 @@ export function OpenActionItems({
 
 function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
-  // Without JavaScript, React may pass another row's result to this form after the list re-renders. Comparing the text
-  // rules that out.
+  // Compare the text too, to be sure that the action's result is for this row. Without JavaScript, React may pass it
+  // another row's result after the list re-renders.
   const done = typed.done === 'true' && typed.text === action.text
   const label = done ? 'Undo' : 'Done'
   return (

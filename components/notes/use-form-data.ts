@@ -12,7 +12,7 @@ export function useFormData<E extends Element>(
     const form = inside.current?.closest('form')
     if (!form) return
     const onInput = () => read(form)
-    // A server response can replace the values without an input event.
+    // Read the form whenever `typed` changes, since a server response replaces values without an input event.
     if (typed) onInput()
     form.addEventListener('input', onInput)
     return () => form.removeEventListener('input', onInput)

@@ -11,7 +11,7 @@ export type FormAction = (before: FormState, form: FormData) => Promise<FormStat
 
 export const initialFormState: FormState = { failure: null, values: {} }
 
-/** Empty if the argument is not a FormData, since clients can send anything to a server action. */
+/** A form's text values by name. Empty if `form` is not a FormData: clients can send a server action anything. */
 export function formValues(form: unknown): FormValues {
   if (!(form instanceof FormData)) return {}
   const texts = [...form].flatMap(([name, value]) =>

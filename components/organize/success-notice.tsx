@@ -73,7 +73,10 @@ const successMessages = {
 
 export type SuccessMessageKey = keyof typeof successMessages
 
-/** `done` is the URL's `?done=`. On a page with the class `group/organize`, CSS hides this if a later action fails. */
+/**
+ * Shows the success message that the URL's `?done=` parameter names. On a page with the class `group/organize`, CSS
+ * hides the message if a later action fails.
+ */
 export function SuccessNotice({ done }: { done: string | string[] | undefined }): ReactNode {
   if (typeof done !== 'string' || !Object.hasOwn(successMessages, done)) return null
   return (

@@ -10,7 +10,7 @@ type Props = {
   children: ReactNode
 }
 
-/** `children` says what the link does, and must not reveal whether the address is known. */
+/** Tells the user that we emailed a link. `children` says what it does, and must not reveal if the address is known. */
 export function CheckYourEmailNotice({ mailbox, again, children }: Props): ReactNode {
   return (
     <div className="grid gap-4">

@@ -6,7 +6,10 @@ import { paths } from '#lib/paths'
 import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/resources/view-tags'
 import { TagLinks } from './tag-links.tsx'
 
-/** SVG points in a 100 by 100 box. Each stage is one standard deviation wide, and the third ends at the peak. */
+/**
+ * The SVG points of one adoption stage's part of the bell curve, in a 100 by 100 box. Each stage is one standard
+ * deviation wide, and the third ends at the peak.
+ */
 function bellCurvePoints(stage: number): string {
   const points = Array.from({ length: 11 }, (_, step) => {
     const deviations = stage - 3 + step / 10

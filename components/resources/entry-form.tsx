@@ -51,7 +51,7 @@ export function EntryForm({ who, action, values, history, status }: Props): Reac
         required
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
-        {/* React resets a select after an action. The new key makes it use the new default value. */}
+        {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
         <Select key={typed.kind} {...field('kind')} label="Type">
           {Object.entries(entryKinds).map(([kind, word]) => (
             <option key={kind} value={kind}>

@@ -26,8 +26,8 @@ const discussedLabel = 'Discussed at our events'
 type LibraryFilterProps = Props & { library: Library; search: Filter | null }
 
 /**
- * Changing one filter preserves the others. Inside an element with the class `library`, the extra filters are a sidebar
- * on wide screens; otherwise they are collapsed.
+ * The library's search field and filters. Changing one filter preserves the others. Inside an element with the class
+ * `library`, the extra filters are a sidebar on wide screens; otherwise they are collapsed.
  */
 export function LibraryFilter({ library, search, ...props }: LibraryFilterProps): ReactNode {
   const { href } = props

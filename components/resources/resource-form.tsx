@@ -23,7 +23,10 @@ type Props = {
   isSuggestion?: boolean
 }
 
-/** If the URL is already in the library, the action returns that resource's slug as `existing`, to link to it. */
+/**
+ * The form for a library resource. If its URL is already in the library, the action returns that resource's slug as
+ * `existing`, so that the form can link to it.
+ */
 export function ResourceForm({ who, action, values, button, isSuggestion = false }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
@@ -54,7 +57,7 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
         placeholder="https://"
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
-        {/* React resets a select after an action. The new key makes it use the new default value. */}
+        {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
         <Select key={typed.kind} {...field('kind')} label="Type">
           {resourceKindOrder.map((kind) => (
             <option key={kind} value={kind}>

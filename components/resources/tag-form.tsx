@@ -27,7 +27,7 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <TextArea {...field('definition')} label="Definition" optional hint="What it is, in a few sentences." rows={5} />
       <TextInput {...field('source')} type="url" label="Source" optional placeholder="https://" />
-      {/* React resets a select after an action. The new key makes it use the new default value. */}
+      {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
       <Select key={typed.stage} {...field('stage')} label="Place on the adoption curve" hint="Who uses it today?">
         <option value="">Unknown</option>
         {stageOrder.map((stage) => (

@@ -6,7 +6,10 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { maxQueryLength } from '#lib/search/rules'
 
-/** A plain form, so it works without JavaScript. A search keeps `otherFilters`; `all` is the URL with no search. */
+/**
+ * A list's search field, as a plain form that works without JavaScript. A search keeps `otherFilters`, and `all` is the
+ * list's URL without a search.
+ */
 export function ListFilter({
   label,
   typed,

@@ -9,7 +9,7 @@ import { withoutFilters } from '#lib/search/rules-query'
 
 type Props = {
   typed: string
-  /** The same search without its filters, if that has results. */
+  /** The search text without its filters, if searching for that has results. Otherwise null. */
   wider: string | null
   /** The slug of the next event that accepts topic proposals. */
   board: string | null

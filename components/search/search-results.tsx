@@ -63,7 +63,7 @@ const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1
 
 function HighlightedExcerpt({ parts }: { parts: Excerpt }): ReactNode {
   return parts.map(({ text, match }, at) => {
-    // The parts are never reordered, so the index is a stable key.
+    // The excerpt's parts are never reordered, so the index is a stable key.
     const key = `${at} ${text}`
     return match ? (
       <mark key={key} className="bg-rim-soft font-semibold text-ink">

@@ -2,7 +2,7 @@ import { formatTimeboxes } from '#lib/site/rules-timeboxes'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
 import { boardCheckboxes } from './board-checkboxes.ts'
 
-/** The field `ladder` has the minutes per topic, and `extensions` has the extra minutes. */
+/** The form's values for board settings. `ladder` has a topic's first timebox, and `extensions` the later ones. */
 export function boardSettingsFormValuesOf(board: BoardDefaults): Record<string, string> {
   const { votesEach, admission, ladder, romanVoteSeconds: seconds } = board
   const checked = boardCheckboxes.filter(({ name }) => board[name]).map(({ name }) => [name, 'on'])

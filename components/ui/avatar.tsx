@@ -6,7 +6,10 @@ type Size = 'small' | 'medium' | 'large'
 
 const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${size}`)
 
-/** Uses the first and last word, ignoring text in parentheses. A name without letters gives its first character. */
+/**
+ * The initials of a name's first and last word, ignoring text in parentheses. A name without letters gives its first
+ * character.
+ */
 export function initialsOf(name: string): string {
   const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
   const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
@@ -15,7 +18,9 @@ export function initialsOf(name: string): string {
   return /\p{sc=Arabic}/u.test(first) ? first : first + (others.at(-1) ?? '')
 }
 
-/** Use it only where the name may be shown. Screen readers skip it, so write the name beside it. */
+/**
+ * A person's initials. Use it only where their name may be shown. Screen readers skip it, so put the name beside it.
+ */
 export function Avatar({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
   return (
     <span

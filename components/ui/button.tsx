@@ -20,7 +20,10 @@ export function Button({
   return <button type={type} className={cx(buttonClass({ variant, size, wide }), className)} {...rest} />
 }
 
-/** Links within the site avoid a full reload. Use `plain` for files, other sites and route handlers. */
+/**
+ * A link that looks like a button and navigates without a full reload. Use `plain` for files, other sites and route
+ * handlers.
+ */
 export function ButtonLink({
   variant,
   size,

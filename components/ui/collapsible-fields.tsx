@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 
 type Props = { title: string; summary: string; open?: boolean; children: ReactNode }
 
-/** For rarely used fields. Opens when one of them is invalid or is the target of the URL's fragment. */
+/** A collapsed section for rarely used fields. It opens when one is invalid or is the target of the URL's fragment. */
 export function CollapsibleFields({ title, summary, open = false, children }: Props): ReactNode {
   const fold = useRef<HTMLDetailsElement>(null)
   useEffect(() => {

@@ -9,7 +9,7 @@ import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
 type Props = ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }
 
-/** Submits its form after a confirmation in a modal dialog, which is a popover without JavaScript. */
+/** A button that submits its form after a confirmation in a modal dialog. Without JavaScript, that is a popover. */
 export function ConfirmButton({ question, text, yes, no = 'Cancel', children, ...buttonStyle }: Props): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
@@ -17,7 +17,7 @@ export function ConfirmButton({ question, text, yes, no = 'Cancel', children, ..
   const busy = useFormStatus().pending || leaving
   const close = (): void => {
     dialog.current?.close()
-    // Older browsers do not support popovers.
+    // `hidePopover` is missing in older browsers.
     dialog.current?.hidePopover?.()
   }
   const ask = (event: MouseEvent): void => {

@@ -84,7 +84,7 @@ export function DropZone({
   )
 }
 
-/** Uses a canvas, since the content security policy forbids `blob:` URLs. Empty if the file is not a picture. */
+/** Previews a picture file on a canvas, since the CSP forbids `blob:` URLs. It stays empty for other files. */
 function Thumbnail({ file }: { file: File }): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {

@@ -9,7 +9,7 @@ export type FieldProps = {
   hint?: ReactNode
   errors?: string[] | undefined
   optional?: boolean
-  /** Keeps ids unique if a page has two forms. Pass the same value to FormErrors. */
+  /** A prefix that keeps the fields' ids unique if a page has two forms. Pass the same value to FormErrors. */
   scope?: string | undefined
 }
 

@@ -10,7 +10,7 @@ type Props = {
   open: boolean
   onOpenChange: (open: boolean) => void
   links: readonly { label: string; href: string }[]
-  /** An action below the links. */
+  /** A last menu item, below the links, that runs a function. */
   last: { label: string; act: () => void }
   label: string
 }

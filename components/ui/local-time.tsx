@@ -18,7 +18,10 @@ export function useDeviceZone(): string | null {
 
 type Props = { start: string; end: string; zone: string; children: ReactNode }
 
-/** The device's time zone is unknown on the server and without JavaScript, so `children` are shown instead. */
+/**
+ * Shows a time in the device's time zone. The server doesn't know that zone, so `children` are shown instead until
+ * hydration, and without JavaScript.
+ */
 export function LocalTime({ start, end, zone, children }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()

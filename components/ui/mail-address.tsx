@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { mailtoLink } from './mailto.ts'
 
-/** Sent in two parts to hide it from address harvesters. Without JavaScript, it reads "name (at) host". */
+/** An email address, sent in two parts to hide it from spam bots. Without JavaScript, it reads "name (at) host". */
 export function ObfuscatedEmailAddress({ user, host }: { user: string; host: string }): ReactNode {
   const [hydrated, setHydrated] = useState(false)
   useEffect(() => setHydrated(true), [])

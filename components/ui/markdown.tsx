@@ -4,7 +4,7 @@ import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
 import { cx } from './cx.ts'
 
-/** Print styles append the link's URL, unless `data-bare` says that the text is the URL already. */
+/** A link in Markdown. When printed, its URL is appended, unless `data-bare` says that the text is the URL already. */
 export function MarkdownLink({ href = '', children, ...rest }: ComponentProps<'a'>): ReactNode {
   const outside = /^https?:/i.test(href)
   return (

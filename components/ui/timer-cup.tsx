@@ -4,12 +4,15 @@ import { type ReactNode, useState } from 'react'
 import { DotRing } from './dot-ring.tsx'
 import { maxDots } from './dots.tsx'
 
-/** In thousandths of the total time. A normal one-second tick is less, even on a one-minute timer. */
+/**
+ * The cup animates only if the time left jumps by more than this, in thousandths of the total time. A normal one-second
+ * tick is less, even on a one-minute timer.
+ */
 const animationThreshold = 50
 
 /**
- * `fraction` (0 to 1) is the time left, `label` is the time ("3:06"), and `note` is a word below it ("paused"). `text`
- * is for screen readers. `over` means that time is up. Each dot stands for a person.
+ * A timer drawn as a coffee cup, with a dot for each person. `fraction` (0 to 1) is the time left, `label` is the time
+ * ("3:06"), and `note` is a word below it ("paused"). `text` is for screen readers. `over` means that time is up.
  */
 export function TimerCup({
   fraction,

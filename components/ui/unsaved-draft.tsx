@@ -26,7 +26,7 @@ function controlsOf(form: HTMLFormElement): [string, FormControl][] {
     const control = element as FormControl
     if (baseVersionFields.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
-    // A Markdown editor takes over the id of its hidden textarea, which has its key in `data-draft` instead.
+    // A Markdown editor's hidden textarea has given its id to the editor, so its key is in `data-draft` instead.
     const key = control.dataset.draft ?? control.id
     return fixed || !key ? [] : [[key, control]]
   })
@@ -45,8 +45,8 @@ function serverRenderedValueOf(control: FormControl): string {
 }
 
 /**
- * Leaves out unchanged fields, so that restoring the draft doesn't overwrite what someone else has saved in them since.
- * Includes the base version fields. Null if nothing changed.
+ * The changed fields and the base version fields, or null if nothing changed. Unchanged fields are left out, so that
+ * restoring the draft doesn't overwrite what someone else has saved in them since.
  */
 function changedFormValuesOf(values: Values, sent: Values): Values | null {
   const changes = Object.entries(values).filter(
@@ -55,7 +55,9 @@ function changedFormValuesOf(values: Values, sent: Values): Values | null {
   return changes.every(([name]) => baseVersionFields.includes(name)) ? null : Object.fromEntries(changes)
 }
 
-/** For a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard` to the server. */
+/**
+ * Options for a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard` to the server.
+ */
 type Autosave = {
   /** An id that changes each time the server renders the page. */
   pageId: string
@@ -64,8 +66,9 @@ type Autosave = {
 }
 
 /**
- * Autosaved text is left out, so that the server has the only copy, which Save or Discard in any tab removes. It is
- * included only if `pageId` is unchanged, as when the Back button shows the page as rendered before the autosave.
+ * Reads a form's draft from this tab. Autosaved text is left out, so that the server has the only copy, which Save or
+ * Discard in any tab removes. It is included only if `pageId` is unchanged, as when the Back button shows the page as
+ * rendered before the autosave.
  */
 function readStoredChanges(key: string, pageId: string | undefined): Values {
   const { autosavedOn, autosavedField = '', ...stored } = JSON.parse(readTabDraft(key) ?? '{}') as Values
@@ -73,7 +76,10 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
   return stored
 }
 
-/** Checks the URL, as Discard may be pressed before hydration. Acts only once, since a reload has the same URL. */
+/**
+ * Deletes the draft if the URL says `?done=discarded`. It relies on the URL because Discard may be pressed before
+ * hydration. It acts only once for each discard, since a reload has the same URL.
+ */
 function deleteDraftIfDiscarded(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null

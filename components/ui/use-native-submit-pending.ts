@@ -5,7 +5,7 @@ export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, 
   const button = useRef<HTMLButtonElement>(null)
   const [leaving, setLeaving] = useState(false)
   useEffect(() => {
-    // Listen on window, so that React first prevents the default for forms with an action. Those are ignored here.
+    // Listen on window, to run after React has called `preventDefault` for forms with an action, which are skipped.
     const handleSubmit = (event: SubmitEvent): void => {
       const own = event.target === button.current?.form && (event.submitter ?? button.current) === button.current
       if (own && !event.defaultPrevented) setLeaving(true)

@@ -1,7 +1,10 @@
 import { createHmac, timingSafeEqual } from 'node:crypto'
 import { env } from '#lib/env'
 
-/** HMAC-SHA-256 with the site key. Each part is prefixed with its length, so ("ab", "c") and ("a", "bc") differ. */
+/**
+ * Signs the parts with the site's secret key (HMAC-SHA-256). Each part is prefixed with its length, so that ("ab", "c")
+ * and ("a", "bc") get different signatures.
+ */
 export function sign(purpose: string, ...parts: string[]): Buffer {
   const mac = createHmac('sha256', env().secret)
   for (const part of [purpose, ...parts]) mac.update(`${Buffer.byteLength(part)}:${part}`)

@@ -32,7 +32,7 @@ const macOf = (id: string, expiry: number, scope: TokenScope) =>
  */
 const tokenSuffix = 'A'
 
-/** Makes a token of id, expiry and HMAC. Nothing secret is stored. */
+/** Makes a token from an id, an expiry time and their HMAC signature, so that nothing secret has to be stored. */
 export function makeToken(id: string, expiresAt: Date, scope: TokenScope): string {
   const expiry = seconds(expiresAt)
   return `${id}.${expiry.toString(36)}.${macOf(id, expiry, scope).toString('base64url')}${tokenSuffix}`
@@ -44,7 +44,7 @@ export function readToken(text: string): UncheckedToken | null {
   return { id, expiresAt: new Date(parseInt(expiry, 36) * 1000), mac: Buffer.from(mac, 'base64url') }
 }
 
-/** Checks the signature for this scope, then the expiry. */
+/** Checks that a token was signed for this scope, and then that it has not expired. */
 export function checkToken(token: UncheckedToken, scope: TokenScope, now: Date): 'good' | 'expired' | 'bad' {
   if (!isEqualInConstantTime(macOf(token.id, seconds(token.expiresAt), scope), token.mac)) return 'bad'
   return now < token.expiresAt ? 'good' : 'expired'

@@ -22,7 +22,7 @@ export async function anonymizePersonOnBoard(
     const members = [...batch.board.participants.values()].filter((one) => one.personId === personId)
     if (members.length === 0 && copies.length === 0) return
     const mine = members.map(({ id }) => id)
-    // Includes the guest participants that the person used before signing in.
+    // Also anonymize the guest participants that the person used before signing in.
     const participantIds = [...mine, ...(await readMergedGuests(tx, boardId, mine))]
     await unlinkAnonymousTopics(tx, boardId, participantIds)
     const id = newId()

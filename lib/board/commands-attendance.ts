@@ -5,7 +5,7 @@ import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 
-/** Clears the attendance and ratings on a board after its event was postponed. Idempotent. */
+/** Clears the attendance and ratings on a board after its event was postponed. Calling it twice is safe. */
 export async function clearBoardAttendance(tx: Tx, boardId: Id): Promise<void> {
   if (!(await tx.board.findUnique({ where: { id: boardId }, select: { id: true } }))) return
   await lockEvent(tx, boardId)

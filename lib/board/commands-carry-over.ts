@@ -18,7 +18,10 @@ const emptyClaim: Claim = { sessionId: null, guest: null }
 
 type Author = { id: Id; name: string; nameHidden: boolean }
 
-/** The caller must lock the Person row, then the Event row (rule 1). A retry with the same `id` changes nothing. */
+/**
+ * Copies a member's own topic from an earlier board to this event's board. The caller must lock the Person row, then
+ * the Event row, to keep the lock order (rule 1). A retry with the same `id` changes nothing.
+ */
 export async function carryOverTopicForMember(
   tx: Tx,
   { eventId, person, from, going, id }: { eventId: Id; person: Author; from: TopicRef; going: boolean; id: Id },

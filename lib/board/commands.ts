@@ -32,7 +32,10 @@ async function refuseWithoutSessionOrGuest(claim: Claim, boardId: Id): Promise<R
   return status === null ? refuseNoSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
 }
 
-/** Idempotent. `browser` is the hash of the browser's cookie, which lets a guest retry if the response was lost. */
+/**
+ * Adds the sender to a board as a participant. Repeating the request is safe. `browser` is the hash of the browser's
+ * cookie, which lets a guest retry if the response was lost.
+ */
 export function joinBoard(
   claim: Claim,
   boardId: Id,
@@ -43,8 +46,9 @@ export function joinBoard(
 }
 
 /**
- * Adds the member to the board if needed. The caller must hold the locks on the Person and Event rows, taken in that
- * order (rule 1). A refusal changes nothing, and neither does a retry with the same `commandId`.
+ * Proposes a topic in a member's name, and adds them to the board if needed. The caller must hold the locks on the
+ * Person and Event rows, taken in that order (rule 1). A refusal changes nothing, and neither does a retry with the
+ * same `commandId`.
  */
 export async function proposeTopicForMember(
   tx: Tx,
@@ -53,7 +57,7 @@ export async function proposeTopicForMember(
     personId: Id
     name: string
     nameHidden: boolean
-    /** Whether they have a confirmed RSVP, which some boards require. */
+    /** Whether the member has a confirmed RSVP, which some boards require. */
     going: boolean
     title: string
     commandId: Id

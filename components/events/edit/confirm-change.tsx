@@ -95,7 +95,7 @@ export function ConfirmChange({
 
 type SendEmailCheckboxProps = { values: FormValues; scope: string; name: string; label: string; hint: string }
 
-/** A checkbox that is checked unless the organizer unchecked it before the last submit. */
+/** A checkbox for whether to send an email. It starts checked, and stays unchecked if it was submitted that way. */
 function SendEmailCheckbox({ values, ...box }: SendEmailCheckboxProps): ReactNode {
   return (
     <>

@@ -25,7 +25,7 @@ type Props = {
   /** The key of the unsaved draft: the signed-in person's id, and a name for this form. */
   draft: { who: string; name: string }
   when: ReactNode
-  /** Renders more collapsible sections. `children` renders the end of the form. Both get the current field values. */
+  /** `options` renders more collapsible sections, and `children` the form's end. Both get the current values. */
   options: (live: FormValues) => ReactNode
   children: (live: FormValues) => ReactNode
 }

@@ -36,7 +36,7 @@ function toFormFieldString(value: string | number | boolean | null | undefined):
   return String(value ?? '')
 }
 
-/** Defaults to "yes" for a non-hybrid event, in case the organizer makes it hybrid. */
+/** The value of the "separate seats" field. A non-hybrid event gets "yes", as the default if it is made hybrid. */
 const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
   separate || mode !== 'hybrid' ? 'yes' : 'no'
 
@@ -99,7 +99,7 @@ export function stateAfterEditConflict(
   words = eventFieldLabels,
 ): FormState {
   const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
-  // These fields are saved only if this editor changed them, so only then can they conflict.
+  // The fields in `extras` are saved only if this editor changed them, so only then can they conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
   const { seen: _seen, ...mine } = typed
   const { fields, values } = mergeConcurrentEdit({ ...words, ...Object.fromEntries(edited) }, mine, saved, valueLabel)

@@ -19,7 +19,10 @@ function joinSummaryParts(parts: readonly (string | false | undefined)[], none =
 
 type Props = { fields: EventFormFields; live: FormValues; photo: PictureView | null }
 
-/** The form must have the class `group/event`. `live` has its current values, for the sections' summaries. */
+/**
+ * The event form's collapsible sections, whose summaries show `live`, the form's current values. The form must have the
+ * class `group/event`.
+ */
 export function EventOptions({ fields, live, photo }: Props): ReactNode {
   const { field, typed, hasError } = fields
   const deadline = live.rsvpHours ?? 'end'

@@ -23,7 +23,7 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
   })
   const [isSuggested, setSuggested] = useState(isNew)
   const hours = { type: 'time', required: ofSeries, onInput: () => setSuggested(false) }
-  /** Clears the suggested times for a past date, so that no one publishes an invented time. */
+  /** Clears the prefilled times when a past date is picked, so that no one publishes a made-up time. */
   const changeDate = ({ target: { form, value } }: { target: HTMLInputElement }): void => {
     const isPast = value !== '' && new Date(`${value}T23:59`) < new Date()
     const times = (['startTime', 'endTime'] as const).map((name) => {

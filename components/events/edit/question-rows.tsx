@@ -4,7 +4,10 @@ import { questionSlots } from '#lib/events/rules-questions'
 import type { EventFormFields } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
-/** Starts at question number `slot`. Blank rows are nested `<details>`, so adding a question needs no JavaScript. */
+/**
+ * The fields for an event's RSVP questions, from question number `slot` on. Blank rows are nested `<details>`, so
+ * adding a question needs no JavaScript.
+ */
 export function QuestionRows({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields

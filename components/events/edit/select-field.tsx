@@ -11,7 +11,7 @@ type Props = ReturnType<EventFormFields['field']> & {
 /** A select whose options are given as [value, label] pairs. */
 export function SelectField({ options, ...field }: Props): ReactNode {
   return (
-    // React resets a select after an action. The new key makes it use the new default value.
+    // React resets a select after a form action. Changing the key remounts it with the new default value.
     <Select key={field.defaultValue} {...field}>
       {options.map(([value, label]) => (
         <option key={value} value={value}>

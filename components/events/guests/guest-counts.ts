@@ -18,7 +18,10 @@ export function countSeatedPeople(parties: readonly Party[]): number {
   return parties.filter(({ state }) => state === 'going').reduce((sum, { people }) => sum + people, 0)
 }
 
-/** Such as "12 people going and 3 on the waitlist", or null. Don't append a verb: it may be singular or plural. */
+/**
+ * Returns a phrase such as "12 people going and 3 on the waitlist", or null if no one is expected. Don't append a verb,
+ * since the phrase may be singular or plural.
+ */
 export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): string | null {
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
     ([, count]) => count > 0,

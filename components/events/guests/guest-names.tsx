@@ -9,7 +9,8 @@ const listFormat = new Intl.ListFormat('en-US')
 /** The guests who chose to show their names, and how many others are going: "Ana, Bo, and 12 others are going." */
 export function GuestNames({ names, going }: { names: readonly string[]; going: number }): ReactNode {
   const shown = names.slice(0, maxShownNames)
-  // `going` may be below the number of names if a guest canceled between the two queries. Plus-ones count as others.
+  // `going` and `names` come from separate queries, so `going` can be lower if a guest canceled in between. Plus-ones
+  // count as others.
   const others = Math.max(going, names.length) - shown.length
   const rest = others === 0 ? [] : [formatCount(others, 'other')]
   const sentence = (

@@ -26,7 +26,7 @@ type Props = {
   zone: string
 }
 
-/** Keeps its values after an error, and stores a draft in this tab until the message is saved. */
+/** The form for writing a message. It keeps its values after an error, and a draft in this tab until it is saved. */
 export function MessageForm({ who, action, values, counts, tags, isNew, hasPools, zone }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,

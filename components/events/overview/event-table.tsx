@@ -106,7 +106,10 @@ function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: Rsvp
   )
 }
 
-/** Links to the page that organizers most likely need now: Edit, Board or Notes. The title leads to the others. */
+/**
+ * Links to the page that organizers most likely need now: Edit, Board or Notes. They reach the event's other pages
+ * through its title.
+ */
 function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null

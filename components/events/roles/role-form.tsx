@@ -24,7 +24,7 @@ export function AssignRoleForm({ action, eventId }: { action: FormAction; eventI
           required
           errors={messages}
         />
-        {/* React resets a select after an action. The new key makes it use the new default value. */}
+        {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
         <Select key={typed.role} scope="role" name="role" label="Role" defaultValue={typed.role}>
           {eventRoles.map((role) => (
             <option key={role} value={role}>

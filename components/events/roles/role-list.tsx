@@ -14,7 +14,7 @@ type RoleListProps = {
   roles: readonly RoleView[]
   /** The server actions of the role buttons. Null for visitors, who have to sign in first. */
   actions: RoleActions | null
-  /** Whether the event is past or canceled, so that no role can be given back. */
+  /** Whether the event is past or canceled, so that members can no longer give up their roles. */
   over: boolean
   showsAvatars: boolean
 }

@@ -23,7 +23,10 @@ const requestDialog = {
   no: 'Keep my RSVP',
 }
 
-/** Asks for confirmation, because the seat goes to the next person at once. The guest also gives up `roles`. */
+/**
+ * The button that cancels an RSVP. It asks for confirmation, because the seat goes to the next person at once. `roles`
+ * are the event roles that the guest also gives up.
+ */
 export function CancelRsvpButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } =
     state === 'going' ? seatDialog : state === 'to-approve' ? requestDialog : waitlistDialog

@@ -51,7 +51,7 @@ function rsvpSummaryLines({
   ].filter((parts) => parts.every(Boolean))
 }
 
-/** Answers can be missing if the RSVP was imported, or if the event was edited after the RSVP was made. */
+/** Whether the RSVP answers all required questions. It may not if it was imported, or the event was edited since. */
 function hasRequiredAnswers({ event, name, mode, plusOnes, answers }: RsvpLinkView): boolean {
   const { questions } = event
   if (!name || (event.pools && !mode) || plusOnes > event.plusOnes) return false

@@ -7,7 +7,10 @@ import { formatDeadline } from '#lib/events/seats/view'
 
 type Props = { until: string; timeZone: string; readerZone: string | null }
 
-/** Adds the reader’s time if it differs from the event’s. If `readerZone` is null, the device’s zone is used. */
+/**
+ * Shows a deadline in the event’s time zone, and also in the reader’s if that differs. If `readerZone` is null, the
+ * device’s zone is used.
+ */
 export function Deadline({ until, timeZone, readerZone }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const device = useDeviceZone()

@@ -144,7 +144,8 @@ function RsvpCardBody({
         <InvitedRsvpStatus state={remembered.state} />
       </div>
     )
-  // A member's rejected input has an email address only if they made the RSVP for someone else.
+  // Show the form to visitors, and to a member whose RSVP for someone else was rejected. A member's rejected input has
+  // an email address only in that case.
   if (!member || draft?.values.email) return <RsvpForm event={event} board={board} draft={draft} />
   return (
     <div className="grid gap-4">

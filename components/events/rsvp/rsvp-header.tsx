@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 
 type Props = { kicker: string; event: EventView; children?: ReactNode }
 
-/** Compact, so that the main action fits on a phone's first screen. `children` are the event's date and place. */
+/** A compact header, so that the main button fits on a phone's first screen. `children` are the date and place. */
 export function RsvpHeader({ kicker, event, children }: Props): ReactNode {
   return (
     <header className="mb-4 grid gap-3 max-sm:-mt-8 sm:-mt-6 sm:mb-6 sm:gap-4">

@@ -193,7 +193,7 @@ function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferPr
 function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
   const { plusOnes, questions, mine } = link.event
   const currentPlusOnes = mine?.plusOnes ?? 0
-  // A guest keeps their plus-ones, even if the organizer lowers the limit.
+  // Allow the plus-ones that the guest already has, even if the organizer has lowered the limit.
   const most = Math.max(plusOnes, currentPlusOnes)
   if (most === 0 && questions.length === 0 && !link.mayActForGuest) return null
   const named = draft?.values.named

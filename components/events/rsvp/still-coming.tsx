@@ -12,7 +12,7 @@ type StillComingPromptProps = {
   othersWait: boolean
 }
 
-/** Shown the day before the event. Answering takes a button press, since email clients prefetch links. */
+/** Asks "Still coming?" the day before the event. The answer needs a button, since email clients prefetch links. */
 export function StillComingPrompt({ token, roles, othersWait }: StillComingPromptProps): ReactNode {
   return (
     <div className="grid gap-4">

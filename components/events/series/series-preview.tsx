@@ -8,7 +8,7 @@ import { joinWithAnd } from '#lib/wording'
 
 type Props = {
   plan: SeriesPlan
-  /** Whether this replaces an earlier preview that is out of date. */
+  /** Whether this preview replaces an earlier one that is out of date. */
   again: boolean
   children?: ReactNode
 }
@@ -68,7 +68,7 @@ function describeEffectsOnEvents({ changed, removed, kept, emails, confirmation 
   const sent =
     emails > 0 ? ` We’ll send ${countPhrase(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
   return [
-    // If people were invited, the number of emails depends on the form's checkboxes, so it is left out.
+    // Leave out the number of emails if people were invited, since it then depends on the form's checkboxes.
     changed > 0 && `${countPhrase(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
     removed > 0 && `${countPhrase(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
     kept > 0 &&

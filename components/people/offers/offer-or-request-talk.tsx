@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { paths } from '#lib/paths'
 
-/** The choice between offering a talk and asking for one. Plain links, since the forms differ. */
+/** The choice between offering a talk and asking for one. The options are links, since each has its own form. */
 export function OfferOrRequestTalk({ side }: { side: 'learn' | undefined }): ReactNode {
   return (
     <FilterLinks

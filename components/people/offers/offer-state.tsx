@@ -32,7 +32,7 @@ export function OfferStateButtons({ id, state, action }: OfferStateButtonsProps)
 
 const nextStates: Partial<Record<OfferState, OfferState>> = { new: 'talking', talking: 'planned', planned: 'done' }
 
-/** `shown` holds the list's filters, which the action preserves. */
+/** The button that moves an offer to its next state. `shown` holds the list's filters, which the action preserves. */
 export function NextOfferStateButton({
   offer: { id, name, state },
   shown,

@@ -51,8 +51,8 @@ export function dropOwnTopic(
 }
 
 /**
- * The sender becomes the author of the copy, which is anonymous only if they carry over their own anonymous topic. The
- * author of an anonymous original is never revealed.
+ * Copies a topic from an earlier board, with the command's sender as its author. The copy is anonymous only if they
+ * carry over their own anonymous topic. The author of an anonymous original is never revealed.
  */
 export function decideCarryOverTopic(
   board: Board,

@@ -5,8 +5,9 @@ import { topicsMergedInto } from '#lib/board/model/topic-order'
 export const deletedTopicTitle = 'Taken back by its author'
 
 /**
- * With `deleteTexts`, also deletes their lines and the texts of their topics, including the `copies` that others
- * carried over to this board. Anonymous topics keep their texts, since deleting them would reveal the author.
+ * Anonymizes participants. With `deleteTexts`, also deletes their lines (notes, links and so on) and the texts of their
+ * topics, including the `copies` that others carried over to this board. Anonymous topics keep their texts, since
+ * deleting them would reveal the author.
  */
 export function anonymizeParticipants(
   board: Board,
@@ -30,7 +31,10 @@ export function anonymizeParticipants(
   ]
 }
 
-/** Also removes its lines. Topics that were merged into it are separated again, except those in `alsoRemoved`. */
+/**
+ * Removes a topic with its lines (notes, links and so on). Topics that were merged into it are separated again, except
+ * those in `alsoRemoved`.
+ */
 export function removeTopic(
   board: Board,
   topicId: Id,
@@ -39,7 +43,7 @@ export function removeTopic(
   alsoRemoved: ReadonlySet<Id> = new Set(),
 ): BoardEvent[] {
   const staying = topicsMergedInto(board, topicId).filter((id) => !alsoRemoved.has(id))
-  // Removes the topic first, so that its votes are free for the separated topics.
+  // Remove the topic first, so that its votes are free to go back to the topics that are separated from it.
   return [
     { type: 'topic-removed', topicId, withdrawn, at },
     ...staying.map((id): BoardEvent => ({ type: 'topic-unmerged', topicId: id, whole: true, at })),
@@ -47,8 +51,9 @@ export function removeTopic(
 }
 
 /**
- * Also removes their votes and, with `deleteTexts`, their lines and topics, except topics under discussion. Anonymous
- * topics, and all texts under the Chatham House Rule, stay: removing them would reveal the author.
+ * Removes a participant and their votes. With `deleteTexts`, their lines (notes, links and so on) and topics go too,
+ * except topics under discussion. Anonymous topics, and all texts under the Chatham House Rule, stay: removing them
+ * would reveal the author.
  */
 export function removeParticipant(board: Board, participantId: Id, deleteTexts: boolean, at: Instant): BoardEvent[] {
   const removed: BoardEvent = { type: 'participant-removed', participantId, at }

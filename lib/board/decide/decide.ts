@@ -96,7 +96,10 @@ export function decide(
   return ok(removesOthers ? withLogEntry(board, command, by.id, events, at) : events)
 }
 
-/** Compares the boards before and after the change, so that an undo can't bypass the check. */
+/**
+ * Refuses changes that an acting moderator may not make, such as making the board less private. It compares the board
+ * before and after the change, so that an undo can't bypass the check.
+ */
 function checkActingModeratorLimits(
   before: Board,
   after: Board,
@@ -123,7 +126,8 @@ function checkRulesNeedingStoredData(
       return checkBecomeActingModerator(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
       return isOnlyActingModerator(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
-    // The notes editor warns if notes contain a hidden name. After a rename it could no longer find that name.
+    // A participant whose name is hidden can't change it, or the notes editor could no longer warn if the notes contain
+    // that name.
     case 'change-name':
       return id !== null && board.participants.get(id)?.hidden ? 'name-hidden' : null
     case 'carry-in':
@@ -321,7 +325,10 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
   }
 }
 
-/** Reopens in the discussion phase if a topic was discussed and the meeting has started, else in collecting. */
+/**
+ * The event that reopens a board: in the discussion phase if the meeting has started and a topic was discussed, and
+ * otherwise in the phase of collecting topics.
+ */
 function boardReopenedEventOf(board: Board, started: boolean, at: Instant): BoardEvent {
   const resumesDiscussion = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
   const phase = resumesDiscussion ? 'discussing' : 'collecting'
@@ -371,7 +378,10 @@ function withdrawOfferToIntroduce(board: Board, topicId: Id, at: Instant): Board
     .map(({ id }) => ({ type: 'intro-withdrawn', topicId: id, at }))
 }
 
-/** If the moderator ordered the queue during the discussion, the topic goes before the first with fewer votes. */
+/**
+ * Puts a topic back into the queue. If the moderator has ordered the queue by hand during the discussion, the topic
+ * goes before the first one with fewer votes.
+ */
 function requeueTopic(board: Board, event: BoardEvent & { topicId: Id }): BoardEvent[] {
   const after = evolveWithHiddenVotes(board, event)
   const { topicId, at } = event

@@ -8,7 +8,7 @@ import { ok, type Result } from '#lib/result'
 import { withUndoableEntry } from './moderator-log.ts'
 import type { SystemCommand } from './people.ts'
 
-/** Builds the events for a timebox command that has passed all checks. None if that timebox is no longer running. */
+/** The events for a timebox command that has passed all checks, or none if its timebox is no longer running. */
 export function decideTimebox(board: Board, command: TimeboxCommand, participantId: Id, at: Instant): BoardEvent[] {
   const current = runningTopicsOf(board).find(({ timebox }) => timebox.id === command.timeboxId)
   return current

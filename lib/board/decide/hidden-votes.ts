@@ -25,7 +25,9 @@ export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
   }
 }
 
-/** Whether a board that is set to hide vote counts still shows them, which it does only before the meeting. */
+/**
+ * Whether early vote counts are visible although the board is set to hide votes. That happens only before the meeting.
+ */
 export function hasPublicEarlyVotes({ stage, voting, sealed, settings }: Board): boolean {
   return settings.votesHidden && stage === 'before' && voting && !sealed
 }

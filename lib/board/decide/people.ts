@@ -14,7 +14,7 @@ import {
 import { hasRoomForGuest } from '#lib/board/rules/limits'
 import { ok, type Result } from '#lib/result'
 
-/** Commands that only the site sends. `hidden`: an organizer has hidden the person's name. */
+/** Commands that only the site sends. In them, `hidden` means that an organizer has hidden the person's name. */
 export type SystemCommand =
   | { type: 'time-up'; id: Id; timeboxId: Id; endsAt: Instant; headCount: number }
   | { type: 'round-up'; id: Id; roundId: Id; endsAt: Instant }
@@ -55,7 +55,7 @@ type JoinCommand = {
   personId: Id | null
   name: string
   hidden?: boolean
-  /** Joining does not count as having opened the board, so `Participant.listed` stays false. */
+  /** If true, this join does not count as having opened the board, so `Participant.listed` stays false. */
   unlisted?: boolean
   welcome?: AdmissionFacts
 }
@@ -89,19 +89,22 @@ export function joinParticipant(
   return ok(command.hidden ? [joined, { type: 'hidden', what: 'person', targetId: participantId, at }] : [joined])
 }
 
-/** The caller must check that the meeting is in progress. Idempotent. */
+/** Marks a participant as having attended, if not yet marked. The caller must check that the meeting is in progress. */
 export function markAttended(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   const isNew = known?.removedAt === null && !known.attended && board.stage !== 'closed'
   return isNew ? [{ type: 'attended', participantId, at }] : []
 }
 
-/** Records that a participant has opened the board. Idempotent. */
+/** Records that a participant has opened the board, unless that is already recorded. */
 export function markBoardOpened(board: Board, participantId: Id, at: Instant): BoardEvent[] {
   return board.participants.get(participantId)?.listed === false ? [{ type: 'listed', participantId, at }] : []
 }
 
-/** Moderators may always join. People who were checked in may join a closed board, for the closing round. */
+/**
+ * Returns why someone may not join the board, or null if they may. Moderators may always join. People who were checked
+ * in may join a closed board, for the closing round.
+ */
 export function checkAdmission(
   board: Pick<Board, 'stage' | 'locked'> & { settings: Pick<Settings, 'admission'> },
   guest: boolean,
@@ -156,7 +159,10 @@ export const MODERATOR_AWAY_MS = 60_000
 /** After this long without a moderator, anyone, even a guest, may become acting moderator, so no board gets stuck. */
 export const MODERATOR_LONG_AWAY_MS = 180_000
 
-/** `going`: has a confirmed RSVP. `awayMs`: the time since a moderator was connected, or null before the meeting. */
+/**
+ * The facts that decide whether someone may become acting moderator. `going` is true if they have a confirmed RSVP.
+ * `awayMs` is the time since a moderator was connected, or null before the meeting.
+ */
 export type TakeOverFacts = { going: boolean; awayMs: number | null }
 
 export function checkBecomeActingModerator(
@@ -173,7 +179,7 @@ export function checkBecomeActingModerator(
   return awayMs < MODERATOR_AWAY_MS || (deputy && at - deputy.at < MODERATOR_AWAY_MS) ? 'moderator-is-here' : null
 }
 
-/** Hides a text or a name, or shows it again. Idempotent. */
+/** Hides a text or a name, or shows it again. Returns no events if nothing would change. */
 export function setTextOrNameHidden(
   board: Board,
   what: Hideable,
@@ -187,7 +193,7 @@ export function setTextOrNameHidden(
   return [{ type: hidden ? 'hidden' : 'restored', what, targetId, at }]
 }
 
-/** Updates a person's name on the board. Idempotent. */
+/** Updates a person's name on the board. Returns no events if the name is the same. */
 export function renameParticipant(board: Board, participantId: Id, name: string, at: Instant): BoardEvent[] {
   const known = board.participants.get(participantId)
   if (!known?.personId || known.name === name) return []

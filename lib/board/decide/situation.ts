@@ -20,7 +20,7 @@ import type { Situation } from '#lib/board/rules/situation'
 export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderator: boolean }): Situation {
   const me = board.participants.get(by.id)
   const { stage, phase, proposing, voting, settings, locked, clock, closedAt } = board
-  // A closed board shows no tables.
+  // A closed board shows no tables, so treat it as having only table 1.
   const numbers = stage === 'closed' ? [1] : tableNumbers(board)
   return {
     ...{ stage, phase, proposing, voting, locked, clock, closedAt },

@@ -86,7 +86,7 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
 
 const OPEN_ROUND = { closedAt: null, outcome: null, actsAt: null } as const
 
-/** The most time after a timebox's end that still counts as discussion. Capped because a board may be left open. */
+/** The longest time after a timebox's end that counts as discussion, since a board may be left open by mistake. */
 const MAX_OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */

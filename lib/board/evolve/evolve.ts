@@ -271,8 +271,9 @@ function withItemHidden(board: Board, what: Hideable, id: Id, hidden: boolean): 
 }
 
 /**
- * Each person has one ballot, so the member gets the guest's only if they are on the board and have none. They get the
- * guest's rating only if they have none. On a closed board the result is final, so if both have a ballot, both stay.
+ * Merges a guest into the member that they signed in as. Each person has one ballot, so the member gets the guest's
+ * only if the member is on the board and has none. A member without a rating gets the guest's rating. On a closed board
+ * the result is final, so if both have a ballot, both stay.
  */
 function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null

@@ -27,8 +27,8 @@ export function mergeTopics(
 }
 
 /**
- * Moves the votes back, as far as they are still on the target topic. With `whole`, also restores the votes that the
- * merge gave back to voters who are still on the board, up to their limit.
+ * Separates a merged topic, and moves back those of its votes that are still on the target topic. With `whole`, it also
+ * restores the votes that the merge returned to voters who are still on the board, up to their vote limit.
  */
 export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   const intoId = board.topics.get(topicId)?.mergedInto ?? ''

@@ -12,7 +12,10 @@ export function setTables(board: Board, tableCount: number): Board {
   return { ...left, tableCount, topics: withFields(board.topics, board.current?.topicId ?? '', { table: 1 }) }
 }
 
-/** Changing tables drops their raised hand, speaker role and thumb in an open vote. Undo does not restore these. */
+/**
+ * Moves a participant to a table. If that is a different table, they lose their raised hand, their speaker role and
+ * their thumb in an open vote. Undo does not restore these.
+ */
 export function moveParticipantToTable(board: Board, id: Id, table: number | null): Board {
   const moves = tableNumberOf(board.participants.get(id)) !== tableNumberOf({ table })
   const left = moves

@@ -4,8 +4,8 @@ import { type Ballot, type Board, findTopic, type Id, type MergedVotes, type vot
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
 
-// How undo restores votes. Ballots that have not changed since the action get their old values. The others are adjusted
-// by the normal rules for merging and removing.
+// This file restores votes when an action is undone. Ballots that have not changed since the action get their old
+// values. The others are adjusted by the normal rules for merging and removing.
 
 /**
  * Reverses the topic merges and separations of an undone action, so that votes cast since then move with their topics.
@@ -37,7 +37,10 @@ export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData):
 const votersIn = (changes: UndoData) =>
   new Set(changes.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
 
-/** Separates topics that are merged into removed ones, and deletes the votes of participants removed again. */
+/**
+ * After an undo, separates topics that are now merged into a removed topic. If the undo removed a participant again, it
+ * also deletes their votes.
+ */
 export function cleanUpAfterUndo(board: Board, undo: UndoData): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())
