@@ -44,8 +44,8 @@ export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db
 }
 
 /**
- * Sets up a community on an empty site, or backs up the sample and replaces it, in one transaction. Returns a session
- * id if the organizer was not signed in. `logo` is the uploaded file, which may be empty.
+ * Sets up a community in one transaction, on an empty site or in place of the sample, which is backed up first. Returns
+ * a session id if the organizer is new. `logo` is the uploaded file, which may be empty.
  */
 export async function setUpCommunity(
   actor: Actor,
