@@ -47,12 +47,12 @@ function cachedDateFormatter(timeZone: string, options: Intl.DateTimeFormatOptio
 /** `h12` is "6:00 PM", `h23` is "18:00". */
 export type HourCycle = 'h12' | 'h23'
 
-/** "Thursday, December 10, 2026" in the zone. */
+/** Formats a date as "Thursday, December 10, 2026". */
 export function formatDay(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' }).format(at)
 }
 
-/** "Thursday, December 10" in the zone: upcoming events need no year. */
+/** Formats a date as "Thursday, December 10". Upcoming events need no year. */
 export function formatUpcomingDay(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric' }).format(at)
 }
@@ -68,40 +68,41 @@ export function formatDayWithYearIfFar(at: Date, timeZone: string, now: Date): s
   return (isFarAhead(at, now) ? formatDay : formatUpcomingDay)(at, timeZone)
 }
 
-/** "Dec" and "10" in the zone, for a date tile. */
+/** The month and day for a date tile, such as "Dec" and "10". */
 export function dateTileOf(at: Date, timeZone: string): { month: string; day: string } {
   const [month = '', day = ''] = cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).format(at).split(' ')
   return { month, day }
 }
 
-/** "December 10" in the zone. */
+/** Formats a date as "December 10". */
 export function formatMonthAndDay(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', day: 'numeric' }).format(at)
 }
 
-/** "April 2026" in the zone. */
+/** Formats a date as "April 2026". */
 export function formatMonth(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)
 }
 
 const timeFormatOptions = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', hourCycle }) as const
 
-// Engines use different spaces in a time, but server and browser must agree. "6:00 PM" never wraps.
+// Makes the spaces in a formatted time the same in every JavaScript engine, so that server and browser agree. The space
+// before AM or PM becomes a no-break space.
 function normalizeSpaces(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/ (?=[AP]M)/g, '\u00a0')
 }
 
-/** "6:00 PM" or "18:00" in the zone. The space is a no-break space. */
+/** Formats a time as "6:00 PM" (with a no-break space) or "18:00". */
 export function formatTime(at: Date, timeZone: string, hourCycle: HourCycle): string {
   return normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).format(at))
 }
 
-/** "18:00" in the zone, as `<input type="time">` and the API take it. */
+/** Formats a time as "18:00", as `<input type="time">` and the API take it. */
 export function formatTimeInput(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(at)
 }
 
-/** "Thu, Dec 10, 2026, 6:00 PM" in the zone, for tables. Only the date if `hourCycle` is null. */
+/** Formats an instant for tables: "Thu, Dec 10, 2026, 6:00 PM". Omits the time if `hourCycle` is null. */
 export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle | null): string {
   const day = cachedDateFormatter(timeZone, {
     weekday: 'short',
@@ -112,7 +113,7 @@ export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle
   return hourCycle ? `${day}, ${formatTime(at, timeZone, hourCycle)}` : day
 }
 
-/** "Thursday, December 10, 6:00 – 7:00 PM" in the zone; the second day only if it differs. */
+/** Formats a range as "Thursday, December 10, 6:00 – 7:00 PM". The end's date appears only if it differs. */
 export function formatDateTimeRange(
   startsAt: Date,
   endsAt: Date,
@@ -126,7 +127,7 @@ export function formatDateTimeRange(
   return `${first}, ${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
 }
 
-/** "Thursday, December 10, 6:00 – 7:00 PM PT" in the event's zone. Only the day if no hour was recorded. */
+/** Formats an event's time as "Thursday, December 10, 6:00 – 7:00 PM PT", or only its day if it has no time. */
 export function formatEventTime(
   event: { startsAt: Date; endsAt: Date; timeZone: string; hasTime: boolean },
   hourCycle: HourCycle,
@@ -143,7 +144,10 @@ export function showsSameTime(at: Date, timeZone: string, other: string): boolea
   return formatTimestamp(at, timeZone, 'h23') === formatTimestamp(at, other, 'h23')
 }
 
-/** "Your time: Friday, December 11, 3:00 – 4:00 AM (Berlin)" from ISO instants. Null if the two zones' clocks agree. */
+/**
+ * Formats an event's time for a viewer in another zone: "Your time: Friday, December 11, 3:00 – 4:00 AM (Berlin)". Null
+ * if both zones show the same time. `start` and `end` are ISO strings.
+ */
 export function formatViewerTime(
   start: string,
   end: string,
@@ -156,29 +160,29 @@ export function formatViewerTime(
   return `Your time: ${formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOfTimeZone(readerZone)})`
 }
 
-// A fixed date, since a zone's generic name depends on whether it had summer time in that year.
+// Zone names are looked up for this fixed date, since a name depends on whether the zone had summer time that year.
 const referenceDate = new Date('2026-01-01T00:00:00Z')
 
-/** "Pacific Time". Zones without a generic name, such as UTC, get their standard name. */
+/** A zone's generic name, such as "Pacific Time". Zones without one, such as UTC, get their standard name. */
 export function zoneName(timeZone: string): string {
   const generic = formatZoneName(timeZone, 'longGeneric')
   return generic.startsWith('GMT') ? formatZoneName(timeZone, 'long') : generic
 }
 
-/** "PT", to follow a time. Zones without a common abbreviation are named by their city: "(Kolkata)". */
+/** A short zone name to put after a time, such as "PT". Without a common abbreviation it is the city: "(Kolkata)". */
 export function shortZoneName(timeZone: string): string {
   const generic = formatZoneName(timeZone, 'shortGeneric')
   if (generic === 'GMT+0') return 'UTC'
   return /^[A-Z]+$/.test(generic) || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
 }
 
-/** "PDT" in summer and "PST" in winter; "GMT+2" for zones without an abbreviation. */
+/** A zone's abbreviation at an instant: "PDT" in summer, "PST" in winter, or an offset like "GMT+2" if it has none. */
 export function zoneAbbreviationAt(at: Date, timeZone: string): string {
   const parts = cachedDateFormatter(timeZone, { timeZoneName: 'short' }).formatToParts(at)
   return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }
 
-/** "Berlin" for "Europe/Berlin", "Kyiv" for "Europe/Kiev", "UTC" as it is. */
+/** The city in a zone's current name: "Berlin" for "Europe/Berlin", "Kyiv" for "Europe/Kiev". "UTC" stays "UTC". */
 export function cityOfTimeZone(timeZone: string): string {
   return currentZoneName(timeZone).split('/').at(-1)?.replaceAll('_', ' ') ?? timeZone
 }

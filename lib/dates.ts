@@ -42,7 +42,10 @@ export function localTimeToInstant(wall: WallTime): Date | 'gap' {
   return new Date(zoned.epochMilliseconds)
 }
 
-/** Names both times that could be meant if a daylight saving change skips or repeats this time. Otherwise null. */
+/**
+ * The error message for a time that a daylight saving change skips or repeats, or null for any other time. The message
+ * names both times that could be meant.
+ */
 export function clockChangeError({ date, time, timeZone }: WallTime): string | null {
   if (time === null) return null
   const local = Temporal.PlainDateTime.from(`${date}T${time}`)
@@ -59,7 +62,7 @@ export function clockChangeError({ date, time, timeZone }: WallTime): string | n
   return `Clocks skip ${asked} on ${day}. Choose ${choices}.`
 }
 
-/** The next date, both as "YYYY-MM-DD". */
+/** The day after a date. Both are "YYYY-MM-DD". */
 export function dayAfter(date: string): string {
   return Temporal.PlainDate.from(date).add({ days: 1 }).toString()
 }
@@ -129,7 +132,8 @@ export function parseTimeZoneInput(typed: string): { zone: string } | { cities: 
   const wanted = normalizeName(typed)
   if (['utc', 'etc/utc', 'uct', 'zulu', 'universal'].includes(wanted)) return { zone: 'UTC' }
   for (const [zone, places] of zonePlaces) if (places.some((place) => normalizeName(place) === wanted)) return { zone }
-  // Abbreviations come first: the zone "EST" has no daylight saving time, so in July it differs from New York.
+  // Abbreviations are tried before zone names. Someone who types "EST" means New York, but the IANA zone "EST" has no
+  // daylight saving time.
   const [meant, ...others] = findZonesByCommonName(wanted)
   if (meant) return others.length === 0 ? { zone: meant.name } : { cities: suggestTimeZoneCities([meant, ...others]) }
   const named = [...timeZonesNames, ...zoneGroupByName.keys()].find((name) => normalizeName(name) === wanted)
@@ -152,7 +156,10 @@ function canonicalZoneName(name: string): string {
   return timeZonesNames.includes(today) ? today : (zoneGroupByName.get(name)?.name ?? today)
 }
 
-/** Up to three. Zones with short aliases, such as "PST8PDT" or "Japan", come first: most people mean those. */
+/**
+ * Suggests up to three cities for these zones. Zones with short aliases, such as "PST8PDT" or "Japan", come first,
+ * since most people mean those.
+ */
 function suggestTimeZoneCities(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
     group.length + 10 * group.filter((name) => !name.includes('/')).length

@@ -19,8 +19,8 @@ export function getPrivacy(_actor: Actor, eventId: Id): Promise<Privacy> {
 }
 
 /**
- * Works on closed boards too. Returns whether anything changed. The caller checks permissions. Runs as a board command,
- * so that connected clients get the change at once.
+ * Changes an event's privacy settings, even if its board is closed, and returns whether they changed. It runs a board
+ * command, so that connected clients get the change at once. The caller checks permissions.
  */
 export async function setPrivacy(tx: Tx, eventId: Id, settings: Partial<Privacy>): Promise<boolean> {
   const before = await readPrivacy(tx, eventId)

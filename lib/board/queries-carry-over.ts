@@ -31,7 +31,10 @@ export async function getEarlierTopics(claim: Claim, boardId: string): Promise<R
   return ok(await getEarlierTopicsForLoadedBoard(claim, boardId, { ...seen, kind: apiViewKindOf(kind) }))
 }
 
-/** The result is not part of the board's stream, since its names and votes come from the earlier boards. */
+/**
+ * Like `getEarlierTopics`, for a caller that already has the board's view. The board's stream does not carry this data,
+ * since the names and votes come from earlier boards.
+ */
 export async function getEarlierTopicsForLoadedBoard(
   claim: Claim,
   boardId: string,
@@ -108,7 +111,7 @@ export async function getCarryOverTopicsForRsvp(
   }
 }
 
-/** The titles as the board shows them to everyone. The caller has checked that the actor may see the event. */
+/** The titles of the topics that can be carried over to an event. The caller checks that the actor may see it. */
 export async function getCarryOverTopicTitles(
   _actor: Actor,
   eventId: string,

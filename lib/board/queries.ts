@@ -20,7 +20,10 @@ import { serverNow, syncServerClock } from './server-time.ts'
 
 export type { BoardPage } from '#lib/board/view/schemas'
 
-/** Also creates a missing board, runs due timer commands, and merges a guest who has signed in with the member. */
+/**
+ * Returns a board as this viewer sees it. First creates the board if it is missing, runs timers that are due, and
+ * merges the viewer's guest participant into their member one if they have signed in since.
+ */
 export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardPage>> {
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
@@ -54,7 +57,9 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   })
 }
 
-/** Null if no event has this code, or if it is a draft and the actor is not an organizer. */
+/**
+ * The slug of the event with this join code. Null if there is none, or if it is a draft and the actor is no organizer.
+ */
 export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<string | null> {
   const event = await findEventByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null

@@ -56,7 +56,7 @@ async function tryOpenStream(
   const board = existing ?? (await createAndLoadBoard(room, organizer))
   if (!board) boardHub.forget(boardId)
   if (!board || !(await room.mayRead(organizer))) return refuseNoSuchBoard()
-  // An expired timebox is handled only after this client has connected, so that they count for the thumb vote's quorum.
+  // Due timers are not run here but after the client has connected, so that it counts for a thumb vote's quorum.
   if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))
   if (who && (changedPeople.has(null) || changedPeople.has(who.personId))) return null

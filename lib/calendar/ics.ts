@@ -7,7 +7,7 @@ import ical, {
 } from 'ical-generator'
 
 export type CalendarEvent = {
-  /** Must never change, or calendars show an update as a second entry. */
+  /** The event's iCalendar UID. It must never change, or calendars show an update as a second entry. */
   uid: string
   sequence: number
   title: string
@@ -80,7 +80,7 @@ export type FeedEvent = Omit<CalendarEvent, 'url'> & { url: string | null; tenta
 /** How often calendar apps should poll the feed, in seconds. Many poll less often. */
 const refreshSeconds = 3_600
 
-/** The output has no current time in it, so it changes only when an event does. Calendar apps show `name`. */
+/** Builds an iCalendar feed titled `name`. It contains no current time, so it changes only when an event does. */
 export function toCalendarFeed(name: string, events: readonly FeedEvent[], organizer: CalendarPerson | null): string {
   const calendar = ical({ prodId, name, method: ICalCalendarMethod.PUBLISH, ttl: refreshSeconds })
   for (const event of events)

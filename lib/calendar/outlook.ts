@@ -9,7 +9,7 @@ export function outlookLinks(page: string, query: Record<string, string>): Outlo
   return { outlook: `https://outlook.live.com${path}`, microsoft365: `https://outlook.office.com${path}` }
 }
 
-/** Times need their "Z": without it, Outlook reads them in the reader's zone. */
+/** Links that add an event to Outlook. Times end in "Z" (UTC), or Outlook would read them in the user's time zone. */
 export function outlookEventLinks(
   event: Pick<CalendarEvent, 'title' | 'location' | 'url' | 'startsAt' | 'endsAt'>,
 ): OutlookLinks {

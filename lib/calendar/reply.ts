@@ -20,7 +20,8 @@ const answers: Readonly<Record<string, CalendarReply['answer']>> = {
 const maxReplyLength = 65_536
 
 /**
- * Parsing a time would make ical.js evaluate the sender's time zone, whose rule may maliciously repeat every second.
+ * Reads a property as unparsed text. To parse a time, ical.js would evaluate the sender's time zone, and a malicious
+ * one can have a rule that repeats every second.
  */
 function rawValueOf(component: ICAL.Component, name: string): string {
   return String(component.getFirstProperty(name)?.toJSON()[3] ?? '').trim()

@@ -1,5 +1,5 @@
 // The `prepare` script. npm runs it when it packs this repository (also for an install by git URL), and after `npm
-// install` in a clone. Only packing needs a build, and only then npm sets `npm_package_resolved`.
+// install` in a clone. Only packing needs a build; we detect it by `npm_package_resolved`, which npm sets only then.
 import { spawnSync } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'

@@ -6,7 +6,7 @@ import { backupFolderOf } from '#lib/db/backup/service'
 /** The root folder of the repository, or of the unpacked package. */
 export const root: string = resolve(import.meta.dirname, '../..')
 
-/** The folder with `.data`: the repository, or where an installed package was started. */
+/** The folder that contains `.data`: the repository, or the folder in which an installed package was started. */
 export const home: string = process.env.QUORUM_HOME ?? root
 
 /** Whether this process runs in the container image, whose files never change. */
@@ -19,7 +19,7 @@ export function commandLine(command: string, rest = ''): string {
   return command === 'start' ? 'npm start' : `npm run ${command}${rest && ` -- ${rest}`}`
 }
 
-/** The folder for persistent data. Each mode has its own; `QUORUM_DATA` sets another. */
+/** The folder for persistent data. Local and production mode have separate ones, and `QUORUM_DATA` overrides both. */
 export function dataFolder(mode: 'local' | 'production'): string {
   return resolve(home, process.env.QUORUM_DATA || join('.data', mode))
 }

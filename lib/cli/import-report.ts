@@ -59,7 +59,7 @@ function formatPeopleReport({ found, problems, headers, columns, statusColumns, 
   ]
 }
 
-/** A dry run lists each new item; a real import lists only those with a remark (`note`). */
+/** Lists the items that have a remark (`note`). A dry run also lists every new item. */
 function formatImportedItems(
   { canReplaceLinks, items, added, problems, boards: [board] }: Report,
   { dryRun }: ImportOptions,

@@ -5,8 +5,9 @@ import { killChildProcesses } from './run.ts'
 /** Tracks the resources that a command opens, and closes them when it ends or gets a stop signal. */
 export type Lifecycle = {
   /**
-   * Never resolves after a stop was requested, so that the command does not continue; a resource that was just being
-   * opened is still closed. `withinMs` limits the wait for `close`.
+   * Opens a resource with `start`, and registers `close` for the shutdown, which waits up to `withinMs` for it. After a
+   * stop signal it never resolves, so that the command goes no further; a resource that was being opened is still
+   * closed.
    */
   open<T>(start: () => Promise<T>, close?: (opened: T) => Promise<unknown>, withinMs?: number): Promise<T>
   /** Waits for a stop signal, and makes the process exit with code 0 when it comes. Never resolves. */

@@ -13,7 +13,9 @@ import { printStep, runCommand } from './steps.ts'
 
 const outputFolder = join(root, packageFolder)
 
-/** Compilers, Next's unused image optimizer, and native binaries, which npm installs itself. */
+/**
+ * Packages left out of the archive: compilers, Next's unused image optimizer, and native binaries, which npm installs.
+ */
 const excludedPackages =
   /node_modules\/(?:@next\/(?:swc|safe-image-optimization)|@img\/sharp|caniuse-lite|prisma|typescript)\b/
 /** Files that a running site never reads. Nested packages are also skipped here, and copied separately. */

@@ -27,7 +27,7 @@ async function ensureUnpackedSite(metadata: PackageMetadata): Promise<string> {
     if (isBuilt(version, build)) return
     rmSync(version, { recursive: true, force: true })
     unpackSite(root, metadata, copy)
-    // After an upgrade, pages that are still open load this version's assets, which the server looks for in `static`.
+    // Links the assets to `static`, where the server looks when a page opened before an upgrade requests them.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
     markBuildComplete(version, build)
   })

@@ -32,7 +32,10 @@ export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>):
   }
 }
 
-/** A full disk needs a hint: failed writes rarely name their file, and PostgreSQL cannot write its log then. */
+/**
+ * An error's message, with a hint if a disk is full. The hint is needed because failed writes rarely name their file,
+ * and PostgreSQL cannot write its log then.
+ */
 async function errorMessageWithDiskHint(error: unknown): Promise<string> {
   const disks = await Promise.all([dataFolder(modeOf(process.env)), home].map(measureDisk))
   const full = disks.find((disk) => disk && disk.free < FULL_BYTES)

@@ -68,8 +68,9 @@ function recordRowChanges(
 }
 
 /**
- * Requires that the values the action changed are still the same, and that the votes fit the limits and voting rules.
- * Votes changed since do not prevent an undo, as a refusal would reveal them, except when undoing a reset of the votes.
+ * Whether a moderator's action can be undone: the values that it changed must still be the same, and the votes must fit
+ * the limits and voting rules afterwards. Votes that have changed since don't prevent an undo, because the refusal
+ * would reveal them. The exception is the undo of a vote reset.
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
@@ -89,7 +90,10 @@ const isVoteChange = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY a
 const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
   canonicalJson(boardValueAtPath(board, path)) === canonicalJson(to)
 
-/** Sorts fields and entries, because votes are read from the database in any order, and jsonb reorders fields. */
+/**
+ * Returns JSON with sorted keys and entries, so that equal values compare equal. The database returns votes in any
+ * order, and jsonb reorders keys.
+ */
 function canonicalJson(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   // Lists of pairs come from maps (see `toJsonValue`), so their order does not matter.
@@ -156,7 +160,8 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
 /**
  * The board as if a moderator's action had not happened, with its log entry marked as undone. Participants who have
  * voted since keep their votes.
- * @param whole - also moves those votes with merged or separated topics, and deletes those of removed participants
+ * @param whole - if true, those later votes follow topics that the undo merges or separates, and participants whom the
+ * undo removes lose theirs
  */
 export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)
@@ -180,8 +185,8 @@ export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board 
 const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
 
 /**
- * Entries are undone in reverse order, separately for each table. With `table`, returns that table's own last entry.
- * Becoming acting moderator (`take-over`) cannot be undone once that role has ended.
+ * The latest entry of the moderator log, if it can be undone. With `table`, the latest one of that table, since each
+ * table undoes its own actions. Becoming acting moderator (`take-over`) is skipped once that role has ended.
  */
 export function lastUndoableAction({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
   const isSkipped = ({ kind, at: since, undo, undone: isUndone }: Act) =>

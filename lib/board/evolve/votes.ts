@@ -31,8 +31,9 @@ export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestI
 }
 
 /**
- * Self-votes arise when a guest is merged with a member, and are removed if the board forbids them. Votes for anonymous
- * topics, and all under the Chatham House Rule, stay: a drop in the count would reveal the author.
+ * Removes a participant's votes for their own topics if the board forbids them. Such votes arise when a guest is merged
+ * with a member. They stay on anonymous topics and under the Chatham House Rule, where a drop in the count would reveal
+ * the author.
  */
 export function withoutSelfVotes(board: Board, participantId: Id): Board['ballots'] {
   const ballot = board.ballots.get(participantId)
@@ -55,7 +56,9 @@ export function withVotesAdded(board: Board, participantId: Id, topicId: Id, by:
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
 
-/** Each topic's count is added to `interest`, its total of earlier votes. Hidden counts stay hidden. */
+/**
+ * Clears all votes, and adds each topic's count to its total of earlier votes (`interest`). Hidden counts stay hidden.
+ */
 export function resetVotes(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()

@@ -17,7 +17,7 @@ const maxBufferedPatches = 256
  */
 export class Channel {
   readonly kind: ViewKind
-  /** Whether the event is canceled. When that changes, the channel is replaced. */
+  /** Whether the event is canceled. If the event is canceled or restored later, a new channel replaces this one. */
   readonly #cancelled: boolean
   #view: BoardView
   #patches: Patch[] = []
@@ -79,7 +79,7 @@ function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
 }
 
 const textFields = ['title', 'details', 'text', 'name']
-/** Fields that are not confidential, so buffered patches may still contain them after the view has dropped them. */
+/** Patches stay buffered when the view drops one of these fields, because the fields are not confidential. */
 const harmlessFields = ['hand', 'moderates', 'placed']
 
 /** The ids of items that the later view hides or shows with less detail, for example without votes. */

@@ -4,7 +4,10 @@ import type { ViewPatch } from '#lib/board/view/patch'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import type { BoardView, Me } from '#lib/board/view/view'
 
-/** Clients reconnect after a random delay, except after `gone`: the board no longer exists or is now a draft. */
+/**
+ * Why the server ends a stream. Clients reconnect after a random delay, except after `gone`, which means that the board
+ * no longer exists or is now a draft.
+ */
 export type StreamEndReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
 /**
@@ -31,8 +34,9 @@ export const heartbeatMs = 15_000
 export const meetingHeartbeatMs = 2_000
 
 /**
- * The delay grows with the number of clients, since sending each vote to every voter would take n² messages. With few
- * clients, it grows with the number of `changes` in the last patch, up to 50 ms.
+ * How long to collect changes before sending the next patch, in ms. More clients mean a longer delay, since sending
+ * each vote to every voter would take n² messages. With few clients, the delay grows with the number of `changes` in
+ * the last patch, up to 50 ms.
  */
 export function patchDelayMs(readers: number, changes: number): number {
   const least = Math.min(200, Math.max(10, readers / 10))

@@ -62,8 +62,8 @@ export class Hub {
   }
 
   /**
-   * While `work` opens a stream, collects the ids of people whose session or role changes, which the stream would miss
-   * since it is not registered yet. A null in the set means that anyone may be affected.
+   * Runs `work`, which opens a stream, and meanwhile collects the ids of people whose session or role changes. The new
+   * stream is not registered yet, so it would miss those changes. A null in the set stands for everyone.
    */
   async trackChangesDuring<T>(work: (changedPeople: ReadonlySet<Id | null>) => Promise<T>): Promise<T> {
     const changedPeople = new Set<Id | null>()

@@ -10,7 +10,10 @@ type PendingLookups = Map<Id, PromiseWithResolvers<Identity | null>>
 const batchDelayMs = { least: 3, each: 8, most: 500 }
 const secondMs = 1_000
 
-/** Makes one query per board. Waits longer under load: after a restart, 1,000 clients reconnect in milliseconds. */
+/**
+ * Returns a function that collects session look-ups and answers them with one query per board. It collects for longer
+ * under load, since 1,000 clients may reconnect within milliseconds after a restart.
+ */
 export function batchIdentityLookups(read: Read): Identify {
   const pendingByBoard = new Map<Id, PendingLookups>()
   /** The time of each session's last look-up, oldest first. */

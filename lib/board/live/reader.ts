@@ -21,7 +21,10 @@ export type ViewerAccess = { kind: ViewKind; moderator: boolean; participant: Pa
 /** How many bytes a reader may fall behind before it is disconnected. The client reconnects and resumes. */
 const maxBacklogBytes = 64 * 1024
 
-/** A guest is identified by cookie until they sign in. `over`: the meeting has ended, even if its board is open. */
+/**
+ * What a viewer may see and do. The guest cookie counts only until the guest signs in.
+ * @param over - whether the meeting has ended, even if its board is still open
+ */
 export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer
   const id = who ? memberIdsOf(board).get(who.personId) : guest
@@ -93,7 +96,10 @@ export class Reader {
     this.#sink.end()
   }
 
-  /** A `me` frame, or null if it has not changed. Compares the view's inputs first, to avoid computing it. */
+  /**
+   * Encodes the participant's private view as a `me` frame. Returns null if that view has not changed. The view's
+   * inputs are compared first, so that an unchanged view is usually not computed.
+   */
   privateViewFrame(boardId: Id, board: Board): Uint8Array | null {
     const id = this.access.participant?.id
     const { moderator } = this.access
@@ -109,8 +115,8 @@ export class Reader {
           findClosingTakeaway(board, id),
         ]
       : []
-    // Depends only on the client's own topics and the number of removed topics, so that a new topic does not recompute
-    // the private view of every client.
+    // The inputs include the number of removed topics instead of all topics, so that a new topic does not recompute the
+    // private view of every client.
     const removed = countRemovedTopics(board.topics)
     const sources = [
       this.access.participant,

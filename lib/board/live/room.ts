@@ -13,11 +13,14 @@ import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type Stream
 import { LiveBoard } from './live-board.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
 
-/** The wait between a Postgres NOTIFY and a reload. This process's own commits arrive by then, and need no reload. */
+/**
+ * How long to wait after a Postgres NOTIFY before reloading the board, in ms. If this process made the change, the new
+ * state arrives directly within that time, and the reload is skipped.
+ */
 const readDelayMs = 5
 const retryMs = 1_000
 const presenceDelayMs = 1_000
-/** If this process stalls, all its clients miss the heartbeat. Their reconnects are spread to this many per second. */
+/** The rate at which clients reconnect after a stall of this process has made them all miss the heartbeat. */
 const reconnectsPerSecond = 200
 
 type Timer = 'flush' | 'read' | 'count'
@@ -50,13 +53,13 @@ export class Room {
     this.#presence = presence
   }
 
-  /** Sends the changes since `position`, or the whole view. The caller must first load the board (`live.ready()`). */
+  /** Adds a client, and sends it the changes since `position` or the whole view. Await `live.ready()` first. */
   enter(viewer: Viewer, sink: Sink, position: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
     const reader = new Reader(viewer, viewerAccessOf(board, viewer, this.#hasEnded()), sink)
     const sentVersion = this.#channels.get(reader.access.kind)?.version ?? board.version
-    // A client must not get an older state than another process has sent it, so pending changes are sent now.
+    // The client has already seen a newer version on another server. Send pending changes now, so it doesn't go back.
     if (position && position.version > sentVersion && this.#timers.has('flush')) this.#flush()
     const channel = this.#channel(reader.access.kind, board)
     reader.begin(encodeFrame('beat', { now: serverNow() }))
@@ -211,8 +214,8 @@ export class Room {
   }
 
   /**
-   * A canceled event's board looks different at the same version, so all readers get a new snapshot. Only organizers
-   * may read drafts.
+   * Sends all readers a new snapshot when the event's status changes, since canceling changes the view but not its
+   * version. If the event is now a draft, everyone but organizers is disconnected.
    */
   #onStatus(status: EventStatus): void {
     this.#channels.clear()
@@ -254,7 +257,7 @@ export class Room {
     )
   }
 
-  /** The first change goes out right after the response to its sender; later ones are batched (`patchDelayMs`). */
+  /** Schedules sending the changes. The first change is sent at once; later ones are batched (`patchDelayMs`). */
   #flushSoon(): void {
     this.#scheduleOnce('flush', Math.max(0, this.#nextFlushAt - performance.now()), () => this.#flush())
   }
@@ -281,7 +284,7 @@ export class Room {
     if (!voters) this.recount()
     const delayMs = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
     this.#flushedVersion = board.version
-    // Waits at least as long as this flush took, so that sending uses at most half of the process's time.
+    // The pause before the next flush is at least as long as this one took, so sending uses at most half the time.
     this.#nextFlushAt = began + Math.max(delayMs, 2 * (performance.now() - began))
   }
 
@@ -302,7 +305,7 @@ export class Room {
     else this.#handleModeratorReturn(reader, board)
   }
 
-  /** Updates the channel to `board`, unless it has clients and a scheduled flush will do that. */
+  /** The channel for this kind of view, updated to `board`. If it has clients, a scheduled flush updates it instead. */
   #channel(kind: ViewKind, board: Board): Channel {
     const channel = this.#channels.get(kind) ?? new Channel(kind, board, this.live.status === 'cancelled')
     this.#channels.set(kind, channel)
@@ -342,7 +345,10 @@ export class Room {
   }
 }
 
-/** Null if anything besides votes differs. A vote changes no one's access, and only the voter's private view. */
+/**
+ * The participants whose votes differ between two boards, or null if anything besides votes differs. After a vote, only
+ * the voter's private view needs recomputing, and no one's access changes.
+ */
 function changedVotersOf(before: Board, after: Board): ReadonlySet<Id> | null {
   const voted: Board = { ...before, version: after.version, lastAt: after.lastAt, ballots: after.ballots }
   if ((Object.keys(after) as (keyof Board)[]).some((key) => voted[key] !== after[key])) return null

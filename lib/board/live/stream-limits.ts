@@ -3,8 +3,9 @@ import { fail, ok, type Result } from '#lib/result'
 import type { Viewer } from './reader.ts'
 
 /**
- * The most open streams per person, per IP address for unidentified viewers, and per IP address for all its guests.
- * Address limits are high, since a whole café may share one. Guests need one, since a person can join under many names.
+ * The limits on open streams: per person, per IP address for unknown viewers, and per IP address for guests. The limits
+ * per address are high, since a whole café may share one. Guests are also limited per address, since one person can
+ * join under many names.
  */
 const maxStreams = { person: 20, address: 1_500, guests: 3_000 }
 

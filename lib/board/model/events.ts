@@ -36,9 +36,9 @@ type PlainEvent =
   | { type: 'topic-dropped' | 'topic-carried'; topicId: Id }
   | { type: 'rated'; participantId: Id; value: number }
   | { type: 'topic-moved'; topicId: Id; beforeId: Id | null }
-  /** `paperReleased`: the paper votes that exceed the limit of the target topic. */
+  /** `paperReleased` counts the paper votes that were not moved, because the target topic would exceed its limit. */
   | { type: 'topics-merged'; topicId: Id; intoId: Id; paperReleased?: number }
-  /** `whole`: also restores the votes that the merge gave back to the voters. Missing in older logs. */
+  /** If `whole` is set, unmerging also restores the votes that the merge refunded. Older logs lack this field. */
   | { type: 'topic-unmerged'; topicId: Id; whole?: true }
   | { type: 'voted'; topicId: Id; participantId: Id }
   | { type: 'unvoted'; topicId: Id; participantId: Id }
@@ -48,7 +48,7 @@ type PlainEvent =
   | { type: 'paper-votes-set'; topicId: Id; votes: number }
   | { type: 'clock-started'; clock: PhaseClock }
   | { type: 'clock-stopped' }
-  /** `lot` is the new tie-break seed. `byVotes` discards the moderator's order. Both are missing in older logs. */
+  /** `lot` is the new seed for breaking ties, and `byVotes` discards the manual order. Older logs lack both fields. */
   | { type: 'phase-set'; phase: Phase; stage: Stage; proposing: boolean; voting: boolean; lot?: number; byVotes?: true }
   | { type: 'tables-set'; count: number }
   | { type: 'sat'; participantId: Id; table: number }
@@ -91,10 +91,10 @@ type TopicProposed = {
 type LineContent = { kind: LineKind; text: string; ownerId?: Id | null; due?: string | null }
 
 /**
- * `acted` precedes the events of a moderator's action and logs it. `undone` reverts an action; for a pause, `endsAt` is
- * the new end of the timebox.
- * With `whole`, votes cast since the action are adjusted too: they move with topics that are separated again, and
- * participants who are removed again lose theirs. `whole` and `by` are missing in older logs.
+ * The events of the moderator log. `acted` logs a moderator's action, and precedes that action's own events.
+ * `undone` reverts an action. If the action was a pause, `endsAt` is the new end of the timebox. If `whole` is set,
+ * later votes follow topics that the undo separates, and participants whom the undo removes lose their votes. Older
+ * logs lack `whole` and `by`.
  */
 type ModeratorLogEvent =
   | { type: 'acted'; actId: Id; kind: string; by: Id | null; target: Id | null; table?: number; undo: UndoData | null }

@@ -84,7 +84,10 @@ const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MAX_TABLES
 const table = oneToTwelve(`Choose a table from 1 to ${MAX_TABLES}.`)
 const hideable = { id, targetId: id, what: z.enum(['topic', 'line', 'person'], 'Choose what to hide.') }
 
-/** Unknown keys are refused. The client generates `id`, so that the server can recognize a retry (rule 2). */
+/**
+ * The schema of all board commands; unknown keys are refused. The client makes `id`, so that the server can recognize a
+ * retry (rule 2 in docs/architecture.md).
+ */
 export const boardCommand = z.discriminatedUnion(
   'type',
   [

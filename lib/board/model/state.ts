@@ -26,7 +26,7 @@ export type TableState = { current: Current | null; speakerId: Id | null }
 
 export const MAX_TABLES = 12
 
-/** The initial state of tables 2 to 12. They always exist, because undo can't handle a row that an action created. */
+/** The initial state of tables 2 to 12. Every board has them from the start, because undo can't remove new rows. */
 export const IDLE_TABLES: ReadonlyMap<Id, TableState> = new Map(
   Array.from({ length: MAX_TABLES - 1 }, (_, at) => [String(at + 2), { current: null, speakerId: null }]),
 )
@@ -65,11 +65,14 @@ export type Topic = {
   rank: number | null
   /** The votes that the topic had before the votes were reset. */
   interest: number
-  /** The part of `interest` that comes from hidden votes; secret until voting has ended. */
+  /** How many of the votes in `interest` were cast in hidden voting. They stay secret until voting has ended. */
   sealedInterest?: number
-  /** Votes that a moderator entered for people without a device. On a merged topic: those moved to the target topic. */
+  /**
+   * Votes that a moderator entered for people without a device. If this topic was merged into another, the number of
+   * these votes that moved there.
+   */
   paperVotes: number
-  /** On a merged topic: the paper votes that exceeded the limit of the target topic. */
+  /** If this topic was merged into another: the paper votes that did not move, since they exceeded the limit there. */
   paperReleased: number
   /** The topic is not carried over to the next meeting. */
   dropped: boolean
@@ -91,7 +94,7 @@ export type Round = {
   headCount: number
   closedAt: Instant | null
   outcome: Outcome | null
-  /** When the outcome takes effect. Null once it has, or if a moderator has stopped the countdown. */
+  /** When the vote's outcome takes effect. Null afterwards, or if a moderator has stopped the countdown. */
   actsAt: Instant | null
   thumbs: ReadonlyMap<Id, ThumbValue>
 }
@@ -117,7 +120,7 @@ export const closingRoundTitle = 'Closing round'
 
 export type Participant = {
   id: Id
-  /** Null for guests. */
+  /** The member's id, or null if the participant is a guest. */
   personId: Id | null
   name: string
   joinedAt: Instant
@@ -129,16 +132,16 @@ export type Participant = {
   /** The participant joined or used the board during the meeting. See `tookPart`. */
   attended: boolean
   /**
-   * The participant has opened the board. Under the Chatham House Rule the list of people omits those who have not,
-   * since they can only have joined by proposing a topic, and listing them would reveal that.
+   * Whether the participant has opened the board. Under the Chatham House Rule, only those who have are listed. The
+   * others can only have joined by proposing a topic, so listing them would reveal them as authors.
    */
   listed: boolean
   done: boolean
-  /** When they raised their hand; null if it is down. */
+  /** When the participant raised their hand; null if it is down. */
   handAt: Instant | null
-  /** How often they were the speaker. */
+  /** How often the participant was the speaker. */
   spoke: number
-  /** Their rating of the meeting, from 1 to 5. */
+  /** The participant's rating of the meeting, from 1 to 5. */
   rating: number | null
   /** The table that the participant chose. Null counts as table 1. */
   table: number | null
@@ -206,7 +209,10 @@ export type Board = {
   phase: Phase
   proposing: boolean
   voting: boolean
-  /** Vote counts stay hidden until voting ends. Set by a hidden vote, or by the meeting's start during early voting. */
+  /**
+   * Whether vote counts stay hidden until voting ends. Becomes true once there are hidden votes, or when the meeting
+   * starts during early voting.
+   */
   sealed: boolean
   settings: Settings
   /** The board is closed to new participants. */
@@ -216,7 +222,7 @@ export type Board = {
   clock: PhaseClock | null
   /** The random seed that breaks ties between topics. */
   lot: number
-  /** The secret code for joining is derived from this number, so raising it gives a new code. */
+  /** The board's secret join code is derived from this number. Incrementing the number changes the code. */
   codeNumber: number
   /** How many people without a device the moderator enters votes for. */
   paperVoters: number
@@ -268,7 +274,10 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
   }
 }
 
-/** The collecting phase keeps the current stage, and allows voting only before the meeting. */
+/**
+ * The board's stage in a phase, and whether people can propose and vote. The collecting phase keeps the current stage,
+ * and allows voting only before the meeting.
+ */
 export function flagsOfPhase(
   phase: Phase,
   stage: Stage,
@@ -301,8 +310,8 @@ export function votesAreHidden(board: Pick<Board, 'stage' | 'phase' | 'voting' |
 }
 
 /**
- * Whether only its author and moderators may read this topic now: before the meeting's first vote, if the board hides
- * topics until then. Carried-over topics are never secret, since they are already known.
+ * Whether only the author and moderators may read this topic now. That is so before the meeting's first vote, if the
+ * board hides topics until then. Carried-over topics are never secret, since they are already known.
  */
 export function isHiddenUntilVoting(
   { stage, settings }: { stage: Stage; settings: Pick<Settings, 'topicsHidden'> },
@@ -316,7 +325,7 @@ export function authorsAreHidden({ phase, settings }: Pick<Board, 'phase' | 'set
   return settings.authorsHidden && !votingHasEnded(phase)
 }
 
-/** Votes on a discussed topic stay in its count, but no longer count against the participant's limit. */
+/** How many of their votes a participant has used. Votes on discussed or removed topics don't count as used. */
 export function votesSpent(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let spent = 0
   for (const [topicId, votes] of board.ballots.get(participantId) ?? []) {
@@ -357,12 +366,15 @@ export function findClosingTakeaway({ lines }: Pick<Board, 'lines'>, participant
   return byAuthor.get(participantId)
 }
 
-/** Such a participant can be readmitted. False for guests who became members, and people who left the community. */
+/**
+ * Whether a moderator removed this participant, who can then be readmitted. False for the other removed participants:
+ * guests who became members, and people who left the community.
+ */
 export function isRemovedByModerator({ removedAt, personId, name }: Participant): boolean {
   return removedAt !== null && (personId !== null || name !== '')
 }
 
-/** A person's participant on this board, even if removed. */
+/** Finds a member's participant record on this board, even if they were removed from the board. */
 export function participantOf(board: Pick<Board, 'participants'>, personId: Id): Participant | undefined {
   for (const participant of board.participants.values()) if (participant.personId === personId) return participant
   return undefined

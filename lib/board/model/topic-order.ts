@@ -1,7 +1,7 @@
 import type { Board, Id, Topic } from './state.ts'
 import { findTopic } from './state.ts'
 
-/** `all` includes paper votes. `voters` are in the order in which they joined, since ballots have no order. */
+/** A topic's votes. `all` includes paper votes. `voters` are sorted by when they joined the board. */
 export type Votes = { all: number; guests: number; voters: Id[] }
 
 /** Counts the votes on each topic, even if they are hidden. The caller must check that the viewer may see them. */
@@ -10,8 +10,8 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
   for (const { id, paperVotes } of board.topics.values())
     if (paperVotes > 0) counts.set(id, { all: paperVotes, guests: 0, voters: [] })
   for (const { id: voter, personId, removedAt } of board.participants.values()) {
-    // Deleted members have no `personId` either, so `removedAt` tells them from guests. It also excludes guests who
-    // signed in after the board closed.
+    // A guest has no `personId`, but neither has a deleted member. Checking `removedAt` excludes deleted members, and
+    // also guests who signed in after the board closed.
     const isGuest = personId === null && removedAt === null
     for (const [topicId, votes] of board.ballots.get(voter) ?? []) {
       const count = counts.get(topicId) ?? { all: 0, guests: 0, voters: [] }
@@ -69,7 +69,10 @@ function authorsOfDiscussedTopics({ topics }: Pick<Board, 'topics'>): ReadonlySe
   return authors
 }
 
-/** FNV-1a, 32 bits. No one can choose `lot` (from the discussion's start time), so crafted ids give no advantage. */
+/**
+ * A pseudo-random number that orders tied topics: the 32-bit FNV-1a hash of the seed `lot` and the topic's id. The seed
+ * comes from the discussion's start time, which no one can choose, so crafted ids give no advantage.
+ */
 function tieBreakerOf(lot: number, topicId: Id): number {
   let hash = 0x811c9dc5
   for (const character of `${lot} ${topicId}`) hash = Math.imul(hash ^ (character.codePointAt(0) ?? 0), 0x01000193)

@@ -52,7 +52,7 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
-/** A hidden takeaway can't be changed or removed, since its author could then add it again. */
+/** Refuses to change or remove a takeaway that a moderator has hidden, since its author could then post it again. */
 export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
   if (!me?.takeaway) return 'no-such-line'
   return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null

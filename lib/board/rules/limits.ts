@@ -93,7 +93,7 @@ export function countRemovedTopics(topics: Board['topics']): number {
 
 type Rows = ReadonlyMap<Id, { authorId: Id }>
 
-// The number of rows per author, cached per board state, since it is looked up for every connected client.
+// Caches the number of topics or lines per author for each board state. Every connected client needs it.
 const counted = new WeakMap<Rows, ReadonlyMap<Id, number>>()
 
 function countByAuthor(rows: Rows, authorId: Id): number {

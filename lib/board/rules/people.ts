@@ -42,7 +42,10 @@ export function checkEndModerator(situation: Situation, id: Id): RefusalCode | n
   return person.moderates ? null : 'does-not-moderate'
 }
 
-/** Moderators, and in a split room the people at the table, may also do this for others, who may have no device. */
+/**
+ * Participants raise and lower their own hand. Moderators, and in a split room the people at the table, may also do it
+ * for others, who may have no device.
+ */
 export function checkRaiseOrLowerHand(
   situation: Situation,
   { type, topicId, participantId }: CommandOf<'raise-hand' | 'lower-hand'>,

@@ -18,13 +18,17 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
 /** Whether new settings let more people read a private meeting's notes or names. */
 export function isLessPrivate(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
-  // True if `admission` is unchanged, was the most open setting (`guests`), or becomes the strictest (`rsvps`).
+  // The new admission setting lets no more people in if it is unchanged, if the old one was the most open (`guests`),
+  // or if the new one is the strictest (`rsvps`).
   const admitsNoMore =
     before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
   return isPrivate(before) && !admitsNoMore
 }
 
-/** Removed participants get the public view; moderators need not join. `over` may be true for an unclosed board. */
+/**
+ * Decides which kind of view a viewer gets. Removed participants get the public one; moderators need not join.
+ * @param over - whether the meeting has ended, even if its board is still open
+ */
 export function viewKind(
   { stage, settings }: { stage: Stage; settings: Privacy },
   viewer: Attendee & { moderator: boolean },
@@ -41,7 +45,7 @@ export function viewKind(
 /** The kinds of view in API responses, which report an onlooker as a participant. */
 export type ApiViewKind = Exclude<ViewKind, 'onlooker'>
 
-/** An onlooker appears as a participant whose view has `notesWithheld`. */
+/** The kind of view that the API reports. An onlooker is reported as a participant whose view has `notesWithheld`. */
 export function apiViewKindOf(kind: ViewKind): ApiViewKind {
   return kind === 'onlooker' ? 'participant' : kind
 }

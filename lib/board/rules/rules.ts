@@ -45,8 +45,8 @@ type Access = {
 }
 
 /**
- * The access rule of each command. `call-on` is not logged: it is so frequent that undo would always revert it first.
- * `undo` works on a closed board, since closing can be undone.
+ * The access rule of each command. Calling on a speaker (`call-on`) is not logged: it is so frequent that it would
+ * always be the action that Undo reverts. `undo` works on a closed board, since closing can be undone.
  */
 const ACCESS = {
   propose: { by: 'participants' },
@@ -308,7 +308,7 @@ function checkSetPhase(
   situation: Situation,
   { phase, from }: Extract<BoardCommand, { type: 'set-phase' }>,
 ): RefusalCode | null {
-  // If two people set the same phase, the second one is not refused.
+  // Refuses if the phase has changed since the sender saw it (`from`), unless it is already the requested one.
   if (phase !== situation.phase && from !== undefined && from !== situation.phase) return 'moved-on'
   const goesBack = phase === 'collecting' || phase === 'voting'
   return goesBack && situation.tables.some(({ current }) => current) ? 'topic-in-progress' : null

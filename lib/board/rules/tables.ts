@@ -7,7 +7,7 @@ export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): nu
   return tables.findIndex(({ current }) => current?.topicId === topicId) + 1
 }
 
-/** Moderators control every table. In a split room, others control the one that they chose. */
+/** Moderators may control every table. In a split room, other participants may control only their own table. */
 export function checkControlsTable({ me, tables }: Situation, table: number): RefusalCode | null {
   if (me?.moderator) return null
   if (tables.length === 1) return 'not-moderator'

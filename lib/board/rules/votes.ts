@@ -4,7 +4,10 @@ import { type Board, findTopic, type Id, type Settings, votesSpent } from '#lib/
 import type { Situation } from './situation.ts'
 import { checkNotHidden } from './timebox.ts'
 
-/** Server only, since the votes may be hidden. The refusal reveals that there are votes, but not whose. */
+/**
+ * Refuses new settings or paper votes that conflict with the votes already cast. Only the server can check this, since
+ * votes may be hidden from browsers. The refusal reveals that there are votes, but not whose.
+ */
 export function checkConflictWithVotes(board: Board, command: BoardCommand): RefusalCode | null {
   switch (command.type) {
     case 'change-settings':
@@ -113,7 +116,10 @@ export function checkUnparkTopic({ topic }: Situation, topicId: Id): RefusalCode
   return found.status === 'parked' ? null : 'not-parked'
 }
 
-/** `stacking`, `selfVotes` and `votesNamed` can't change while a topic has votes, or unmerging would restore some. */
+/**
+ * Whether existing votes forbid the new settings. `stacking`, `selfVotes` and `votesNamed` can't change while any topic
+ * has votes, or while unmerging a topic would bring votes back.
+ */
 export function votesConflictWithSettings(
   board: Pick<Board, 'ballots' | 'merged' | 'topics' | 'settings' | 'paperVoters'>,
   next: Settings,

@@ -1,7 +1,10 @@
 import type { Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 
-/** The ids of the boards that this person has joined, sorted so that locking them in order can't deadlock (rule 1). */
+/**
+ * The ids of the boards that this person has joined, sorted so that locking them in order can't deadlock (rule 1 in
+ * docs/architecture.md).
+ */
 export async function readBoardIdsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
   const where = { personId }
   const rows = await tx.participant.findMany({ where, select: { boardId: true }, orderBy: { boardId: 'asc' } })
@@ -18,8 +21,8 @@ export async function readMergedGuests(tx: Tx, boardId: Id, participantIds: read
 }
 
 /**
- * In the logged commands about these participants' anonymous topics, replaces the sender's id with the topic's id, as
- * evolve.ts does for the author. Otherwise that id would link the topic to their other commands and reveal the author.
+ * Unlinks these participants from their anonymous topics in the command log: the sender's id becomes the topic's id, as
+ * the author's id does in evolve.ts. Otherwise the sender's other commands would reveal who wrote the topic.
  */
 export async function unlinkAnonymousTopics(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<void> {
   const ids = [...participantIds]

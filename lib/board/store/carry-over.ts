@@ -41,13 +41,16 @@ type SourceRow = TopicRef & {
   taken: boolean
 }
 
-/** A concurrent request to carry one of them to another board waits for the commit, then finds it already taken. */
+/**
+ * Locks and reads the topics of earlier boards that may be carried over to this one. A concurrent request to carry one
+ * of them to another board waits for the commit, then finds it already taken.
+ */
 export async function lockEarlierTopics(tx: Tx, boardId: Id, refs: readonly TopicRef[]): Promise<Sources> {
   if (refs.length === 0) return new Map()
   await tx.$queryRaw`
     SELECT 1 FROM "Topic" t JOIN ${unnestRefs(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
     ORDER BY t."boardId", t."id" FOR NO KEY UPDATE OF t`
-  // Reads in a second statement: only one that starts after the lock is acquired sees the previous holder's commit.
+  // The read is a separate statement, because the locking one can't see what the lock's previous holder committed.
   const rows = await tx.$queryRaw<SourceRow[]>`
     SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId",
       ${canCarryOver} AS "stays", EXISTS (SELECT 1 ${copies} AND c."boardId" <> ${boardId}::uuid) AS "taken"
@@ -64,7 +67,10 @@ export async function lockEarlierTopics(tx: Tx, boardId: Id, refs: readonly Topi
 /** A topic that can be carried over. `personId` is its author. */
 export type WaitingRow = TopicRef & { title: string; details: string; personId: Id | null; anonymous: boolean }
 
-/** Most votes first. If there are too many, the latest meetings win. `authorId` limits them to one person's topics. */
+/**
+ * The topics that can be carried over to this board, most votes first. If there are too many, those of the latest
+ * meetings are kept. `authorId` limits the list to one person's topics.
+ */
 export async function readTopicsToCarryOver(tx: Tx, boardId: Id, authorId?: Id): Promise<WaitingRow[]> {
   const whose = authorId === undefined ? Prisma.empty : Prisma.sql`AND p."personId" = ${authorId}::uuid`
   const latest = await tx.$queryRaw<(WaitingRow & { votes: number })[]>`
@@ -106,7 +112,10 @@ const MAX_HISTORY_STEPS = 24
 const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AND b."voting"
   OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
 
-/** Oldest meeting first. Leaves out drafts, hidden or removed titles, and hidden votes. */
+/**
+ * The meetings that each of these topics was on, oldest first. Omits drafts, hidden or removed titles, and hidden
+ * votes.
+ */
 export async function readTopicHistory(
   tx: Tx,
   refs: readonly TopicRef[],

@@ -18,14 +18,17 @@ import { prepared } from '#lib/db/prepared-statements'
 import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './rows.ts'
 
 type SqlTypes = Readonly<Record<string, string>>
-/** The SQL type for each field of `V`, except those in `Elsewhere`, which have no column of that name. */
+/** Maps each field of `V` to its column's SQL type. `Elsewhere` lists the fields that have no column of that name. */
 type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {
   readonly [Field in Exclude<keyof V, Elsewhere>]: Field extends Column
     ? string
     : 'missing in prisma/schema/board.prisma'
 }
 
-/** Times are `timestamptz` columns. `row` maps a value to its columns, if their names differ from its fields. */
+/**
+ * Describes how values of type `V` are stored in an SQL table. Times are `timestamptz` columns. `row` maps a value to
+ * its columns, if their names differ from its fields.
+ */
 export type SqlTable<V> = {
   name: string
   columns: SqlTypes

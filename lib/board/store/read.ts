@@ -52,7 +52,10 @@ export type Identity = {
 /** The stored record of an accepted command, from which a retry gets the same answer. */
 export type AcceptedCommand = { participantId: Id | null; bodyHash: string; answer: Answer; at: Instant }
 
-/** `participantId` is the sender (null for the site). `joined` is set only in a join's first answer, not on retries. */
+/**
+ * The answer to an accepted command. `participantId` is the sender, or null if the server sent the command itself.
+ * `joined` is set only in the first answer to a join, not on retries.
+ */
 export type Answer = { version: number; participantId: Id | null; guest: boolean; joined?: true }
 
 /** Locks a board until commit. False if there is no such board. Every change to a board needs this lock. */
@@ -61,7 +64,10 @@ export async function lockBoard(tx: Tx, boardId: Id): Promise<boolean> {
   return rows.length === 1
 }
 
-/** For commands that may change privacy or the end time. Call it before `lockBoard` to avoid deadlocks (rule 1). */
+/**
+ * Locks the board's event, for commands that may change its privacy or end time. Call it before `lockBoard` to avoid
+ * deadlocks (rule 1 in docs/architecture.md).
+ */
 export async function lockEvent(tx: Tx, boardId: Id): Promise<void> {
   await tx.$queryRaw`SELECT 1 FROM "Event" WHERE "id" = ${boardId}::uuid FOR NO KEY UPDATE`
 }
@@ -114,8 +120,8 @@ const CARRIED = {
 const NAME = { name: `coalesce((SELECT q."name" FROM "Person" q WHERE q."id" = "Participant"."personId"), "name")` }
 
 /**
- * One statement, so it is consistent without a lock. Topics and lines are in order of position, participants in the
- * order in which they joined.
+ * Reads a whole board in one statement, so the result is consistent without a lock. Topics and lines are in order of
+ * position, participants in the order in which they joined.
  */
 export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null> {
   const rows = await tx.$queryRaw<{ found: StoredBoardRow }[]>`
@@ -195,7 +201,10 @@ export async function readAcceptedCommands(
   return new Map(rows.map(({ commandId, ...accepted }) => [commandId, accepted]))
 }
 
-/** The boards where this person has this `hidden` value, sorted by id so that locking them can't deadlock (rule 1). */
+/**
+ * The boards on which this person's name is hidden, or shown if `hidden` is false. They are sorted by id, so that
+ * locking them in order can't deadlock (rule 1 in docs/architecture.md).
+ */
 export async function findBoardIdsByNameVisibility(
   tx: Tx,
   personId: Id,
@@ -209,7 +218,10 @@ export async function findBoardIdsByNameVisibility(
   return rows.map(({ boardId, id: participantId }) => ({ boardId, participantId }))
 }
 
-/** Sorted by id, so that locking the boards in order can't deadlock (rule 1). */
+/**
+ * The boards that store an old name of this person. They are sorted by id, so that locking them in order can't deadlock
+ * (rule 1 in docs/architecture.md).
+ */
 export async function findBoardIdsWithOutdatedName(
   tx: Tx,
   personId: Id,
@@ -283,7 +295,10 @@ export type PresenceRow = {
   seen: [participantId: Id, agoMs: number][]
 }
 
-/** Also returns who else is connected, in one statement. Locks rows in order, so that processes cannot deadlock. */
+/**
+ * Marks the participants in `here` as seen now, and returns who is connected to each board, in one statement. Rows are
+ * locked in id order, so that processes cannot deadlock.
+ */
 export async function recordPresence(
   tx: Tx,
   boardIds: readonly Id[],

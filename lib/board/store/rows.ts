@@ -19,7 +19,7 @@ import { IDLE_TABLES } from '#lib/board/model/state'
 
 type InOtherSqlTables = 'topics' | 'ballots' | 'merged' | 'rounds' | 'lines' | 'participants' | 'acts'
 
-/** The fields of a board that are columns of its row. */
+/** The fields of `Board` that are stored as plain columns of the SQL table Board. */
 export type OwnFields = Omit<Board, InOtherSqlTables | 'settings' | 'deputy' | 'clock' | 'current' | 'otherTables'>
 
 /** The Board columns that store nested objects: the acting moderator, the phase's timer and each table's topic. */

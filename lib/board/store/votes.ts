@@ -56,7 +56,7 @@ async function deleteVoteRows(
     WHERE v."boardId" = ${boardId}::uuid AND v."participantId" = t.participant AND v."topicId" = t.topic`
 }
 
-/** Adds the key by which `upsertRows` sorts. */
+/** Pairs each row with a key made of its topic and participant ids. `upsertRows` sorts the rows by that key. */
 function withSortKeys<T extends Cell>(rows: readonly T[]): [Id, T][] {
   return rows.map((row) => [`${row.topicId} ${row.participantId}`, row])
 }

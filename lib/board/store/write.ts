@@ -33,9 +33,12 @@ export type CommandLogEntry = {
   at: Instant
 }
 
-/** Does nothing for a missing event, or for a draft unless `byOrganizer`. The column defaults must match `newBoard`. */
+/**
+ * Creates an event's board, unless the event is missing, or is a draft and `byOrganizer` is false. The table's column
+ * defaults must match `newBoard`.
+ */
 export async function createBoardIfMissing(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
-  // Tries another join code if this one is taken, which is rare.
+  // Retries in the rare case that the random join code already belongs to another board.
   for (let tries = 0; tries < 3; tries++) if (await tryInsertBoard(tx, eventId, byOrganizer)) return
 }
 
@@ -92,8 +95,8 @@ export async function saveBoard(
 
 async function saveTopics(tx: Tx, boardId: Id, before: Board, after: Board): Promise<void> {
   const { put } = diffMaps(before.topics, after.topics)
-  // Two tables may swap topics in one batch, but the unique key is checked row by row. So such topics are first saved
-  // as open.
+  // A unique key allows one running topic per table, and is checked row by row. Two tables may swap topics in one
+  // batch, so topics that change tables are first saved as open.
   const leaving = put.flatMap(([id, { status, table }]): [Id, Topic][] => {
     const was = before.topics.get(id)
     return was?.status === 'discussing' && status === was.status && table !== was.table
@@ -126,7 +129,10 @@ async function saveThumbs(tx: Tx, boardId: Id, before: Board, rounds: readonly [
   }
 }
 
-/** Also writes the votes and the command log. One statement, because every batch runs it under the board's lock. */
+/**
+ * Saves the board's row, the votes and the command log, and notifies other processes. It is a single statement to save
+ * time, because every batch runs it while holding the board's lock.
+ */
 async function saveBoardRowAndNotify(
   tx: Tx,
   boardId: Id,

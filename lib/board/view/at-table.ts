@@ -2,7 +2,9 @@ import type { BoardView, TopicView } from './view.ts'
 
 // The board's components assume a single table. These functions turn the view of a split room into that of one table.
 
-/** The view with this table's topic, timer, thumb vote, speaker and hands. The same view if there is no such table. */
+/**
+ * Returns the view with one table's topic, timer, thumb vote, speaker and hands; unchanged if there is no such table.
+ */
 export function viewForTable(view: BoardView, number: number): BoardView {
   const table = view.tables?.[number - 1]
   if (!table) return view

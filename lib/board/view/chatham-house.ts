@@ -4,7 +4,7 @@ import type { LineView, TopicView } from './schemas.ts'
 // Under the Chatham House Rule the shared views name no one. People still need to know which items are theirs, so that
 // they can edit them.
 
-/** The ids of their lines and of the topics they offered to introduce. Empty without the Chatham House Rule. */
+/** The ids of a participant's lines and of topics they offered to introduce. Empty without the Chatham House Rule. */
 export function ownChathamHouseItemIds({ settings, lines, topics }: Board, participantId: Id): Id[] {
   if (!settings.chathamHouse) return []
   return [

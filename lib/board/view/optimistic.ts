@@ -150,7 +150,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         ...(!me.moderator && isHiddenUntilVoting(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
       }
       if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withProposedTopic(view, me, command) }
-      // A new topic whose text is still secret may arrive in the shared view before `me` brings its text.
+      // The shared view may list a new secret topic before its author's private view (`me`) has the text.
       return next.secrets && !me.topics.includes(id) ? { me: next, view } : state
     }
     case 'edit-topic': {
@@ -175,7 +175,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
     case 'add-line': {
       const { id, topicId, kind, text } = command
       if (view.lines.some((line) => line.id === id)) return state
-      // The line's topic may have been merged into another since.
+      // If the line's topic was merged in the meantime, the line goes under the topic that it was merged into.
       const under = buildSituationFromView(state).topic(topicId)?.mergedInto ?? topicId
       const shown = {
         text: visibleLineTextOf(view, topicId, text),
@@ -209,7 +209,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
   }
 }
 
-/** The commands that show only once the server confirms them. All others show at once, even offline. */
+/** The commands whose effect appears only after the server confirms them. All others appear at once, even offline. */
 type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (state: ClientState, _command: { type: NotOptimistic }): ClientState => state
 
@@ -234,7 +234,9 @@ function withHandRaisedOrLowered(view: BoardView, id: Id, up: boolean): BoardVie
   return { ...view, people, counts: { ...view.counts, hands: people.filter(({ hand }) => hand).length } }
 }
 
-/** Marks a topic, line or person as hidden or not. The text stays, since the sender is a moderator. */
+/**
+ * Marks a topic, line or person as hidden or not. The text is kept, since the viewer is a moderator and may read it.
+ */
 function withItemHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
   const update = <T extends { id: Id; hidden?: true }>(list: T[]): T[] =>
     list.map((item) => {
@@ -331,7 +333,9 @@ function withoutOwnHiddenTexts({ hidden, ...me }: Me, ids: readonly Id[]): Me {
   return left.length > 0 ? { ...me, hidden: left } : me
 }
 
-/** Only if counts are shown. Does not reorder the topics, so that they don't move while people click. */
+/**
+ * Changes a topic's vote count, if counts are shown. Topics keep their order, so they don't move while people click.
+ */
 function withVoteCountChanged(view: BoardView, topicId: Id, by: 1 | -1): BoardView {
   const votes = view.topics.find((topic) => topic.id === topicId)?.votes
   return votes === undefined ? view : withTopicChange(view, topicId, { votes: votes + by })
@@ -369,7 +373,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
   return { me: { ...me, thumb: value }, view: shown }
 }
 
-/** Also lowers the viewer's hand and removes their thumb. The server updates the tables' counts. */
+/** Moves the viewer to a table, lowers their hand and removes their thumb. The server updates the tables' counts. */
 function withTableChosen(view: BoardView, me: Me, table: number): ClientState {
   const moves = (tableChosen({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHandRaisedOrLowered(view, me.id, false), me, null) : { view, me }

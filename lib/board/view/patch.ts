@@ -32,7 +32,7 @@ export type ViewPatch = {
   set?: Partial<Omit<BoardView, keyof Lists | 'version'>>
 } & { [L in keyof Lists]?: ListPatch<Lists[L]> }
 
-/** For two views of the same kind, `applyPatch(before, diffViews(before, after))` equals `after`. */
+/** The patch between two views of the same kind: `applyPatch(before, diffViews(before, after))` equals `after`. */
 export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   const patch: ViewPatch = { from: before.version, to: after.version }
   const set = changedFields(withoutLists(before), withoutLists(after))
@@ -56,7 +56,9 @@ export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   }
 }
 
-/** Returns the same view if it already has the patch, and `gap` if patches are missing; then fetch the view again. */
+/**
+ * Applies a patch, unless the view already has it. Returns `gap` if earlier patches are missing: fetch the view again.
+ */
 export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap' {
   if (patch.to <= view.version) return view
   if (patch.from !== view.version) return 'gap'

@@ -11,7 +11,8 @@ type People = {
   done: number
 }
 
-// Cached per board state, since most commands change no participant. Patches skip a list with the same reference.
+// Caches the lists of people for each board state, since most commands change no participant. Diffing two views then
+// skips the list, because its reference is the same.
 const cache = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
 
 /** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
@@ -66,7 +67,10 @@ function buildParticipantViews(participants: readonly Participant[], kind: ViewK
   }
 }
 
-/** The second Ana is "Ana (2)", and stays so if the first is removed. Guests and members are numbered separately. */
+/**
+ * Numbers people with the same name: the second Ana is "Ana (2)", even after the first is removed. Guests and members
+ * are numbered separately.
+ */
 function numberDuplicateNames(participants: readonly Participant[]): ReadonlyMap<Id, string> {
   const names = new Map<Id, string>()
   const counts = new Map<string, number>()

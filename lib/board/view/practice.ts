@@ -87,7 +87,10 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
 
 const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
 
-/** Null if they wait. The rules may still refuse the command. `random` works like `Math.random`. */
+/**
+ * The next command of a simulated participant, or null if they wait. The board's rules may still refuse it. `random`
+ * works like `Math.random`.
+ */
 export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
@@ -139,7 +142,9 @@ function emptiestTable(board: Board): number {
   return tableNumbers(board).toSorted((a, b) => peopleAt(board, a).length - peopleAt(board, b).length)[0] ?? 1
 }
 
-/** For tables of simulated people. Null if nothing is due, and for the moderator's table. */
+/**
+ * Starts or finishes a topic at a table of simulated people. Null if neither is due, or if the moderator sits there.
+ */
 function simulateStartOrFinishTopic(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)
@@ -148,7 +153,7 @@ function simulateStartOrFinishTopic(board: Board, table: number): SimulatedComma
     const waits = round && round.actsAt === null && (round.closedAt !== null || round.endsAt === null)
     return waits ? { type: 'finish-topic', timeboxId: current.timebox.id } : null
   }
-  // The first topic is left to the moderator.
+  // Takes the second open topic, so that the first is left for the user who practices moderating.
   const [, topicId] = openTopicIdsOf(board)
   return topicId ? { type: 'start-topic', topicId, table } : null
 }

@@ -2,7 +2,7 @@ import type { Id, Instant } from '#lib/board/model/state'
 import { checkClosingRound } from '#lib/board/rules/after-meeting'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
-/** `closing` is the closing round, oldest first. `topics` are in the order of discussion. */
+/** A meeting's takeaways: those of the closing round, oldest first, and each topic's, in the order of discussion. */
 export type Takeaways = { closing: TakeawayView[]; topics: { topicId: Id; title: string; lines: LineView[] }[] }
 
 /** The takeaways and decisions in a view, without hidden ones and those of hidden topics. */

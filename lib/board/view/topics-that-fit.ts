@@ -14,8 +14,8 @@ export type Queue = {
 const MAX_DISTANCE_MS = 12 * 60 * 60 * 1000
 
 /**
- * The expected time per topic, in ms: the mean of the discussed ones. Before there are any, the first timebox and half
- * of the second, since about half of all topics are continued.
+ * The expected time per topic, in ms: the mean of the discussed topics. If none has been discussed yet, it is the first
+ * timebox plus half of the second, since about half of all topics are continued.
  */
 export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue, 'topics' | 'settings'>): number {
   const taken = topics.filter(({ status, spentMs }) => status === 'discussed' && spentMs > 0)
@@ -24,8 +24,8 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
 }
 
 /**
- * The current topic takes at least the time left on its timer. Null if the meeting's end (`until`) is unknown or more
- * than 12 hours from now.
+ * Estimates which open topics fit before the meeting's end (`until`). The current topic takes at least the time left on
+ * its timer. Null if the end is unknown or more than 12 hours from now.
  */
 export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant | null): TopicsThatFit | null {
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null

@@ -48,7 +48,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   const introducerId = introducerOf(board, topic, others)
   if (introducerId && !named) shown.introduced = true
   else if (introducerId) shown.introducerId = introducerId
-  // `carried.own` (the author carried it over) would reveal the author, since the earlier board shows who proposed it.
+  // If the author is not named, hide that they carried the topic over (`own`): the earlier board shows who they are.
   if (topic.carried) shown.carried = unnamed ? { ...topic.carried, own: false } : topic.carried
   if (others.length > 0)
     shown.merged = others.map((other) =>

@@ -11,7 +11,7 @@ export function normalizeBoardCode(typed: string): string {
   return typed.toUpperCase().replaceAll(/[\s-]/g, '')
 }
 
-/** The secret code is derived, not stored: 10 characters from an alphabet of 30, or 49 bits. */
+/** Derives a board's secret code, which is never stored: 10 characters from an alphabet of 30, or 49 bits. */
 export function admissionCode(boardId: Id, codeNumber: number): string {
   const mac = sign('board-admission', boardId, String(codeNumber))
   let rest = mac.readBigUInt64BE()
@@ -27,7 +27,7 @@ export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string):
   return isEqualInConstantTime(Buffer.from(admissionCode(boardId, codeNumber)), Buffer.from(normalizeBoardCode(typed)))
 }
 
-/** Only moderators get the admission code, and only if the board requires one. */
+/** A participant's private view. For moderators it includes the admission code, if the board requires one. */
 export function privateViewWithCode(boardId: Id, board: Board, participantId: Id, moderator: boolean): Me | null {
   const me = privateView(board, participantId, moderator)
   if (!me || !moderator || board.settings.admission !== 'code') return me

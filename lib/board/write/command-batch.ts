@@ -42,7 +42,7 @@ type ExtraFacts = { awayMs?: number | null; office?: ReadonlySet<Id>; room?: rea
 /** A board as it was read while its row was locked. */
 export type LockedBoard = Pick<StoredBoard, 'board' | 'status' | 'now'> & Partial<Pick<StoredBoard, 'started' | 'over'>>
 
-/** Decides commands in memory, each on the previous one's result. The board is locked; store/write.ts saves it. */
+/** Decides a batch of commands in memory, one after the other, on a locked board. store/write.ts saves the result. */
 export class CommandBatch {
   readonly before: Board
   readonly entries: CommandLogEntry[] = []
@@ -100,7 +100,10 @@ export class CommandBatch {
     }
   }
 
-  /** A member's first command adds them to the board. A guest who has signed in is first merged with the member. */
+  /**
+   * Decides a participant's command. A member's first command also adds them to the board. If the sender joined as a
+   * guest and has since signed in, the guest is first merged with the member.
+   */
   command(command: BoardCommand, who: Identity | null, claim: Claim): Result<Answer> {
     const hash = commandHashOf(command)
     const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#senderIdsOf(who, claim))
@@ -135,7 +138,10 @@ export class CommandBatch {
     return done
   }
 
-  /** Includes `take-over` after a private meeting, since an acting moderator could read an unclosed board's notes. */
+  /**
+   * Whether only people who took part in the meeting may send this command. That includes becoming acting moderator
+   * (`take-over`) after a private meeting, since the role could read the notes of a board that was left open.
+   */
   #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
     if (type === 'take-over') return this.#over && isPrivate(settings)
@@ -153,9 +159,9 @@ export class CommandBatch {
     const earlierAnswer = this.#earlierAnswer(id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer?.ok) return earlierAnswer
     const known = this.#known.get(id)
-    // A guest whose join response was lost has no cookie for this board. The participant's id can't identify their
-    // retry, since everyone on the board can see it. The cookie that identifies the browser can: it is part of the
-    // hash.
+    // Recognizes the retry of a guest who never got the response to their join, and so has no cookie for this board.
+    // The participant id is no proof, since everyone on the board sees it. The hash is, since it includes the browser's
+    // cookie.
     const lost = !who && browser !== null && known?.bodyHash === hash
     if (lost && this.#guest(id)) return ok(known.answer)
     if (earlierAnswer) return earlierAnswer
@@ -165,8 +171,8 @@ export class CommandBatch {
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     const { name, code, watching = false } = request
-    // Before the meeting, a member's page joins only when they start to write a topic. Showing them in the list of
-    // people would reveal that they are an author.
+    // Before the meeting, a member's page joins automatically (`watching`) only when they start to write a topic. So
+    // they stay out of the list of people, which would reveal that they are an author.
     const listed = !watching || this.#isMeetingInProgress() || who?.moderator === true
     if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isMeetingInProgress() })
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
@@ -186,7 +192,9 @@ export class CommandBatch {
     return ok(this.#answer(here.id))
   }
 
-  /** A moderator may start the meeting early. */
+  /**
+   * Whether the meeting is under way: it is not over, and its start time has passed or a moderator started it early.
+   */
   #isMeetingInProgress(): boolean {
     const { stage } = this.#board
     return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
@@ -252,7 +260,10 @@ export class CommandBatch {
     return who?.moderator && !member ? [...mine, null] : mine
   }
 
-  /** The first answer for a retry, a refusal if the id was used for another command, or null if the id is new. */
+  /**
+   * Checks a command id for reuse. Returns the original answer for a retry, a refusal if another command had this id,
+   * or null if the id is new.
+   */
   #earlierAnswer(id: Id, hash: string, mine: readonly (Id | null)[]): Result<Answer> | null {
     const known = this.#known.get(id)
     if (!known) return null
@@ -260,7 +271,10 @@ export class CommandBatch {
     return fail('conflict', 'id-reused', 'This id already stands for something else. Reload the page and try again.')
   }
 
-  /** `countsAsAttendance`: the participant sent it themselves, so during the meeting it counts as taking part. */
+  /**
+   * Decides one command, applies its events and logs it.
+   * @param countsAsAttendance - the participant sent it themselves, so during the meeting it counts as taking part
+   */
   #decide(
     command: BoardCommand | SystemCommand,
     by: BoardActor,
@@ -272,11 +286,11 @@ export class CommandBatch {
     if (!decided.ok) return decided
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
     const next = applyEvents(this.#board, decided.value, at)
-    // Votes cast before the meeting are hidden in the same change, so that no vote cast after the start is ever shown.
+    // Once the meeting has started, hide the vote counts along with this command, so no later vote is ever visible.
     const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
     const attended =
       countsAsAttendance && participantId && this.#isMeetingInProgress() ? markAttended(next, participantId, at) : []
-    // Voting lists the participant, since it shows only that they are present, not what they wrote.
+    // A vote adds the voter to the list of people. That is safe: it reveals that they are present, not what they wrote.
     const listed =
       command.type === 'vote' && participantId && this.#isMeetingInProgress()
         ? markBoardOpened(next, participantId, at)

@@ -5,12 +5,15 @@ import { db } from '#lib/db/client'
 /** How long a participant counts as connected after they were last seen, in ms. Must match the SQL in store/read.ts. */
 const presenceTimeoutMs = 20_000
 
-/** `here` counts each participant's streams in this process. `seenUntil`: until when the others count as connected. */
+/**
+ * Who is connected to a board. `here` counts each participant's streams in this process. `seenUntil` has the time until
+ * which a participant who was seen by any process counts as connected.
+ */
 type BoardPresence = { here: Map<Id, number>; seenUntil: Map<Id, number> }
 
 /**
- * Tracks who is connected to which board: by open streams in this process, and by `seenAt` for the others. It counts
- * people, not streams, so reloading the page does not make anyone disappear.
+ * Tracks who is connected to which board: by open streams in this process, and by the `seenAt` column for other
+ * processes. It counts people, not streams, so reloading the page does not make anyone disappear.
  */
 export class Presence {
   readonly #rooms = new Map<Id, BoardPresence>()

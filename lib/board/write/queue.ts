@@ -17,7 +17,10 @@ const maxCachedIds = 4_096
 /** How long the last state of an idle board is cached, in ms. */
 const idleCacheMs = 60_000
 
-/** One board's requests in this process. They are decided in batches, each in one transaction under its lock. */
+/**
+ * Queues one board's requests in this process, and decides them in batches: one transaction each, with the board
+ * locked.
+ */
 class BoardQueue {
   #cached: Board | null = null
   readonly #acceptedIds = new Set<Id>()
@@ -56,7 +59,7 @@ class BoardQueue {
 
   async #commit(requests: BoardRequest[]): Promise<Result<Answer>[]> {
     const cached = this.#cached
-    // Clears the cache first, since the board's state is unknown if the transaction fails.
+    // The cached board is cleared first, since its state is unknown if the transaction fails.
     this.#cached = null
     const { answers, board } = await transaction<BatchResult>(
       (tx) => runBatch(tx, this.#boardId, requests, cached),

@@ -6,7 +6,10 @@ import { lockPerson } from '#lib/people/store'
 import { commandHashOf } from './request.ts'
 import { runCommandsOnLockedBoard } from './run-batch.ts'
 
-/** Uses one transaction per board, and notifies the readers. Idempotent, even if several processes do it. */
+/**
+ * Copies a person's current name to their boards, in one transaction per board, and notifies the readers. It is safe to
+ * run repeatedly, also in several processes at once.
+ */
 export async function renamePersonOnBoards(personId: Id): Promise<void> {
   for (const { boardId } of await findBoardIdsWithOutdatedName(db(), personId))
     await transaction(async (tx) => {

@@ -26,7 +26,7 @@ import { type BoardRequest, earlierTopicRefsOf, mayChangePrivacyOrEndTime, reque
 
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 
-/** Locks the board, decides in memory and writes once. `cached` is used only if its version is still current. */
+/** Locks the board, decides all requests in memory and saves once. Uses the `cached` board if it is still current. */
 export async function runBatch(
   tx: Tx,
   boardId: Id,
@@ -38,8 +38,8 @@ export async function runBatch(
   const hasCommand = (type: string) =>
     requests.some((request) => request.type === 'command' && request.command.type === type)
   if (requests.some(mayChangePrivacyOrEndTime)) await lockEvent(tx, boardId)
-  // Senders' roles are normally read after the board is locked. But a missing board must be created before it can be
-  // locked, and only an organizer may create a draft's board.
+  // This is the only role check before the board is locked. A missing board must be created before it can be locked,
+  // and only an organizer may create a draft's board.
   const isSentByOrganizer = async () =>
     [...(await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
   const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
@@ -62,8 +62,8 @@ export async function runBatch(
 }
 
 /**
- * Locks the board, runs `work` and saves. Null if there is no board. The caller must lock the Person and Event rows
- * first (rule 1). `ids` are the commands that `work` may send, so that a repeated one gets its first answer.
+ * Locks the board, runs `work` and saves. Null if there is no board. The caller must first lock the Person and Event
+ * rows (rule 1 in docs/architecture.md). `ids` are the commands that `work` may send, so that retries are recognized.
  */
 export async function runCommandsOnLockedBoard<T>(
   tx: Tx,
@@ -94,8 +94,8 @@ async function lockAndReadBoard(
     await createBoardIfMissing(tx, boardId, await isSentByOrganizer())
     if (!(await lockBoard(tx, boardId))) return null
   }
-  // Reads in a second statement: only one that starts after the lock is acquired sees the previous holder's commit, and
-  // gets a later timestamp.
+  // The read is a separate statement, because the locking one can't see what the lock's previous holder committed, and
+  // its timestamp could be too early.
   const found = await readBoard(tx, boardId)
   return found && { ...found, known: await readAcceptedCommands(tx, boardId, ids) }
 }
@@ -113,7 +113,10 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
-/** Null if the draft notes need no update: an open board has none, and ratings don't affect them. */
+/**
+ * The job that updates the draft notes after this change, or null if none is needed. An open board has no draft notes,
+ * and ratings don't affect them.
+ */
 function draftNotesJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const

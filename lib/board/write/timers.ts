@@ -81,7 +81,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
     timer = setTimeout(() => void fire(), Math.min(Math.max(0, ms), longestWaitMs))
   }
   const fire = async () => {
-    // Retries only if the first command fails. Otherwise the new board state reschedules the other tables' timers.
+    // Only the first command's result decides on a retry. If it succeeds, the new state reschedules the other timers.
     const [result] = await sendDueTimerCommands(boardId, board, Math.max(due.at, serverNow())).catch(
       (error: unknown) => {
         log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
@@ -99,7 +99,9 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   }
 }
 
-/** Called when a moderator is connected. If this fails, the next moderator's stream retries. */
+/**
+ * Ends the acting moderator's role because a moderator is connected. If that fails, the next one to connect retries.
+ */
 export function endActingModeratorRole(boardId: Id, { id: deputyId, at }: Deputy): void {
   const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()

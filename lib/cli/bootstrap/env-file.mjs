@@ -70,7 +70,7 @@ function warningAboutName({ name, value }, settings) {
   const meant = words.find((word) => settings.includes(word))
   if (meant && words[0] === 'EXPORT') return `${meant} is ignored, as in systemd. Remove "export".`
   if (meant) return `${meant} is ignored. Write it as ${meant}=value.`
-  // Short names get no suggestion, because unrelated ones are too similar, such as HOME and HOST.
+  // Short names get no "Did you mean", because unrelated short names look alike, such as HOME and HOST.
   const near = value !== null && /^[\w-]{6,40}$/.test(name) && closestMatch(name.toUpperCase(), settings)
   return near ? `there is no setting ${name}. Did you mean ${near}?` : null
 }

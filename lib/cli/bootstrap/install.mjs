@@ -20,7 +20,7 @@ export async function ensureDependencies(root, node) {
   await withInstallLock(join(root, '.data', 'install.lock'), async () => {
     if (areDependenciesInstalled(root)) return
     printProgress('installing dependencies with npm ci (half a minute or so)')
-    // No install scripts: some reject an old Node, others download files. We need none of them.
+    // Skips the packages' install scripts. We need none of them, and some reject an old Node or download files.
     const flags = ['--ignore-scripts', '--include=dev', '--include=optional']
     const putBack = preserveLegacyPostgres(root)
     let run = await runNpmCiWithResolvedUrls(node, root, flags)

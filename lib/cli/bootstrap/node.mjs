@@ -11,7 +11,7 @@ const oldestFallback = '22.18'
 /** @type {(version: string) => boolean} */
 const isNodeAtLeast = (version) => process.versions.node.localeCompare(version, 'en', { numeric: true }) >= 0
 
-/** Some releases of Node 22 to 25 decode Windows-1252 as Latin-1. */
+/** Whether this Node decodes Windows-1252 correctly. Some releases of Node 22 to 25 treat it as Latin-1. */
 const readsWindows1252 = () => new TextDecoder('windows-1252').decode(Uint8Array.of(0x80)) === '€'
 
 export function isSupportedNode() {
@@ -20,7 +20,7 @@ export function isSupportedNode() {
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
 export async function ensureNode() {
-  // Release 0.1.0 installed Node in node_modules. npm scripts prefer that Node, but `npm ci` is about to delete it.
+  // Quorum 0.1.0 put a Node in node_modules. If we run on that one, we need another, since `npm ci` deletes it.
   const survivesInstall = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
   if (isSupportedNode() && survivesInstall) return process.execPath
   try {

@@ -43,7 +43,7 @@ export function supervise(node, args, options) {
   process.on('exit', () => rmSync(statusFile, { force: true }))
   /** @type {(env: Record<string, string>) => void} */
   const start = (env) => {
-    // Next's types claim that every environment has NODE_ENV.
+    // The cast is needed because Next's types require NODE_ENV in every environment.
     const childEnv = /** @type {NodeJS.ProcessEnv} */ ({ ...options.env, ...env })
     const child = spawn(node, args, { ...options, env: childEnv })
     children.push(child)
@@ -67,7 +67,8 @@ export function supervise(node, args, options) {
   // On Windows, Ctrl-C always reaches the child too, and a forwarded signal would kill it before it stops the database.
   const windows = process.platform === 'win32'
   for (const signal of stopSignals) process.on(signal, () => windows || forward(signal))
-  // npm signals only our parent shell, which exits without forwarding. So stop when the parent process changes.
+  // npm sends signals only to our parent shell, which exits without passing them on. So we stop when our parent is
+  // gone.
   const parent = process.ppid
   // Sends SIGTERM only once: a second signal would end the child before it has stopped the database.
   /** @type {() => unknown} */

@@ -8,7 +8,7 @@ import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 /** File contents by path. Paths use forward slashes. */
 export type Files = Map<string, Buffer>
 
-/** `isWanted` filters files and folders by their path below `from`, which begins with a slash. */
+/** Adds the files in `from` to `files`, under `to`. `isWanted` gets each path below `from`, with a leading slash. */
 export function addFolder(files: Files, from: string, to: string, isWanted: (path: string) => boolean): void {
   const walk = (folder: string): void => {
     for (const entry of readdirSync(join(from, folder), { withFileTypes: true })) {

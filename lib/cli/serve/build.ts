@@ -41,7 +41,7 @@ export function currentBuildFolder(): string {
   return join(BUILDS, currentSourcesHash().slice(0, 16))
 }
 
-/** Returns the folder of the production build, relative to the repository. Earlier builds are kept. */
+/** Builds the site if needed, and returns the build's folder, relative to the repository. Earlier builds are kept. */
 export async function ensureBuild(): Promise<string> {
   const packed = readPackageMetadata()
   if (packed) return packed.build
@@ -80,7 +80,10 @@ function copyExistingBuild(build: string, hash: string): void {
     cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
 }
 
-/** False for what a running site adds (process markers, compile cache), which may change during a copy. */
+/**
+ * Whether a path belongs to the build itself. A running site adds process markers and a compile cache, which may change
+ * while the build is copied.
+ */
 export function isBuildOutput(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)
 }

@@ -27,14 +27,18 @@ export function markBuildInUse(folder: string): void {
   utimesSync(join(folder, STAMP), new Date(), new Date())
 }
 
-/** Saves the next start a third of its CPU time, if the folder is writable. Call it before loading the server. */
+/**
+ * Turns on Node's compile cache in the build's folder, if that is writable. The cache saves a third of the CPU time of
+ * the next start. Call this before loading the server.
+ */
 export function enableBuildCompileCache(folder: string): void {
   enableCompileCache(join(folder, COMPILED))
 }
 
 /**
- * Keeps builds in use, and the current and the previous one, whose files open pages still request. Runs in the
- * background, as builds are large. Deletes the stamp first, so that a partly deleted build does not count as complete.
+ * Deletes all builds except those in use, the current one, and the previous one, whose files open pages still request.
+ * Runs in the background, as builds are large. The stamp file goes first, so a partly deleted build never looks
+ * complete.
  */
 export async function deleteOldBuilds(builds: string, current: string): Promise<void> {
   const others = readdirSync(builds)

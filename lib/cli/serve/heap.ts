@@ -4,7 +4,10 @@ import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growthPercent = 30
-/** From this many open board streams on, V8's default applies: a full GC triples the p99 latency of 500 voters. */
+/**
+ * With this many open board streams, the heap may grow as V8 likes: a full garbage collection triples the p99 latency
+ * in a meeting of 500 voters.
+ */
 const largeMeetingStreams = 50
 
 function hasHeapLimit(): boolean {

@@ -14,7 +14,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
     // Lets “Start your own community” make a backup before it replaces the sample.
     const folder = backupFolder(env.mode)
     setBackupService({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
-    // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
+    // These imports are dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
     const { scheduleUpcomingSampleEvents } = await import('#lib/sample/next-meeting')
     const { hasNoCommunity } = await import('#lib/sample/queries')
     if (await hasNoCommunity()) {

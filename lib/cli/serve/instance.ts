@@ -1,12 +1,18 @@
 import { type Env, setEnv } from '#lib/env'
 
-/** How long a server with a new data folder waits for another, upgraded at the same time, to store its instance id. */
+/**
+ * How long a server with a new data folder waits for another server to store the site's id in the database. This
+ * matters when both are upgraded at the same time.
+ */
 const INSTANCE_WAIT_MS = 15_000
 
-/** A public site uses the id in its database. Cookie names contain it, so all servers recognize the same sessions. */
+/**
+ * Outside local mode, replaces this server's id with the one in the database. Cookie names contain the id, so all
+ * servers of a site need the same one to share sessions.
+ */
 export async function adoptInstallationId(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env
-  // Imported here, because on a fresh clone the Prisma client was generated only a moment ago.
+  // The import is dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
   const { getOrCreateInstallationId } = await import('#lib/db/installation')
   const shared = { ...env, instance: await getOrCreateInstallationId(env.instance, isNewFolder ? INSTANCE_WAIT_MS : 0) }
   setEnv(shared)

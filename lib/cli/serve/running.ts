@@ -4,7 +4,10 @@ import { dataFolder, home } from '#lib/cli/data-folder'
 import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 
-/** A signature is a process id and start time. `keeper` is the supervisor's, null if the site cannot be upgraded. */
+/**
+ * The site that runs on a port. `signature` identifies its process by id and start time. `keeper` does the same for its
+ * supervisor, and is null if there is none, in which case the site cannot be upgraded while it runs.
+ */
 export type RunningSite = { signature: string; keeper: string | null; build: string }
 
 export function findRunningSite(port: number): RunningSite | null {
@@ -18,7 +21,8 @@ export function findRunningSite(port: number): RunningSite | null {
 
 /** Registers this process as the running site. Returns the function that removes the entry. */
 export function registerRunningSite(port: number, build: string): () => void {
-  // QUORUM_KEEPER counts only if it names our parent. One inherited from `npm test`, say, would restart that command.
+  // QUORUM_KEEPER is the supervisor's process id, and is trusted only if that is our parent. With a value inherited
+  // from `npm test`, for example, an upgrade would restart that command.
   const supervisor = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
   const site: RunningSite = {
     signature: processSignature(process.pid),
@@ -35,7 +39,10 @@ export function registerRunningSite(port: number, build: string): () => void {
   }
 }
 
-/** For later commands that lack the site's settings (bootstrap/settings.mjs). Stores setting names, never values. */
+/**
+ * Records this site, so that commands started without its settings can find it (bootstrap/settings.mjs). Stores the
+ * names of the settings, never their values.
+ */
 function saveSiteInfoForCli(signature: string, port: number): void {
   const settings = environmentNames.filter((name) => process.env[name])
   const folder = join(home, '.data', 'sites')

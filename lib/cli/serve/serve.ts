@@ -17,7 +17,7 @@ import { keepHeapSmall } from './heap.ts'
 import { type RunningSite, registerRunningSite } from './running.ts'
 import { stopOldVersion } from './upgrade.ts'
 
-/** The time limit for closing server and worker. A shutdown has ten seconds, of which the database needs little. */
+/** The time limit for closing the server and the worker. It leaves the database 3 of a shutdown's 10 seconds. */
 const CLOSE_MS = 7_000
 
 /** What to serve: a build, optionally as the successor of a running site (`after`), or the sources in development. */
@@ -50,7 +50,8 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
         ...(!dev && { builds: dirname(currentVersionFolder(serving.build)) }),
         ...(after && { takesOver: () => stopOldVersion(after) }),
       })
-      // Retries the waiting emails again: until now, the old version's worker could try them with its old settings.
+      // After an upgrade, retry waiting emails: the old version's worker may just have tried them with its old
+      // settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
       return { worker, server, unregister: dev || inContainer ? undefined : finishStartup(env, serving.build) }
     } catch (error) {
@@ -94,7 +95,7 @@ function finishStartup(env: Env, build: string): () => void {
   return registerRunningSite(env.port, build)
 }
 
-/** The folder of this version only: its build, or the copy that run-packed.ts made of an installed package. */
+/** The folder that holds this version: its build, or the copy that run-packed.ts made of an installed package. */
 export function currentVersionFolder(build: string): string {
   return readPackageMetadata() && !inContainer ? dirname(root) : join(root, build)
 }

@@ -12,7 +12,10 @@ import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
 import { formatCount } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
 
-/** Also checks an external database, before any slow step. Throws a Refusal with all problems, or DatabaseError. */
+/**
+ * Reads and validates the settings, and tests an external database, so that mistakes show before any slow step. Throws
+ * a Refusal with all problems, or a DatabaseError.
+ */
 export async function checkEnvironment(): Promise<Env> {
   const env = readEnvOrThrow(null)
   if (env.databaseUrl) await assertDatabaseUsable(env.databaseUrl, 'DATABASE_URL')

@@ -14,7 +14,10 @@ import { connectAndMigrateDatabase } from './site.ts'
 const POLL_MS = 50
 const START_TIMEOUT_MS = 90_000
 
-/** Migrates first. The old version serves until the new one responds, and continues if anything fails. */
+/**
+ * Migrates the database, then has the running site's supervisor start the new version. The old version serves until the
+ * new one responds, and keeps running if anything fails.
+ */
 export async function upgradeRunningSite(
   lifecycle: Lifecycle,
   env: Env,

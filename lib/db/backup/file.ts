@@ -18,10 +18,10 @@ const partialSuffix = '.partial'
 const backupNamePattern = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
 
 /**
- * Also deletes the oldest backups of its kind. A file with the final name is complete. Only its owner can read it,
- * because it contains email addresses.
+ * Saves a backup, and deletes the oldest ones of its kind. The file gets its final name only when it is complete. Only
+ * its owner can read it, because it contains email addresses.
  * @param before - the name of the migration about to run; null for `npm run backup`
- * @throws BackupError with what to do
+ * @throws BackupError whose message says what to do
  */
 export function saveBackup(folder: string, databaseUrl: string, before: string | null = null): Promise<SavedBackup> {
   return saveAndRotateBackups(folder, before === null ? '' : `-before-${before}`, (out) =>
@@ -29,7 +29,7 @@ export function saveBackup(folder: string, databaseUrl: string, before: string |
   )
 }
 
-/** Fails rather than leave the database less than `spare` bytes of disk space. */
+/** Saves the daily backup. Fails if that would leave less than `spare` bytes of disk space for the database. */
 export function saveDailyBackup(
   folder: string,
   databaseUrl: string,

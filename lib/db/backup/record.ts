@@ -8,7 +8,10 @@ const hour = 3_600_000
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 
-/** Also records when the next one is due. Avoids Prisma, because `npm run backup` doesn't generate its client. */
+/**
+ * Records that a backup was made, and when the next is due. It uses plain SQL, because `npm run backup` does not
+ * generate the Prisma client.
+ */
 export async function recordBackup(databaseUrl: string, by: 'worker' | 'command', now: Date): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

@@ -15,7 +15,10 @@ import { unlockAllJobs } from '#lib/db/queue-tables'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './line-reader.ts'
 
-/** `migrated`: the migrations applied afterwards. `tokens` work again, even if they were revoked after the backup. */
+/**
+ * `migrated` lists the migrations applied after the restore. `tokens` lists the backup's access tokens, which work
+ * again even if they were revoked after the backup.
+ */
 export type RestoreResult = { madeAt: string; rows: number; migrated: string[]; tokens: RestoredToken[] }
 type RestoredToken = { name: string; owner: string }
 
@@ -94,7 +97,7 @@ async function assertEmptyDatabase(client: Client, head: BackupHeader): Promise<
   )
 }
 
-/** Uses one transaction. Foreign keys are dropped first and added again at the end, which checks all rows. */
+/** Loads all tables in one transaction. Foreign keys are dropped first; adding them back at the end checks all rows. */
 async function restoreTables(client: Client, file: string, known: TableHeader[]): Promise<void> {
   await client.query("SET LOCAL search_path = ''; SET LOCAL timezone = 'UTC'; SET LOCAL datestyle = 'ISO'")
   const { rows: keys } = await client.query<{ table: string; name: string; definition: string }>(
