@@ -6,7 +6,7 @@ import { runAction } from '#lib/http/run-action'
 import { setActionDone } from '#lib/notes/action-items'
 import { actionChange } from '#lib/notes/rules-action-items'
 
-/** Checks off an action item, or opens it again. The list is not refreshed, so that a mistake can be undone. */
+/** Checks off an action item, or reopens it. The page is not refreshed, so the item stays and can be unchecked. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
   const change = parse(actionChange, values)

@@ -11,7 +11,10 @@ import { getPreviewLogo } from '#lib/site/queries-logo'
 export const isForLinkedInPost = (request: Request): boolean =>
   new URL(request.url).searchParams.get('for') === 'linkedin'
 
-/** Uses the photo, else the uploaded cover, else a generated one. Only public data, since shared caches store it. */
+/**
+ * Responds with a link preview image. It shows `photo`, else the event's uploaded cover, else a generated one. It uses
+ * only public data, because shared caches store the image.
+ */
 export function linkPreviewResponse(
   request: Request,
   facts: LinkPreviewContent,

@@ -10,7 +10,7 @@ const headingLatin = localFont({
   weight: '200 800',
   display: 'swap',
   preload: true,
-  // Next measures the font at full width, but ours is condensed. components/ui/tokens.css has a fallback that fits.
+  // Next sizes its fallback for a normal-width font, but this one is condensed. Ours is in components/ui/tokens.css.
   adjustFontFallback: false,
   declarations: [{ prop: 'font-stretch', value: '75% 100%' }],
 })

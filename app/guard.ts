@@ -9,7 +9,8 @@ import { setStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 
-// A page returns a `…Page` view below instead of its content. These set the HTTP status and need no JavaScript.
+// A page that cannot show its content returns the result of a `…Page` function below. These functions set the HTTP
+// status, and what they render needs no JavaScript.
 
 /** The signed-in member. Redirects a visitor to sign in, and from there to `returnTo`. */
 export async function requireMember(returnTo: string): Promise<Member> {

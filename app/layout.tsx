@@ -67,7 +67,7 @@ export async function generateViewport(): Promise<Viewport> {
 export default async function RootLayout({ children }: { children: ReactNode }): Promise<ReactNode> {
   await connection()
   const theme = await currentTheme()
-  // The error page must render without a database.
+  // Fall back to the default settings, because the error page must render even if the database is down.
   const { hourCycle, accent } = await currentSite().catch(() => defaultSite)
   return (
     <html

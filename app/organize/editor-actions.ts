@@ -24,12 +24,12 @@ function runEditorCommand<S extends z.ZodType, T>(
   })
 }
 
-/** Saves the unsaved text of an editor, so that it can be restored. */
+/** Autosaves the text that is being typed in an editor, so that it can be restored later. */
 export async function autosave(form: FormData): Promise<Result<null>> {
   return runEditorCommand(form, autosaveBody, autosaveText)
 }
 
-/** Renders a text without saving it. */
+/** Renders the editor's Markdown for the preview, without saving it. */
 export async function preview(form: FormData): Promise<Result<Root>> {
   return runEditorCommand(form, markdownBody, (actor, text, { markdown }) => previewText(actor, text, markdown))
 }

@@ -15,7 +15,7 @@ import { getTopicCount } from '#lib/notes/turnout'
 
 type Props = { event: ManagedEvent; loadedView?: EventView; children: ReactNode }
 
-/** `children` is the card's heading. */
+/** A card with an event's cover, status and next step for organizers. `children` is its heading. */
 export async function EventOverviewCard({ event, loadedView, children }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const now = new Date()

@@ -84,7 +84,7 @@ export async function stateAfterTextConflict(
   const typed = parse(autosaveBody.pick({ markdown: true, revision: true }), values)
   const merged = typed.ok ? await mergeTypedWithSavedText(await currentActor(), text, typed.value) : typed
   if (!merged.ok) return { failure, values }
-  // Updates the badge and the buttons, in case the other person has published or unpublished the text.
+  // Refresh the status badge and buttons, as whoever saved first may have published or unpublished the text.
   refresh()
   const { markdown, ...merge } = merged.value
   const conflict = conflictOf(values, saved)
@@ -92,7 +92,10 @@ export async function stateAfterTextConflict(
   return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 
-/** Takes the new revision only if no one else saved in between, so that the next save still detects a conflict. */
+/**
+ * The form's values after unpublishing, which adds a revision. The form gets that revision number only if no one else
+ * saved in between. Otherwise it keeps the old one, so that its next save detects the conflict.
+ */
 export function valuesAfterUnpublishing(values: FormValues, saved: { revision: number } | null): FormValues {
   const revision = Number(values.revision) + 1
   return saved?.revision === revision ? { ...values, revision: String(revision) } : values

@@ -2,7 +2,7 @@ import { env } from '#lib/env'
 import { feedResponse } from '#lib/http/feed'
 import { paths } from '#lib/paths'
 
-// Otherwise Next would generate this file at build time, when the site's URL and database are unknown.
+// Generate robots.txt per request. At build time, the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
 
 /** Keeps crawlers out of the API and Organize. Other private pages say `noindex`, which crawlers must be able to read. */

@@ -3,7 +3,7 @@ import { feedResponse } from '#lib/http/feed'
 import { getSitemap } from '#lib/notes/queries-feeds'
 import { toSitemap } from '#lib/notes/view-feed'
 
-// Otherwise Next would generate this file at build time, when the site's URL and database are unknown.
+// Generate the sitemap per request. At build time, the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
 
 export function GET(request: Request): Promise<Response> {

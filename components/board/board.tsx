@@ -166,7 +166,10 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   )
 }
 
-/** The whole layout changes when the discussion starts or the board closes. Does not scroll while the user types. */
+/**
+ * Scrolls to the top when the discussion starts or the board closes, because the whole layout changes then. Does not
+ * scroll while the user types.
+ */
 function useScrollToTopOnPhaseChange(phase: Phase): void {
   const last = useRef(phase)
   useEffect(() => {
@@ -177,7 +180,7 @@ function useScrollToTopOnPhaseChange(phase: Phase): void {
   }, [phase])
 }
 
-/** Opens the join dialog when a visitor tries to take part, so that they keep their place on the board. */
+/** Opens the join dialog when a visitor tries to take part. Using a dialog keeps their scroll position. */
 function useJoinDialog(slug: string, idea: string): void {
   const asked = useBoard((state) => state.joinAsked)
   const voting = useBoard((state) => state.joinFor === 'vote')
@@ -190,7 +193,7 @@ function useJoinDialog(slug: string, idea: string): void {
 
 type ProposeAndVoteLayoutProps = { idea: string; isCancelled: boolean; actions: ReactNode }
 
-/** The board while people propose and vote. The sidebar comes first, because there may be hundreds of topics. */
+/** The layout for proposing and voting. The sidebar precedes the topics in the HTML, as there may be hundreds. */
 function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayoutProps): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const hidden = useBoard((state) => state.view.votesHidden)

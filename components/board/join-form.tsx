@@ -9,7 +9,7 @@ import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 
-/** Renders nothing for participants. `scope` keeps ids unique if a page has two of these forms. */
+/** The form to join the board, for those who haven't yet. `scope` keeps ids unique if a page has two of them. */
 export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: string; scope?: string }): ReactNode {
   const me = useBoard((state) => state.me)
   const signedOut = useBoard((state) => state.signedOut)
@@ -19,7 +19,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const lead = useBoard(({ view }) => joinFormLeadTextOf(view, idea))
   // `idea` is a prefilled topic title, which the page may have truncated in the middle of an emoji.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
-  // The sign-in page ignores a return path of more than 200 characters, so a longer one leaves out the title.
+  // The sign-in page ignores a return path of more than 200 characters. If it is longer, leave out `idea`.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))
   if (closed) return null
   if (me?.removed)

@@ -7,7 +7,10 @@ import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
-/** Empty for moderators, who get advice in the phase bar, and for visitors, who get the join form. */
+/**
+ * Tells a participant what to do now. Empty for moderators (the phase bar advises them) and for visitors, who see the
+ * join form instead.
+ */
 function participantAdviceOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')

@@ -51,7 +51,7 @@ function linkCompletionSource(findLinks: (typed: string) => Promise<LinkCompleti
   return async (context) => {
     const typed = context.matchBefore(/\[\[[^[\]|]{0,140}/)
     if (!typed) return null
-    // Abort the lookup when the text changes, or a late response for the first letters could replace a longer word.
+    // Abort the lookup when the text changes. Otherwise, late suggestions could overwrite what was typed since.
     context.addEventListener('abort', () => undefined, { onDocChange: true })
     const closed = context.state.sliceDoc(context.pos, context.pos + 2) === ']]'
     const options = (await findLinks(typed.text.slice(2))).map(

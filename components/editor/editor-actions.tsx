@@ -32,7 +32,10 @@ export const unreachableFailure = fail(
   'We can’t reach the site. Check your connection and try again.',
 )
 
-/** The returned function never throws, so that a lost connection doesn't replace the form with the error page. */
+/**
+ * Returns a function that calls one of the editor's server actions. That function never throws, so that a lost
+ * connection doesn't replace the form with the error page.
+ */
 export function useEditorAction<Name extends keyof EditorActions>(
   name: Name,
   { textKind, textId = '' }: TextRef,

@@ -26,7 +26,7 @@ export async function start(_before: FormState, form: FormData): Promise<FormSta
   if (!started.ok) return { failure: started.failure, values }
   const { sessionId } = started.value
   if (sessionId) {
-    // This runs only in local mode, without https, so the cookie is not `secure`.
+    // Only local mode signs the organizer in here. It has no https, so the cookie is not `secure`.
     const jar = await cookies()
     jar.set(cookieName('session'), await sessionToken(sessionId), {
       httpOnly: true,

@@ -5,7 +5,7 @@ import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import * as api from '#lib/site/api'
 
-/** Answers 503 if the site cannot serve: without a database, or while stopping. */
+/** The health check. It answers 503 if the database is unreachable or the server is stopping. */
 export const GET = handle(api.readHealth, async ({ request }) => {
   const health = await runHealthChecks()
   const { status } = health

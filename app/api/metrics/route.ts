@@ -4,7 +4,7 @@ import { handle } from '#lib/http/handler/handle'
 import { fail } from '#lib/result'
 import * as api from '#lib/site/api'
 
-/** Metrics for Prometheus, for the site's own machine or a client with METRICS_TOKEN. */
+/** Serves Prometheus metrics, but only to localhost or to a client that sends METRICS_TOKEN. */
 export const GET = handle(api.readMetrics, async ({ request }) => {
   if (!requireRequestContext().loopback && !hasMetricsToken(request.headers.get('authorization')))
     return fail('unauthenticated', 'wrong-secret', 'Send the secret in METRICS_TOKEN as a bearer token.')

@@ -6,7 +6,10 @@ import { submitOffer } from '#lib/people/offers/commands'
 import { isOfferKind } from '#lib/people/offers/view-forms'
 import { ok } from '#lib/result'
 
-/** A visitor's offer waits until the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
+/**
+ * Receives an offer to help. A visitor's offer takes effect once the emailed link is confirmed. The answer never
+ * reveals whether the address is known (rule 4).
+ */
 export const POST = handleForm(
   offerSomething,
   {

@@ -5,7 +5,7 @@ import { sendReport } from '#lib/people/api'
 import { fileReport } from '#lib/people/conduct-reports'
 import { ok } from '#lib/result'
 
-/** Takes a report under the code of conduct. Needs no account. */
+/** Receives a report about a breach of the code of conduct. The sender needs no account. */
 export const POST = handleForm(
   sendReport,
   { name: 'report', back: () => `${paths.conduct()}#report`, long: ['what'] },

@@ -8,7 +8,10 @@ import { subscribe } from '#lib/people/api'
 import { requestSubscription } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 
-/** Takes effect once the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
+/**
+ * Subscribes an address to future events, once the emailed link is confirmed. The answer never reveals whether the
+ * address is known (rule 4).
+ */
 export const POST = handleForm(
   subscribe,
   { name: 'subscribe', back: () => paths.subscribe() },

@@ -5,7 +5,7 @@ import { getNextEvent } from '#lib/events/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { getSite } from '#lib/site/queries'
 
-/** The picture of the next event for a README, or that of the site if none is planned. */
+/** A picture to embed in a README. It shows the next event or, if none is planned, the site's preview. */
 export async function GET(request: Request): Promise<Response> {
   try {
     const [site, next] = await Promise.all([getSite(visitor), getNextEvent(visitor)])
@@ -14,7 +14,7 @@ export async function GET(request: Request): Promise<Response> {
       next ? eventPreviewContent(next, site, false) : sitePreviewContent(site, null),
       next,
     )
-    // GitHub's image proxy asks again only if it is told `no-cache`. The ETag keeps that cheap.
+    // GitHub's image proxy refetches a picture only if it is sent with `no-cache`. The ETag keeps that cheap.
     if (answer.headers.has('etag')) answer.headers.set('cache-control', 'no-cache')
     return answer
   } catch (error) {

@@ -2,7 +2,7 @@ import { requireLocalRequest } from '#lib/http/require-local-request'
 
 const notFound = () => new Response(null, { status: 404 })
 
-/** The baseline of `npm run bench`: a route handler that returns the JSON it receives. */
+/** Returns the JSON that it receives. `npm run bench` measures this route as a baseline for real ones. */
 export async function POST(request: Request): Promise<Response> {
   if (!requireLocalRequest().ok) return notFound()
   try {

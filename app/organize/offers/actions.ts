@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-organizers'
 import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
 
-/** Changes an offer's state and returns to the same page of the list, whose state filter is in the field `shown`. */
+/** Changes an offer's state, then returns to the list with the same filter (the field `shown`) and page number. */
 export async function move(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerChange, {
     command: setVolunteerOfferState,

@@ -5,7 +5,10 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
-/** For moderators. `until` is the event's planned end time. Pass it only if the notes are published. */
+/**
+ * The moderator's button that reopens a closed board. Pass `until`, the event's planned end, only if the notes are
+ * published: until that time, a hint says that they stay published.
+ */
 export function ReopenBoardButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
   const { pageTime } = useBoardLive()
   const may = useBoard(({ me, view }) => me?.moderator === true && view.deputyId !== me.id && !view.cancelled)

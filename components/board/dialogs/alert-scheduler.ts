@@ -8,7 +8,10 @@ export type WatchedTimer = { id: Id; endsAt: Instant | null; lengthMs: number }
 /** The "one minute left" alert is skipped if its timeout fires at least this many ms late. */
 const maxAlertDelayMs = 10_000
 
-/** Each alert has its own timeout, because browsers throttle chained timeouts in hidden tabs to one a minute. */
+/**
+ * Schedules a timer's "one minute left" and "time's up" alerts. Each gets its own timeout, because in hidden tabs
+ * browsers run chained timeouts only once a minute.
+ */
 export function createAlertScheduler(
   clock: Pick<BoardClock, 'now' | 'subscribe'>,
   onAlert: (moment: AlertPoint) => void,
@@ -27,7 +30,7 @@ export function createAlertScheduler(
     }
     const was = over
     over = endsAt <= clock.now()
-    // The timer was ended early, or ran out while the device was asleep.
+    // Alert now if the timer was ended early, or ran out while the device was asleep.
     if (over && !was) onAlert('zero')
     timers = upcomingAlerts({ ...time, endsAt }, clock.now()).map(({ moment, at }) =>
       setTimeout(fireAlert, at - clock.now(), moment, at),

@@ -5,7 +5,10 @@ const textInputSelector = 'input, textarea, select, [contenteditable]'
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 const openDialogSelector = 'dialog[open]'
 
-/** Does nothing while the user types or a dialog is open. The `?` key works even if shortcuts are turned off. */
+/**
+ * Runs the shortcut for a key press, unless the user is typing or a dialog is open. The `?` key works even if shortcuts
+ * are turned off.
+ */
 export function handleShortcut(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
   showShortcutList: () => void,

@@ -83,7 +83,7 @@ async function requestNotificationPermission(): Promise<boolean> {
 /** Because all notifications have the same tag, each replaces the previous one. `renotify` alerts the user again. */
 const notificationOptions = { tag: 'quorum-time', renotify: true }
 
-/** A failing alert must not break the page. Returns false if `work` throws. */
+/** Runs `work`, and returns false if it throws, so that a failing alert cannot break the page. */
 function runIgnoringErrors(work: () => void): boolean {
   try {
     work()
@@ -127,7 +127,10 @@ function playChime(moment: AlertPoint): void {
 
 let audioSessionTimer: ReturnType<typeof setTimeout> | undefined
 
-/** An iPhone in silent mode mutes Web Audio, except in playback mode. That pauses other audio, so we end it soon. */
+/**
+ * Lets the chime sound on an iPhone in silent mode, by switching the audio session to `playback`. That pauses other
+ * audio, so the session is switched back after two seconds.
+ */
 function overrideSilentMode(): void {
   const { audioSession } = navigator as { audioSession?: { type: string } }
   if (!audioSession) return
@@ -154,7 +157,10 @@ function playDing(context: AudioContext, at: number): void {
   }
 }
 
-/** Call it on each user gesture: browsers block sound until the first one, and again after a phone was locked. */
+/**
+ * Allows sound to play. Call it on each user gesture, because browsers block sound until the first gesture, and again
+ * after a phone was locked.
+ */
 export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
   runIgnoringErrors(() => {

@@ -44,7 +44,10 @@ export function createAutoJoin(
     reconnect()
   }
 
-  /** Once the event has started. Under the Chatham House Rule, the list omits a member who only proposed a topic. */
+  /**
+   * Adds the member to the board's list of people once the event has started. This is needed under the Chatham House
+   * Rule, where the list omits a member who has only proposed a topic.
+   */
   async function addToPeopleList(): Promise<void> {
     const { view, me, meeting } = store.get()
     const hasStarted =
@@ -81,7 +84,7 @@ export function createAutoJoin(
 
   return {
     join,
-    /** Returns the error to show. Signs out if the session has ended, and joins on `join-first`. */
+    /** Returns the refusal to show. Also signs out if the session has ended, or joins if the code is `join-first`. */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isSessionEnded({ code, message })) endSession()
       if (code === justJoinedRefusal.code) {
@@ -91,7 +94,7 @@ export function createAutoJoin(
       const away = store.get().signedOut && sessionEndedCodes.has(code)
       return away ? signedOut : { code, message, ...(fields && { fields }) }
     },
-    /** If a member's state turns null, they were signed out while disconnected. */
+    /** Stores the viewer's own state. If a member's state becomes null, they were signed out while disconnected. */
     applyMe(me: Me | null): void {
       const before = store.server().me
       if (before && !before.guest && !me) store.signOut()

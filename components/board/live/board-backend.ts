@@ -18,7 +18,7 @@ export type BoardServer = {
   practice: boolean
 }
 
-/** With `publicly`, it streams the public view even if someone is signed in. */
+/** Creates the backend that calls the site's API. With `publicly`, even a signed-in user gets the public stream. */
 export function createBoardApiClient(boardId: Id, publicly: boolean): BoardServer {
   const as = publicly ? 'public' : undefined
   return {

@@ -33,7 +33,10 @@ export type OutboxOptions = {
   onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
-  /** All are read, but only the first is written. Empty for anonymous clients, which store nothing. */
+  /**
+   * The storage keys for unsent commands. All keys are read, but only the first is written. A visitor who has not
+   * joined has no keys, and so stores nothing.
+   */
   keys(): readonly string[]
 }
 

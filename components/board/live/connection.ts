@@ -26,7 +26,7 @@ export type Connection = ReturnType<typeof createEventStreamConnection>
 
 /** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
 export const silenceTimeoutMs = 40_000
-/** A stream that sends `pulse` heartbeats counts as stalled after two are missed and this time has passed twice. */
+/** A stream counts as stalled once it has missed two `pulse` heartbeats and then stays silent for twice this long. */
 const stallGraceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
 const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
@@ -38,7 +38,10 @@ const wakeRetries = { attempts: 4, apartMs: 400 }
  * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
 export function createEventStreamConnection(port: StreamConnectionOptions) {
-  /** One while connected. While reconnecting, up to two attempts and the stalled stream, which may yet respond. */
+  /**
+   * The open streams: one while connected. While reconnecting, there are up to two new attempts, plus the stalled
+   * stream, which may still respond.
+   */
   let streams: EventStream[] = []
   let since: string | null = port.place
   let tries = 0
@@ -152,7 +155,9 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
       if (withSnapshot) since = null
       restart()
     },
-    /** Closes the stream and retries after a delay, since an immediate retry could still connect and then stall. */
+    /**
+     * When the browser goes offline, closes the stream. The retry waits, as one made at once could connect and stall.
+     */
     handleOffline(): void {
       if (streams.length > 0) closeAndRetry()
     },

@@ -5,7 +5,10 @@ import type { DisconnectionTracker, LastSeen, SeenView } from './missed-changes.
 
 export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
-/** Lets a tab show what the user missed after a reload, as phones unload hidden pages. Stores only ids and statuses. */
+/**
+ * Stores the board as this tab last saw it (ids and statuses only). Phones unload hidden pages, and after the reload
+ * the tab uses this to show what the user missed.
+ */
 export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 

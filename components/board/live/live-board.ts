@@ -42,7 +42,7 @@ const noCookiesRefusal = {
 const frameBatchMs = 8
 const settleDelayMs = 60
 
-/** Nothing runs until `start`. */
+/** Creates the browser's side of a live board: store, event stream and command outbox. Nothing runs until `start`. */
 export function createBoardLive(
   { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
@@ -92,7 +92,10 @@ export function createBoardLive(
 
   const membership = createAutoJoin(server, store, () => connection.restart(true), clock.now)
 
-  /** In case the stream brings no update: fetches the board if it is down, reconnects if this client just joined. */
+  /**
+   * Makes sure that a saved command shows up even if the stream won't deliver it: reconnects if this client has just
+   * joined, and fetches the board if the stream is down.
+   */
   function syncAfterSave({ version }: PendingCommand): void {
     const { view, me } = store.server()
     if (!me) connection.restart(true)
@@ -134,7 +137,7 @@ export function createBoardLive(
 
   let bufferedFrames: (() => void)[] = []
 
-  /** Buffers briefly, so that one change to the view and to the viewer's state causes only one render. */
+  /** Collects frames for a few ms, so that a board patch and its matching `me` frame cause only one render. */
   function bufferFrame(name: FrameName, data: string): void {
     hasReachedServer = true
     gap.recordFrame()
@@ -241,7 +244,7 @@ export function createBoardLive(
     run,
     /** Whether the board would accept this command now. Used before asking the user to confirm it. */
     wouldAccept: (draft: CommandDraft): boolean => predictResult(commandOf(draft)).ok,
-    /** Ignores the rest of the response, which may be older than the current view. */
+    /** Refetches who has the board open. The rest of the response is ignored, as it may be older than the view. */
     refreshPresence: (): void =>
       void server.read().then(
         ({ here }) => store.setHere(here),

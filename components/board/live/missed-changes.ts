@@ -93,7 +93,7 @@ function summarizeTopicTitles(topics: readonly TopicView[]): string {
 
 const quotedTitleOf = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
 
-/** Counts decisions, actions and takeaways, or all new notes if there are none of those. */
+/** The line about new notes. It counts decisions, actions and takeaways or, if there are none, all new notes. */
 function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.lines.map(({ id }) => id))
   const added = after.lines.filter(({ id }) => !known.has(id))

@@ -12,7 +12,10 @@ export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'pape
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
 
-/** Compares the form's values with the current board, which may have changed since the form was opened. */
+/**
+ * The commands that set the paper votes to the form's values. They start from the board as it is now, because it may
+ * have changed since the form was opened.
+ */
 export function paperVoteCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,
@@ -26,7 +29,10 @@ export function paperVoteCommandsFromForm(
   return diffPaperVotesToCommands(now, { voters: count('voters', now.voters), votes })
 }
 
-/** So that votes never exceed what the voters may cast: adds voters, lowers votes, raises votes, removes voters. */
+/**
+ * The commands that change the paper votes from `from` to `to`. They add voters, lower votes, raise votes and remove
+ * voters in that order, so that the votes never exceed what the voters may cast.
+ */
 export function diffPaperVotesToCommands(from: PaperCount, to: PaperCount): PaperCommand[] {
   const voters: PaperCommand[] = from.voters === to.voters ? [] : [{ type: 'set-paper-voters', count: to.voters }]
   const changed = [...to.votes].filter(([id, votes]) => votes !== (from.votes.get(id) ?? 0))

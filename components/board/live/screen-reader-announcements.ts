@@ -12,7 +12,7 @@ const phaseTexts = {
   closed: 'The board is closed.',
 }
 
-/** Null for minor changes, such as a single vote. */
+/** What a screen reader says about a change to the board. Null for minor changes, such as a single vote. */
 export function boardChangeAnnouncement(before: BoardView, after: BoardView): string | null {
   if (before.cancelled !== after.cancelled)
     return after.cancelled ? 'This event is canceled.' : 'This event is back on.'
@@ -52,7 +52,7 @@ function actingModeratorAnnouncement(
   return `${name ? bidiIsolate(name) : 'Someone'} is acting moderator.`
 }
 
-/** Null if the votes weren't reset, or if the viewer could see that there were none. */
+/** The announcement that votes were reset. Null if they weren't, or if the viewer could see that there were none. */
 function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)

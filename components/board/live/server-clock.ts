@@ -1,4 +1,4 @@
-/** In ms: the local times of the request and the response, and the server's time. */
+/** One clock measurement, in ms: the local times of the request and the response, and the server's time. */
 export type ClockSample = { asked: number; answered: number; server: number }
 
 /** The server's offset from the local clock, by the fastest sample. It is accurate to half of that round trip. */
@@ -50,7 +50,8 @@ export function createServerClock(fetchTime: () => Promise<number>, local: () =>
         if (count === 0) setOffset(clockOffsetOf(samples))
       }
     } catch {
-      // Use the samples so far. The clock is measured again when the tab becomes visible or a drift is noticed.
+      // If a request fails, use the samples so far. The clock is measured again when the tab becomes visible or a drift
+      // is noticed.
     }
     setOffset(clockOffsetOf(samples))
     measuring = false

@@ -24,7 +24,7 @@ export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): 
   return `Vote on another ${durationText(nextExtensionSeconds(view))}.`
 }
 
-/** The sentence on how a thumb vote is decided. From a topic's last configured extension on, one thumb down ends it. */
+/** Explains how a thumb vote is decided. From the last configured timebox on, one thumb down ends the topic. */
 export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
     ? 'From here on, one thumb down moves us on.'

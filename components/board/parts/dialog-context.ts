@@ -23,7 +23,10 @@ export type DialogKind =
       title: string
       text: string
       choices: { yes: string; command: CommandDraft }[]
-      /** The key of the UI element that shows any error. `askedAt` replaces it for an error before the dialog opens. */
+      /**
+       * `place` is the key of the UI element that shows the command's error. If the command is refused before the
+       * dialog opens, the element with the key `askedAt` shows it instead.
+       */
       place: string
       askedAt?: string
     }
@@ -36,7 +39,10 @@ export function useDialog(): (dialog: DialogKind) => void {
 
 export const LiveRegionHostContext = createContext<Element | null>(null)
 
-/** Screen reader announcements go into the open dialog, as the page behind it is inert. Null if none is open. */
+/**
+ * The element in the open dialog that takes screen reader announcements, because the page behind a dialog is inert.
+ * Null if no dialog is open.
+ */
 export function useLiveRegionHost(): Element | null {
   return use(LiveRegionHostContext)
 }

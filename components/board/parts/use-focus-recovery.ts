@@ -3,7 +3,10 @@
 import { type RefObject, useEffect } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 
-/** When the focused element is removed, focuses the id in its closest ancestor's `data-home`, or else `fallback`. */
+/**
+ * Restores the focus when the focused element is removed. The focus goes to the element whose id is in the `data-home`
+ * attribute of the removed element's closest ancestor, or else to the one with the id `fallback`.
+ */
 export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback: string): void {
   const { store } = useBoardLive()
   useEffect(() => {

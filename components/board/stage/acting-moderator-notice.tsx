@@ -6,7 +6,10 @@ import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
-/** Offers the role to members with a seat after a minute without a moderator, and to everyone after three minutes. */
+/**
+ * Names the acting moderator, or offers that role when no moderator is connected: after one minute to members with a
+ * seat, and after three minutes to everyone.
+ */
 export function ActingModeratorNotice(): ReactNode {
   const deputyId = useBoard((state) => state.view.deputyId)
   const name = useBoard((state) => state.index.people.get(state.view.deputyId ?? '')?.name)

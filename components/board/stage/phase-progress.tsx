@@ -10,7 +10,7 @@ import type { PhaseClock } from '#lib/board/model/state'
 import { SoundButton } from './sound-button.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** A coffee cup with the moderator's timer, if any, and one dot per person, filled once they're done voting. */
+/** Shows the phase's timer, if one is set, as a coffee cup. Each person is a dot, filled once they're done voting. */
 export function PhaseProgress(): ReactNode {
   const clock = useBoard((state) => state.view.clock)
   const voting = useBoard((state) => state.view.phase === 'voting')

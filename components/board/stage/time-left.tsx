@@ -7,7 +7,7 @@ import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** For when the main timer is scrolled out of view. Hidden from screen readers, which read the main timer. */
+/** A small countdown for when the main timer is out of view. Screen readers skip it and read the main timer. */
 export function TimeLeft(): ReactNode {
   const time = useBoard(({ view }) => (view.cancelled ? null : (view.current?.timebox ?? view.clock)))
   const seconds = useSecondsLeft({ endsAt: null, leftMs: null, ...time })

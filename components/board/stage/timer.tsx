@@ -8,7 +8,7 @@ import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import { useSecondsLeft } from './use-countdown.ts'
 
-/** A cup of coffee with one dot per person. Once time is up, the dots show how many voted. */
+/** The topic's timer, drawn as a coffee cup with one dot per person. Once time is up, the dots show how many voted. */
 export function TopicTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)

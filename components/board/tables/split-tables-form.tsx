@@ -14,7 +14,7 @@ import { formatCount } from '#lib/wording'
 const suggestedTableSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
-/** `address` is the join URL for each table's QR code. It is null on a practice board. */
+/** The form that splits the room into tables. `address` is the join URL for their QR codes (null in practice mode). */
 export function SplitTablesForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)

@@ -6,7 +6,10 @@ import type { CarryQuestions } from '#lib/board/queries-carry-over'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 
-/** Works without JavaScript. `ids` are pregenerated for the new topics, so that submitting twice adds each once. */
+/**
+ * Asks someone whether to bring back their undiscussed topics from earlier events. Works without JavaScript. `ids` are
+ * generated in advance for the new topics, so that submitting twice adds each topic once.
+ */
 export function CarryOverQuestions({
   questions: { count, waiting, brought },
   token,

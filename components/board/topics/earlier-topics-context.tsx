@@ -26,7 +26,10 @@ const jitterMs = 2_000
 
 type Props = { first?: Earlier | undefined; children: ReactNode }
 
-/** Refetches on `reload`, for a carried-over topic of unknown origin, and when the right to see authors changes. */
+/**
+ * Provides the topics of earlier boards. It refetches them when `reload` is called, when this board gets a carried-over
+ * topic that is not among them, and when the viewer gains or loses the right to see authors.
+ */
 export function EarlierTopicsProvider({ first = noEarlierTopics, children }: Props): ReactNode {
   const { boardId, practice } = useBoardLive()
   const [earlier, setEarlier] = useState(first)

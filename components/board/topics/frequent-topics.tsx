@@ -29,7 +29,7 @@ export function FrequentTopics({ onPropose }: { onPropose: (title: string) => vo
               dir="auto"
               className="frequent-topic"
               aria-label={`Propose ${title}`}
-              // By the second click of a double click, the next suggestion has moved under the pointer.
+              // Ignore the second click of a double click: by then, the next suggestion has moved under the pointer.
               onClick={(event) => {
                 if (!isSecondClick(event)) onPropose(title)
               }}

@@ -16,7 +16,7 @@ import { useMyTopicsFilter } from './my-topics-filter.tsx'
 import { mayVolunteerToIntroduce } from './topic-introducer.tsx'
 import { useReorderAnimation } from './use-reorder-animation.ts'
 
-/** The server renders this many, to fill a large window. The rest come after hydration, or through a link. */
+/** The server renders this many topics, enough for a large window. The rest load after hydration, or by a link. */
 const initialTopicCount = 18
 /** Lists with at least this many topics use `content-visibility`, so that the browser skips off-screen cards. */
 const longListLength = 60
@@ -89,7 +89,10 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
   )
 }
 
-/** False for topics hidden until voting and, during the discussion, for other tables' topics (listed separately). */
+/**
+ * Whether the list shows a topic. It omits topics that are hidden until voting and, during the discussion, other
+ * tables' topics, which are listed separately.
+ */
 const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 

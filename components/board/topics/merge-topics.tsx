@@ -39,7 +39,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
     setTimeout(() => document.getElementById(`topic-${into.id}`)?.focus())
   }
 
-  // The merged topic may disappear from the view before the server's response arrives.
+  // Show nothing while merging, because the topic may leave the board before the server's response arrives.
   if (!topic && merging) return null
   if (!topic || topic.merged || others.length === 0)
     return (

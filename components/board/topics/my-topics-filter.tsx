@@ -9,7 +9,10 @@ import type { Id } from '#lib/board/model/state'
 const maxUnfilteredTopics = 6
 const noIds: readonly Id[] = []
 
-/** The filtered list is frozen when a chip is chosen, so that taking back a vote doesn't shift the other buttons. */
+/**
+ * Returns the topic ids to show, and the filter buttons "All", "My votes" and "My topics". A filter keeps the topics
+ * that matched when it was chosen, so that taking back a vote doesn't shift the list.
+ */
 export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readonly Id[], ReactNode] {
   const on = useBoard(
     ({ view, me }) => offered && ids.length > maxUnfilteredTopics && view.voting && me !== null && !me.removed,

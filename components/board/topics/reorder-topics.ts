@@ -13,7 +13,10 @@ function insertionIndexOf(others: readonly Id[], { beside, side }: Exclude<Move,
   return side === 'before' ? at : at + 1
 }
 
-/** `place` is the topic's new position, counted from 1. Null if it would not move, or if `move.beside` is gone. */
+/**
+ * Returns the command that moves a topic, and its new position (`place`, counted from 1). Null if the topic would not
+ * move, or if the topic that it should go beside is gone.
+ */
 export function moveCommandOf(
   ids: readonly Id[],
   topicId: Id,

@@ -21,7 +21,10 @@ type SimilarTopicsProps = {
   onLeave: (() => void) | undefined
 }
 
-/** From this board, the notes and the library. It is below the form's buttons, so they don't move when it appears. */
+/**
+ * Lists topics like the one being typed, from this board, past notes and the library. The list is below the form's
+ * buttons, so that they don't move when it appears.
+ */
 export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: SimilarTopicsProps): ReactNode {
   if (here.length + earlier.length === 0) return null
   return (

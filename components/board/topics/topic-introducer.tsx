@@ -21,8 +21,8 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
 
 /**
  * Whether the viewer can volunteer to introduce a topic, which is needed only if its author is not known on this board.
- * False for visitors, who see no authors. While authors are hidden, this is also true for the topic's author, who would
- * otherwise be identifiable.
+ * False for visitors, because they see no authors. While authors are hidden, the topic's own author can volunteer too,
+ * because a missing button would identify them.
  */
 export function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic

@@ -1,7 +1,10 @@
 import { useEffect } from 'react'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 
-/** Opens with the `idea` from the URL once the viewer may propose, but only where the sidebar form is hidden. */
+/**
+ * Opens the dialog for proposing a topic, with the URL's `idea` as the title, once the viewer may propose. Does nothing
+ * if the sidebar's topic form is visible.
+ */
 export function usePrefilledProposeDialog(idea: string, proposing: boolean): void {
   const openDialog = useDialog()
   useEffect(() => {

@@ -12,7 +12,7 @@ import { formatCount } from '#lib/wording'
 /** Up to this many votes are drawn as dots. More don't fit on a card, so only the number is shown. */
 const maxDots = 12
 
-/** Highlights the viewer's own votes. While votes are hidden, only those are shown. */
+/** Shows a topic's votes, with the viewer's own highlighted. While votes are hidden, it shows only their own. */
 export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const votes = useBoard((state) => state.index.topics.get(topicId)?.votes)
   const own = useBoard((state) => ownVoteCount(state, topicId))

@@ -6,7 +6,10 @@ import type { BoardLive } from '#components/board/live/live-board.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 
-/** Runs in the browser, as the server would reveal hidden votes and count advance voters who didn't come. */
+/**
+ * Marks the viewer as done voting once they have no votes left. The browser does this, because if the server did, it
+ * would reveal hidden votes and count people who voted in advance but didn't come.
+ */
 export function finishVotingIfNoVotesLeft({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
   const { me, view } = store.get()
   if (view.phase !== 'voting' || !view.voting || !me || me.done || me.votesLeft > 0) return

@@ -72,7 +72,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
   )
 }
 
-/** For boards that allow several votes on one topic. */
+/** The separate Vote and Take back buttons, for boards that allow several votes on one topic. */
 function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
   const busy = useIsCommandPending(`topic ${topicId}`, isVote)

@@ -9,7 +9,10 @@ const pageMs = 12_000
 
 type Props = { heading?: ReactNode; className?: string; children: ReactNode }
 
-/** Shrinks text from `--largest` to `--smallest`, then rotates pages, which all stay in the DOM for screen readers. */
+/**
+ * Fits text into its box by shrinking the font from `--largest` down to `--smallest`. If it still overflows, it is
+ * split into pages that are shown in turn. All pages stay in the DOM for screen readers.
+ */
 export function AutoFitPages({ heading, className, children }: Props): ReactNode {
   const flow = useRef<HTMLDivElement>(null)
   const [pages, setPages] = useState(1)

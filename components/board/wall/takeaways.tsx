@@ -13,7 +13,8 @@ const maxTakeaways = 2
 const debounceMs = 300
 
 /**
- * The projector's public stream omits private notes, so this fetches them with the browser's session. Null at first.
+ * The board with its notes, for the projector. The public stream omits private notes, so this hook fetches them with
+ * the browser's session, and returns null until they arrive.
  */
 export function useBoardViewWithNotes(): BoardView | null {
   const { boardId } = useBoardLive()

@@ -10,7 +10,7 @@ const [long, longest] = [60, 150]
 const wideCharacters =
   /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60]|\p{Extended_Pictographic}/gu
 
-/** The title must fit above the timer. Wide and capital letters count extra. */
+/** How many steps a title's font must shrink to fit above the timer. Wide and capital letters count as longer. */
 export function titleShrinkSteps(title: string): 0 | 1 | 2 {
   const countMatches = (signs: RegExp) => title.match(signs)?.length ?? 0
   const letters = [...title].length + countMatches(wideCharacters) + countMatches(/\p{Lu}/gu) / 2

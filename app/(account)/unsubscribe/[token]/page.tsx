@@ -11,7 +11,7 @@ import { currentSite } from '#lib/site/cached-settings'
 
 export const metadata: Metadata = { title: 'Unsubscribe' }
 
-/** Needs no sign-in. Only the button unsubscribes, because link scanners open the page too. */
+/** The unsubscribe page needs no sign-in. Only its button unsubscribes, as link scanners open the page too. */
 export default async function UnsubscribePage({
   params,
   searchParams,

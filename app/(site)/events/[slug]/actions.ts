@@ -74,7 +74,7 @@ async function runRsvpCommand(
   if (!done.ok && done.failure.kind === 'unauthenticated') redirect(paths.signIn(paths.event(slug)))
   const browser = await currentBrowserHash()
   if (!done.ok && done.failure.kind === 'invalid' && browser) {
-    // The organizer changed the event's RSVP options while the form was open.
+    // The input is invalid if the event's RSVP options changed while the form was open. Show the form again.
     const values = Object.fromEntries(Object.entries(read.data).map(([name, value]) => [name, String(value ?? '')]))
     redirect(
       `${paths.event(slug)}?draft=${await saveRejectedForm(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,

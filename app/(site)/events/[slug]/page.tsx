@@ -128,7 +128,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
   const { board, privacy, showsAvatars } = gathering
-  // After an RSVP was submitted, the page shows its result instead of the seat that a cookie remembers.
+  // A cookie may remember a guest's RSVP. Ignore it right after the RSVP form was sent, to show the form's result.
   const remembered =
     over || formDraft || sent === '1'
       ? null

@@ -5,7 +5,7 @@ import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ name: string }> }
 
-/** A generated cover. The file name holds all its parameters, so it needs no database and can be cached forever. */
+/** Draws an event's generated cover from the parameters in the file name alone, so it can be cached forever. */
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   const { name } = await params
   const cover = parseCoverFileName(name)

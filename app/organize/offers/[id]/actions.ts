@@ -35,8 +35,8 @@ async function runOfferCommand<Input extends { id: string }>(
 ): Promise<FormState> {
   return runForm(form, schema, {
     command,
-    // The timestamp gives each success its own URL, so that the page resets its forms. It must stay in the
-    // URL: otherwise the refresh below would reset them too, and lose what was typed.
+    // A new timestamp in the URL makes the page reset its forms after each success. If the page made the timestamp
+    // itself, the refresh below would also reset the forms, and lose what was typed.
     done: (input) => redirect(`${paths.organizeOffer(input.id)}?done=${done(input)}&round=${Date.now()}`),
     refused: (state) => {
       // Reload the offer, since another organizer may have changed it in the meantime.

@@ -41,7 +41,7 @@ export default async function OrganizeOfferPage({
   const offer = found.value
   const site = await currentSite()
   const zone = actor.timeZone ?? site.timeZone
-  // `round` is a timestamp that changes after each successful action. As the forms' React key, it resets them.
+  // `round` is a timestamp that changes after each successful action. The forms use it as React key, to reset.
   const { done, round } = await searchParams
   const matches = offer.kind === 'speaker' ? await getTalkMatches(actor, id) : []
   const speaks = isTalkOffer(offer)

@@ -96,7 +96,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
         joinAddress: joinCode && shareableSiteUrl(env()) + paths.joinBoard(joinCode),
       }}
       afterward={
-        // Guests with a seat don't need this form: they get the notes with the thank-you email.
+        // Guests with a seat don't need the form that requests the notes: their thank-you email brings the notes.
         going || seat?.state === 'going' || moderates || view.cancelled ? null : (
           <NotesRequestForm
             slug={slug}

@@ -47,7 +47,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
     return answer
   }
 
-  // `browser.cookie` is a new cookie to set. So the browser did not keep the one from the start of the sign-in.
+  // `browser.cookie` is set only if the browser lacks the cookie that it got when the sign-in started.
   if (browser.cookie) return redirectWithFailure(cookiesNeededError().failure)
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited

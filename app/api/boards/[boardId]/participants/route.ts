@@ -11,7 +11,7 @@ import { ok } from '#lib/result'
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
 export const POST = handle(api.joinBoard, async ({ request, params: { boardId }, body, address }) => {
   const cookies = request.headers.get('cookie')
-  // The rate limit applies to members too, since their cookie may belong to an ended session.
+  // Members are rate-limited too, because a session cookie may belong to a session that has ended.
   const limited = await limitBoardJoins(address)
   if (!limited.ok) return limited
   const guests =

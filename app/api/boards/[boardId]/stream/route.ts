@@ -9,7 +9,10 @@ import { streamConnectionOf } from '#lib/http/stream-connection'
 
 export const dynamic = 'force-dynamic'
 
-/** Server-Sent Events (lib/board/live/frames.ts). `?since=` or Last-Event-ID resumes after the frame with that id. */
+/**
+ * Streams the board's changes as Server-Sent Events (see lib/board/live/frames.ts). With `?since=` or Last-Event-ID,
+ * the stream resumes after the frame with that id.
+ */
 export const GET = handle(watchBoard, async ({ request, params, query, address }) => {
   const cookies = request.headers.get('cookie')
   const headers = new Headers({
@@ -17,7 +20,7 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     'cache-control': 'no-cache, no-transform',
     'x-accel-buffering': 'no',
   })
-  // Sets the cookie now, so that a guest is recognized even if the response to joining is lost (see joinBoard).
+  // Set the browser's id cookie now, so a guest is recognized even if the response to joining is lost (see joinBoard).
   const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
   if (request.method === 'HEAD') return new Response(null, { headers })

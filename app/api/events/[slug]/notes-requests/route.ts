@@ -5,7 +5,10 @@ import { requestNotesByEmail } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Takes effect once the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
+/**
+ * Asks for an event's notes by email. The request takes effect once the emailed link is confirmed. The answer never
+ * reveals whether the address is known (rule 4).
+ */
 export const POST = handleForm(
   askForNotes,
   { name: 'notes-request', back: ({ slug }) => paths.askForNotes(slug) },

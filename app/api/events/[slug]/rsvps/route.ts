@@ -6,7 +6,10 @@ import { limitEmailRequests } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 
-/** Takes effect once the emailed link is confirmed. Never reveals whether the address is known (rule 4). */
+/**
+ * Receives the RSVP form. The RSVP takes effect once the emailed link is confirmed. The answer never reveals whether
+ * the address is known (rule 4).
+ */
 export const POST = handleForm(
   askForSeat,
   { name: 'rsvp', back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },

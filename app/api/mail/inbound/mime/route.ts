@@ -3,5 +3,5 @@ import { handle } from '#lib/http/handler/handle'
 import { handleInboundEmail } from '#lib/http/inbound-email'
 import { receiveInboundMime } from '#lib/mail/api'
 
-/** The inbound hook for Mailgun, which posts the raw message only to an address that ends in "mime". */
+/** Mailgun's webhook for incoming email. Mailgun posts the raw message only to a URL that ends in "mime". */
 export const POST = handle(receiveInboundMime, ({ request }) => handleInboundEmail(request, receiveMail))

@@ -20,7 +20,10 @@ import { id, revisionNumber } from '#lib/text'
 
 const eventRevisionForm = z.object({ id, revision: revisionNumber })
 
-/** On a conflict, returns the merged form. An edit that affects people waits until the organizer has seen how. */
+/**
+ * Saves an edited event. If the edit affects people, the organizer must first confirm a list of its effects. If someone
+ * else saved first, returns the form with their changes merged in.
+ */
 export async function saveEvent(_before: FormState, form: FormData): Promise<FormState> {
   const read = await readEventForm(form, formValues(form))
   if (read.failure) return read

@@ -11,7 +11,7 @@ import { assign, remove, uninvite } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: roles', robots: { index: false } }
 
-/** The roles at an event. Its URL says “moderators”, and stays so that links keep working. */
+/** The page for all roles at an event. Its URL still says “moderators”, so that existing links keep working. */
 export default async function RolesPage({
   params,
   searchParams,

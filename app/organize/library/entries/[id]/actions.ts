@@ -38,7 +38,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   if (id === 'new') {
     const made = await runAction((actor) => createEntry(actor, input.value, intent))
     if (!made.ok) return refused(made.failure)
-    // Passes the created page's id, not "new", so that the autosave of a new page in another tab is not discarded.
+    // Pass the created page's id. Passing "new" would discard the autosave of another new page in another tab.
     return redirectAfterTextSave(
       textRefOfLibraryPage(made.value.id),
       values,
