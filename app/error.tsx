@@ -5,7 +5,7 @@ import { ErrorView } from '#components/layout/error-view.tsx'
 import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/form-recovery.ts'
 import { Button } from '#components/ui/button.tsx'
 
-// Every page loads this file, so form recovery starts here: if a submit throws, the typed text can be restored.
+// Form recovery restores typed text after a submit throws. It starts here because every page loads this file.
 startFormRecovery()
 
 type Props = { error: Error & { digest?: string }; reset: () => void }

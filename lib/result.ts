@@ -60,7 +60,7 @@ export function organizersOnly(action: string): { ok: false; failure: Failure } 
   return fail('forbidden', 'organizers-only', `Only organizers can ${action}.`)
 }
 
-/** The failure for an edit conflict. `did` is what someone else did first, such as "saved this event". */
+/** The refusal for an edit conflict. `did` is what someone else did first, such as "saved this event". */
 export function editConflict(
   did: string,
   advice = 'Check their changes, then save again.',

@@ -110,7 +110,10 @@ export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 /** The schema of the revision number that an edit is based on, within the range of a PostgreSQL integer. */
 export const revisionNumber = z.coerce.number('The revision is missing.').int().min(0).max(2_147_483_647)
 
-/** A title or name: one line, not empty. Rejects invisible characters, so that equal-looking names are equal. */
+/**
+ * The schema of a title or name: one line, not empty. It rejects invisible characters, so that names that look the same
+ * are equal.
+ */
 export function label(what: string, max: number): z.ZodString {
   return z
     .string(`${what} is missing.`)
@@ -126,7 +129,10 @@ export function label(what: string, max: number): z.ZodString {
     )
 }
 
-/** Free text. Removes invisible characters, usually pasted, and converts line breaks of word processors and PDFs. */
+/**
+ * The schema of free text. It removes invisible characters, which usually come from pasting, and converts the line
+ * breaks of word processors and PDFs.
+ */
 export function prose(what: string, max: number, lines: 'one' | 'many' = 'many'): z.ZodString {
   const refused = lines === 'one' ? control : controlExceptWhitespace
   return z
@@ -180,7 +186,7 @@ export const webAddress = z
   // Lowercases the scheme, because phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
 
-/** Any text that PostgreSQL can store, left unchanged. For data that was saved before, as in an export. */
+/** The schema of any text that PostgreSQL can store. It changes nothing, so it suits saved data, as in an export. */
 export function storableText(max: number): z.ZodString {
   return z
     .string()

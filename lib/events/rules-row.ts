@@ -47,7 +47,10 @@ export function startAndEndInstantsOf(event: LocalTimes): { startsAt: Date; ends
 /** The mode of an event or series, and the settings that a form or API request included. */
 type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSettings[Name] | undefined }
 
-/** These keep their saved value if an edit omits them. The other three are cleared, as since the first release. */
+/**
+ * The settings that keep their saved value if an edit omits them. An omitted `place`, `joinUrl` or `capacity` is
+ * cleared instead, as it has been since the first release.
+ */
 type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
 
 /** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
@@ -87,7 +90,7 @@ const timeColumns = ['date', 'startTime', 'endTime', 'timeZone', 'startsAt', 'en
 
 export function eventRowOf(event: Event): EventRow {
   const row = pick(event, ['title', 'summary', 'summaryTree', 'mode', 'links', ...timeColumns, ...settingNames])
-  // Prisma does not know the types of the JSON columns and of `mode`.
+  // The cast is needed because Prisma doesn't know the exact types of the JSON columns and of `mode`.
   return row satisfies Record<keyof EventRow, unknown> as unknown as EventRow
 }
 

@@ -53,7 +53,7 @@ const rsvpsUntil = Prisma.sql`e."startsAt" - make_interval(hours => e."rsvpHours
 const settingColumns = Prisma.raw(publicSettings.map((name) => `e."${name}"`).join(', '))
 const settingsJson = Prisma.raw(publicSettings.map((name) => `'${name}', e."${name}"`).join(', '))
 
-// The counts are indexed subqueries, so a page of events needs only one query.
+// The SQL columns of an event's view. Its counts are indexed subqueries, so a list of events needs one query.
 const columns = Prisma.sql`
   e."id", e."slug", e."title", e."status"::text AS "status", e."mode", e."startsAt", e."endsAt", e."overAt", e."timeZone",
   e."startTime", e."place", ${totalSeats} AS "capacity", ${poolsJson} AS "pools", ${attendanceCount} AS "came", e."sequence", e."links",
@@ -162,7 +162,7 @@ function eventFilterToSql({ ahead, drafts, among }: EventFilter): Prisma.Sql {
   return drafts ? Prisma.sql`${listed} AND e."skippedFrom" IS NULL` : Prisma.sql`${listed} AND e."status" <> 'draft'`
 }
 
-/** Upcoming events, soonest first; or past ones or all (`ahead: null`), latest first. */
+/** Lists upcoming events soonest first. Past events, or all events (`ahead: null`), are listed latest first. */
 export async function listEvents(filter: EventFilter & { limit: number; offset?: number }): Promise<EventView[]> {
   const order = filter.ahead ? Prisma.sql`ASC` : Prisma.sql`DESC`
   const found = await db().$queryRaw<ViewRow[]>`
@@ -286,9 +286,9 @@ export type PartyCount = Pick<ManagedGuest, 'state' | 'mode'> & { rsvps: number;
 
 export type EventStats = {
   parties: PartyCount[]
-  /** How many people came; null if it is not over, or no one counted them. */
+  /** How many people came; null if the event is not over, or no one counted them. */
   came: number | null
-  /** The board of an upcoming event can be closed too. */
+  /** Whether the event's board is closed, which can happen even before the event starts. */
   boardIsClosed: boolean
 }
 

@@ -43,7 +43,10 @@ export async function resolveHost(
 
 const running = new Map<string, Promise<LookupAddress[]>>()
 
-/** Uses the system resolver, for hosts in the operator's network. Concurrent callers share one lookup and thread. */
+/**
+ * Looks up a host in the operator's own network with the system's resolver. Concurrent lookups of one name share one
+ * thread.
+ */
 export function resolveInternalHost(name: string): Promise<LookupAddress[]> {
   const found = running.get(name) ?? lookup(name, { all: true }).finally(() => running.delete(name))
   running.set(name, found)

@@ -44,7 +44,10 @@ function toGraphileTaskList(workers: Partial<Workers>): TaskList {
   )
 }
 
-/** First releases the jobs of dead workers. Runs in this process, and reconnects whenever it loses the database. */
+/**
+ * Starts the job worker in this process, after unlocking the jobs of dead workers. The worker reconnects whenever it
+ * loses the database.
+ */
 export async function startWorker(workers: Partial<Workers>): Promise<RunningWorker> {
   const { directUrl } = env()
   const locks = new LivenessLocks(directUrl)
@@ -89,7 +92,7 @@ class Supervisor {
     this.#kept = this.#supervise(await this.#begin())
   }
 
-  /** Resolves when no job is running. */
+  /** Stops all runs of graphile-worker, and resolves when no job is running. */
   async stop(): Promise<void> {
     this.#stopping.abort()
     await this.#kept
@@ -128,7 +131,7 @@ class Supervisor {
 
   /** Stops a failed graphile-worker run and unlocks its jobs. A job whose completion was not recorded runs again. */
   async #retire(run: WorkerRun): Promise<void> {
-    // Waits for job fetches first, because graphile-worker prints a stack trace if it is stopped during a failing one.
+    // Wait for queries that fetch jobs first: graphile-worker prints a stack trace if it is stopped while one fails.
     await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
     if ((await this.#again(() => run.unlockJobs(), backoffMs.first)) !== null) this.#runs.delete(run)

@@ -16,7 +16,7 @@ export function isCommonWord(word: string): boolean {
 /** The longest search, in characters. */
 export const maxQueryLength = 300
 
-/** In characters. Longer than any title, to allow pasting. */
+/** The most characters of a text for which similar titles are looked up. Longer than any title, to allow pasting. */
 export const maxSimilarityInputLength = 300
 
 /** The search terms in a typed text: lower-case words without stop words. Null if fewer than three letters remain. */
@@ -43,7 +43,10 @@ function trigramsOf(words: readonly string[]): Set<string> {
 
 const similarityOf = (same: number, one: number, other: number): number => same / (one + other - same || 1)
 
-/** A trigram similarity. For comparison, "Event sourcing" and "Event flows" score less. */
+/**
+ * The trigram similarity from which two titles count as the same topic. For comparison, "Event sourcing" and "Event
+ * flows" score less.
+ */
 const minSameTopicSimilarity = 0.6
 
 export function isSameTopic(one: string, other: string): boolean {

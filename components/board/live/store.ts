@@ -17,7 +17,10 @@ import type { ConnectionState } from './connection.ts'
 import type { MissedLine } from './missed-changes.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
-/** A member joins automatically on their first command or keystroke; a visitor must join as a guest first. */
+/**
+ * Who is viewing the board. A member joins automatically on their first command or keystroke. A visitor must join as a
+ * guest first.
+ */
 export type Viewer = {
   member: { id: Id; name: string } | null
   /** The name of a visitor who RSVPed through an invitation in this browser. */
@@ -80,7 +83,10 @@ export type BoardStore = ReturnType<typeof createBoardStore>
 
 export type Snapshot = { view: BoardView; me: Me | null; present: number }
 
-/** `now` returns the server's time. `fixedTable` is the table that a projector shows, whoever is signed in on it. */
+/**
+ * Creates the store that holds the board's state in the browser. `now` returns the server's time. `fixedTable` is the
+ * table that a projector shows, no matter who is signed in on it.
+ */
 export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: () => number, fixedTable?: number) {
   let viewer = initialViewer
   const listeners = new Set<() => void>()
@@ -173,7 +179,8 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const about = refused.get(place)
       if (!about) return false
       const verdict = predictRefusalCode(about.command, shown)
-      // The refusal's cause may not have reached this page yet, so keep the error while the prediction is unchanged.
+      // Keep the error while the browser's own check of the command gives the same result as before, because the change
+      // that made the server refuse it may not have reached this page yet.
       const stillApplies = verdict === code || verdict === about.verdict
       about.verdict = verdict
       return !stillApplies

@@ -27,7 +27,10 @@ export function TopicOrigin({ topic: { title, hidden }, carried }: Props): React
   )
 }
 
-/** Such as "Proposed by Ana on April 16, 3 votes · carried over from May 21". Dates link to the notes, if any. */
+/**
+ * A carried-over topic's history, such as "Proposed by Ana on April 16, 3 votes · carried over from May 21". Each date
+ * links to that event's notes, if there are any.
+ */
 export function TopicHistoryText({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
   const name = useBoard(({ view }) => by && disambiguateGuestName({ name: by, guest }, view.people))

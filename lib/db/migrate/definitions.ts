@@ -60,7 +60,10 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
   }
 }
 
-/** First recreates each trigger from its printed definition: that changes the condition's text, which is compared. */
+/**
+ * Lists the database's functions and triggers. Each trigger is first recreated from its printed definition, because
+ * that changes how its condition is printed, and the caller compares the printed texts.
+ */
 async function listSqlFunctionsAndTriggers(client: Client): Promise<Definition[]> {
   const { rows } = await client.query<Definition>(catalogQuery)
   for (const { drop, create } of rows) if (drop.startsWith('DROP TRIGGER')) await client.query(`${drop}; ${create}`)

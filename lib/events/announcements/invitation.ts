@@ -19,7 +19,8 @@ import type { InvitationInput } from './schema.ts'
 import type { Recipient } from './store.ts'
 import type { InvitationView, RememberedSeat } from './view.ts'
 
-// Invitations get forwarded, so their link can only create an RSVP. Links that manage it go to the guest's own inbox.
+// Invitations get forwarded, so an invitation's link can only create an RSVP. The links that change or cancel the RSVP
+// are emailed to the guest's own address.
 
 const tokenScopeOf = (eventId: string, email: string): TokenScope => ({
   purpose: 'invitation',
@@ -33,7 +34,10 @@ export function invitationToken(event: { id: string; endsAt: Date }, { id, email
 
 type Invited = { eventId: string; subscriptionId: string; email: string; name: string }
 
-/** Null if invalid. Ignores expiry, because the event may have moved, and it refuses RSVPs anyway once it is over. */
+/**
+ * Finds the subscriber and event of an invitation's token; null if the token is invalid. An expired token is accepted,
+ * because the event may have moved, and an event that is over refuses RSVPs anyway.
+ */
 async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
@@ -141,7 +145,10 @@ export async function rsvpByInvitation(
   return done.ok ? ok({ created: true }) : done
 }
 
-/** RSVPs for the invited subscriber; the link proves their address. An existing RSVP is unchanged, even if canceled. */
+/**
+ * Creates the invited subscriber's RSVP, since the invitation's link proves that the address is theirs. An existing
+ * RSVP stays unchanged, even if it is canceled.
+ */
 export async function acceptInvitation(
   tokenText: string,
   input: InvitationInput,

@@ -19,7 +19,7 @@ import { eventSpecificTextLabelsOf, isDeletion, type Removal, removalRefusalOf }
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
-/** New fields, a new status, or both. `removal` unpublishes or deletes the event, if nothing blocks that. */
+/** A change to an event: new fields, a new status, or both. `removal` unpublishes or deletes it, unless blocked. */
 export type Change = {
   event: Event
   row?: EventRow
@@ -43,11 +43,16 @@ export type Consequences = {
   refusal: Failure | null
   /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
   deletion: { ownText: string[] } | null
-  /** When a series date is skipped: the RSVPs of regulars who weren't emailed yet. Restoring recreates them. */
+  /**
+   * The RSVPs deleted when a series skips a date: those of regulars who weren't emailed yet. Restoring the date
+   * recreates them.
+   */
   rsvpsToDelete: string[]
   changes: EventChange[]
   notices: Notice[]
-  /** Invited people whose invitation is now out of date. They are emailed only with `emailInvited`. */
+  /**
+   * Invited people whose invitation is now out of date. They are emailed only if the organizer chose `emailInvited`.
+   */
   invited: readonly Invitee[]
   seats: SeatChanges
   /** Whether the event is postponed after it began, which resets its attendance. */
@@ -252,8 +257,8 @@ function changeMailForGuest(input: NoticeInput, guest: Guest): Notice | null {
     const kind = headline === 'restored' ? 'event-restored' : 'event-changed'
     return { group, rsvp, mail: { kind, to, payload: { ...basePayload, sequence } } }
   }
-  // A guest without a seat must get a calendar cancellation. After a restore too, since the email about the canceled
-  // event may never have been sent.
+  // A guest who lost their seat must get a calendar cancellation. So must a guest without a seat at a restored event,
+  // since the email about the event's cancellation may never have been sent.
   const withdraws = wasInvited && (lost === 'seat' || headline === 'restored')
   const payload = { ...basePayload, [headline]: true, ...(lost && { lost }), ...(withdraws && { sequence }) } as const
   return { group, mail: { kind: 'rsvp-waitlisted', to, payload }, ...(withdraws && { rsvp }) }

@@ -30,12 +30,15 @@ export type ListedMessage = {
   id: string
   subject: string
   state: MessageState
-  /** When it was or will be sent; for a draft, when it was saved. */
+  /** When the message was or will be sent; for a draft, when it was saved. */
   at: Date
   mailed: number
 }
 
-/** Latest first. If `eventId` is null, the messages about no event. Empty except for organizers. */
+/**
+ * An event's messages, latest first; with a null `eventId`, those that belong to no event. Only for organizers:
+ * everyone else gets an empty list.
+ */
 export async function getMessages(actor: Actor, eventId: string | null): Promise<ListedMessage[]> {
   if (!mayEditEvents(actor)) return []
   const now = new Date()

@@ -20,7 +20,7 @@ export function peopleText(count: number): string {
   return formatCount(count, 'person', 'people')
 }
 
-/** A count with its noun: "1 RSVP", "12 RSVPs". For past events whose attendance wasn't counted. */
+/** A count such as "1 RSVP" or "12 RSVPs". Past events show it if their attendance wasn't counted. */
 export function rsvpCountText(count: number): string {
   return formatCount(count, 'RSVP')
 }
@@ -29,7 +29,7 @@ export function seats(count: number): string {
   return formatCount(count, 'seat')
 }
 
-/** Whether the next RSVP goes on the waitlist, both in person and online. */
+/** Whether the event has no free seat, in person or online, so that the next RSVP goes on the waitlist. */
 export function isFull(seats: Seats): boolean {
   return poolsOf(seats).every(({ going, capacity, offered = 0 }) => capacity !== null && going + offered >= capacity)
 }
@@ -79,7 +79,10 @@ export function freedSeatsText(count: number, mode: SeatMode | null): string {
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
 
-/** In the event's zone. If the reader's time differs, it adds "(Thursday, December 10, 10:00 PM in Berlin)". */
+/**
+ * Formats a deadline in the event's time zone. If the reader's local time differs, that is added: "(Thursday, December
+ * 10, 10:00 PM in Berlin)".
+ */
 export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`

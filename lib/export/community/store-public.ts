@@ -3,7 +3,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { queryAllRows, queryInBatches } from './store.ts'
 import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
 
-// Each query names its columns, so that a new column never becomes public by accident.
+// Every query in this file lists its columns by name, so that a new column never becomes public by accident.
 
 export type Visibility = 'published' | 'drafts'
 

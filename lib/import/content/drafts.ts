@@ -25,7 +25,10 @@ const privateMarker = new RegExp(
 
 export const isPrivateName = (name: string): boolean => /^(?:private?|confidential)$/i.test(name)
 
-/** Null if the file is public. An unknown value counts as private. Deletes the visibility keys from `data`. */
+/**
+ * Returns why a file's front matter or first lines mark it as private; null if it is public. An unknown value of a
+ * visibility key counts as private. Deletes the visibility keys from `data`.
+ */
 export function extractReasonFileIsPrivate(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const findEntry = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
@@ -88,7 +91,10 @@ export function unpublishPrivateItems(
   return leftOut
 }
 
-/** Several email addresses are probably those of attendees. A single one is more likely a public contact. */
+/**
+ * Makes an event a draft if its notes have several email addresses, which are probably those of attendees. A single
+ * address is more likely a public contact.
+ */
 function makeDraftIfNotesListEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)

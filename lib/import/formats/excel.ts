@@ -25,7 +25,10 @@ function asRow(values: readonly unknown[], at: number): Row[] {
   return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
 }
 
-/** Needed because the parser has no limits: it unpacks everything and fills each sheet to its last cell. */
+/**
+ * Refuses an Excel workbook that is too large to parse. The parser has no limits of its own: it unpacks everything and
+ * fills each sheet up to its last cell.
+ */
 function checkWorkbookSize(bytes: Buffer): Result<null> {
   let unpacked = 0
   const sheets = unzipSync(bytes, {

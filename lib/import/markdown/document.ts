@@ -37,7 +37,10 @@ const chunkLength = 4000
 /** Matches the definition of a reference link, but not a line such as "[Ana]: agreed". */
 const linkDefinition = /^ {0,3}\[([^\]^\n]{1,200})\]:[ \t]{0,99}<?((?=\S*[./#])[^\s>]{1,2000})>?(?: +["'(].*)?$/gm
 
-/** Takes linear time for a text of any length. `partOf` maps a heading to the part of the site that it names. */
+/**
+ * Parses a Markdown, text or HTML file into blocks and sections, in linear time however long it is. `partOf` maps a
+ * heading to the part of the site that it names, such as `about`.
+ */
 export async function parseDocument(
   text: string,
   reading: ReaderContext,
@@ -159,7 +162,7 @@ function* splitIntoChunks(body: string): Generator<TextChunk> {
   let [start, startLine, offset, fence, wasEmpty, inPre] = [0, 1, 0, '', false, false]
   for (const [at, line] of body.split('\n').entries()) {
     const beginsBlock = wasEmpty ? /^(?!\s)/.test(line) : /^(?:#+|[*+-]|\d+\.)\s/.test(line)
-    // Also split at a nested bullet, since a whole list can be nested under a single one.
+    // Split an overlong chunk at a nested bullet too, since a whole list can be nested under one bullet.
     const mustCut = offset - start > 4 * chunkLength && /^ {1,3}[*+-]\s/.test(line)
     if (!fence && !inPre && ((beginsBlock && offset - start > chunkLength) || mustCut)) {
       yield { text: body.slice(start, offset), line: startLine }

@@ -85,7 +85,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
   const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
-  // Pair the name columns: beside "Vorname", "Name" is the last name; beside "Apellido", "Nombre" is the first name.
+  // "Name" or "Nombre" can be either name: it is the last name beside "Vorname", the first name beside "Apellido".
   if (first || name) return { email, name: first || name, lastName: last || name, status }
   if (headers.some(isKnownHeader)) return { email, name: 0, lastName: last, status }
   const varies = (column: number) =>

@@ -1,7 +1,7 @@
 import { paths } from '#lib/paths'
 import type { SavedResource } from '#lib/resources/view'
 
-/** The target of a link within the site. For a topic, `slug` is its event's slug and `topic` is its own. */
+/** The target of a link within the site. For a topic, `slug` is the event's slug and `topic` is the topic's slug. */
 export type LinkTarget = {
   kind: 'page' | 'resource' | 'notes' | 'event' | 'topic'
   id: string
@@ -34,7 +34,7 @@ export function pathOf({ kind, slug, topic }: Pick<LinkTarget, 'kind' | 'slug'> 
 /** Builds an autocomplete suggestion. It inserts the title if that identifies the target, and otherwise the path. */
 export function suggestionFor(target: LinkTarget & { byTitle: boolean }): LinkSuggestion {
   const { kind, title, byTitle } = target
-  // Remove markup characters, which would split the name, and `|`, which would end it.
+  // Remove Markdown characters, which would split the text of the `[[link]]`, and `|`, which would end its name.
   const words = title.replace(/[[\]|*_`~\\]|:\/\//g, ' ').replace(/\s+/g, ' ')
   const isPlain = words === title && title.length <= 200 && !/#\p{L}/u.test(title)
   const insert = byTitle && isPlain ? title : `${pathOf(target)}|${words.trim().slice(0, 200)}`
@@ -72,5 +72,5 @@ export function toTopicTitle(title: string): string {
   return title.length <= 140 ? title : `${title.slice(0, 139).replace(/\s\S*$|[\ud800-\udbff]$/, '')}…`
 }
 
-/** The event at which a topic can be proposed now. */
+/** An upcoming event whose board currently accepts new topics. */
 export type NextBoard = { slug: string; startsAt: Date; timeZone: string }
