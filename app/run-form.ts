@@ -6,10 +6,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import type { Failure, Result } from '#lib/result'
 
-/**
- * An edit conflict: someone else saved first. It has a message for each field that differs, and form values with which
- * the next save succeeds.
- */
+/** Someone else saved first. Holds a message per differing field, and form values that let the next save succeed. */
 type Conflict = { fields?: Record<string, string[]>; values: FormValues }
 
 type FormActionSteps<Input, Value> = {

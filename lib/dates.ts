@@ -42,10 +42,7 @@ export function localTimeToInstant(wall: WallTime): Date | 'gap' {
   return new Date(zoned.epochMilliseconds)
 }
 
-/**
- * The error message for a time that a daylight saving change skips or repeats, or null for any other time. The message
- * names both times that could be meant.
- */
+/** The error if daylight saving skips or repeats this time, or else null. It names both times that could be meant. */
 export function clockChangeError({ date, time, timeZone }: WallTime): string | null {
   if (time === null) return null
   const local = Temporal.PlainDateTime.from(`${date}T${time}`)
@@ -156,10 +153,7 @@ function canonicalZoneName(name: string): string {
   return timeZonesNames.includes(today) ? today : (zoneGroupByName.get(name)?.name ?? today)
 }
 
-/**
- * Suggests up to three cities for these zones. Zones with short aliases, such as "PST8PDT" or "Japan", come first,
- * since most people mean those.
- */
+/** Up to three cities. Zones with short aliases, like "PST8PDT" or "Japan", come first, as most people mean those. */
 function suggestTimeZoneCities(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
     group.length + 10 * group.filter((name) => !name.includes('/')).length

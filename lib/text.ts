@@ -110,10 +110,7 @@ export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 /** The schema of the revision number that an edit is based on, within the range of a PostgreSQL integer. */
 export const revisionNumber = z.coerce.number('The revision is missing.').int().min(0).max(2_147_483_647)
 
-/**
- * The schema of a title or name: one line, not empty. It rejects invisible characters, so that names that look the same
- * are equal.
- */
+/** The schema of a non-empty, one-line title or name. Rejects invisible characters, so look-alike names are equal. */
 export function label(what: string, max: number): z.ZodString {
   return z
     .string(`${what} is missing.`)

@@ -166,10 +166,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   )
 }
 
-/**
- * Scrolls to the top when the discussion starts or the board closes, because the whole layout changes then. Does not
- * scroll while the user types.
- */
+/** Scrolls up when the discussion starts or the board closes, as the layout changes, but not while the user types. */
 function useScrollToTopOnPhaseChange(phase: Phase): void {
   const last = useRef(phase)
   useEffect(() => {

@@ -7,10 +7,7 @@ import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
-/**
- * Tells a participant what to do now. Empty for moderators (the phase bar advises them) and for visitors, who see the
- * join form instead.
- */
+/** What to do now. Empty for moderators (the phase bar advises them) and visitors (they see the join form). */
 function participantAdviceOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')

@@ -168,9 +168,6 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   )
 }
 
-/**
- * Whether the clipboard holds formatted text. Word processors and spreadsheets also copy an image of the selected text,
- * which must not be uploaded.
- */
+/** Whether formatted text was copied. Office programs also copy an image of the text, which must not be uploaded. */
 const isTextPaste = (copied: DataTransfer) =>
   copied.types.includes('text/html') && copied.getData('text/plain').trim() !== ''

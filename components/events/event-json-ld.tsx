@@ -10,10 +10,7 @@ const attendanceModes = {
   hybrid: 'https://schema.org/MixedEventAttendanceMode',
 } as const
 
-/**
- * Splits "Corner Café, 12 Main Street" into name and address. If the first part has a digit, it may be the street, so
- * it also stays in the address.
- */
+/** Splits "Corner Café, 12 Main Street". A first part with a digit may be the street, so the address keeps it too. */
 function splitVenueNameAndAddress(place: string): { name: string; address?: string } {
   const [name = place, ...rest] = place.split(',')
   const address = /\d/.test(name) ? place : rest.join(',').trim()

@@ -17,10 +17,7 @@ type Props = {
   aside: ReactNode
 }
 
-/**
- * The layout of an event's page. On wide screens, the cover, `people` and `aside` form a side column. On phones, the
- * parts appear in the order of the props.
- */
+/** On wide screens, the cover, `people` and `aside` form a side column. Phones show the parts in the props' order. */
 export function EventPageLayout({ event, compact = false, kicker, facts, people, children, aside }: Props): ReactNode {
   const { cover, title, status } = event
   // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.

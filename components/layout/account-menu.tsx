@@ -12,10 +12,7 @@ const LinkMenu = lazy(fetchMenu)
 
 export type MenuLink = { label: string; href: string }
 
-/**
- * The signed-in person's menu. It is a plain `<details>` until its code loads and adds arrow keys, typeahead and
- * Escape.
- */
+/** This menu is a plain `<details>` until its code loads and adds arrow keys, typeahead and Escape. */
 export function AccountMenu({ name, links }: { name: string; links: readonly MenuLink[] }): ReactNode {
   const summary = useRef<HTMLElement>(null)
   const signOut = useRef<HTMLFormElement>(null)

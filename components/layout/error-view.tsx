@@ -10,10 +10,7 @@ type Props = {
   typed?: readonly { name: string; label: string; value: string }[]
 }
 
-/**
- * The error page. `code` identifies the error in the server log. `typed` is a failed form's text, which is shown so
- * that it is not lost.
- */
+/** `code` identifies the error in the server log. `typed` is a failed form's text, shown so that it is not lost. */
 export function ErrorView({ action, code, typed = [] }: Props): ReactNode {
   return (
     <Page width="narrow">

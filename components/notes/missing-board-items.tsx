@@ -39,10 +39,7 @@ function itemCountsText(items: readonly MissingItem[]): string {
 /** With more items than this, the list starts collapsed, since editors may have left them out on purpose. */
 const maxExpandedItems = 4
 
-/**
- * Lists the board's items that the saved notes lack, with buttons to add them. An added item keeps its row, so that
- * nothing moves or loses focus.
- */
+/** The items that the saved notes lack, with buttons to add them. Added items stay, so nothing moves or loses focus. */
 export function MissingBoardItems({ items, typed }: { items: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))

@@ -6,10 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { maxQueryLength } from '#lib/search/rules'
 
-/**
- * A list's search field, as a plain form that works without JavaScript. A search keeps `otherFilters`, and `all` is the
- * list's URL without a search.
- */
+/** A search form that works without JavaScript and keeps `otherFilters`. `all` is the list's URL without a search. */
 export function ListFilter({
   label,
   typed,

@@ -9,10 +9,7 @@ import { ItemKindIcon } from './kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
-/**
- * The search dialog. Focus stays in its field: arrow keys select a suggestion, and Enter opens it. Without a selection,
- * Enter opens the results page.
- */
+/** Focus stays in the field. Arrow keys select a suggestion; Enter opens it, or else the results page. */
 export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const [typed, setTyped] = useState('')

@@ -6,10 +6,7 @@ type Size = 'small' | 'medium' | 'large'
 
 const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${size}`)
 
-/**
- * The initials of a name's first and last word, ignoring text in parentheses. A name without letters gives its first
- * character.
- */
+/** Uses the first and last word, ignoring text in parentheses. A name without letters gives its first character. */
 export function initialsOf(name: string): string {
   const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
   const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
@@ -18,9 +15,7 @@ export function initialsOf(name: string): string {
   return /\p{sc=Arabic}/u.test(first) ? first : first + (others.at(-1) ?? '')
 }
 
-/**
- * A person's initials. Use it only where their name may be shown. Screen readers skip it, so put the name beside it.
- */
+/** A person's initials. Use it only where their name may be shown. Screen readers skip it, so put the name nearby. */
 export function Avatar({ name, size = 'medium' }: { name: string; size?: Size }): ReactNode {
   return (
     <span

@@ -20,10 +20,7 @@ export function Button({
   return <button type={type} className={cx(buttonClass({ variant, size, wide }), className)} {...rest} />
 }
 
-/**
- * A link that looks like a button and navigates without a full reload. Use `plain` for files, other sites and route
- * handlers.
- */
+/** A link styled as a button. It avoids a full reload, so use `plain` for files, other sites and route handlers. */
 export function ButtonLink({
   variant,
   size,

@@ -4,10 +4,7 @@ import { cx } from './cx.ts'
 /** The maximum number of dots to draw. A larger total is shown as a bar or an arc, with a text such as "12 of 40". */
 export const maxDots = 24
 
-/**
- * Shows a count as dots, of which the first `own` filled ones are the viewer's. Without `total`, no dot is empty.
- * `label` is for screen readers.
- */
+/** The first `own` filled dots are the viewer's. Without `total`, no dot is empty. `label` is for screen readers. */
 export function CountDots({
   filled,
   total = filled,

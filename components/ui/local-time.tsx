@@ -18,10 +18,7 @@ export function useDeviceZone(): string | null {
 
 type Props = { start: string; end: string; zone: string; children: ReactNode }
 
-/**
- * Shows a time in the device's time zone. The server doesn't know that zone, so `children` are shown instead until
- * hydration, and without JavaScript.
- */
+/** Uses the device's time zone, unknown to the server, so `children` show until hydration or without JavaScript. */
 export function LocalTime({ start, end, zone, children }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()

@@ -55,9 +55,7 @@ function changedFormValuesOf(values: Values, sent: Values): Values | null {
   return changes.every(([name]) => baseVersionFields.includes(name)) ? null : Object.fromEntries(changes)
 }
 
-/**
- * Options for a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard` to the server.
- */
+/** Options for a form whose `markdown` field is autosaved. Its Discard button submits `intent=discard`. */
 type Autosave = {
   /** An id that changes each time the server renders the page. */
   pageId: string

@@ -57,9 +57,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   })
 }
 
-/**
- * The slug of the event with this join code. Null if there is none, or if it is a draft and the actor is no organizer.
- */
+/** The event's slug. Null if no event has this code, or if the event is a draft and the actor is not an organizer. */
 export async function getSlugByJoinCode(actor: Actor, typed: string): Promise<string | null> {
   const event = await findEventByJoinCode(db(), normalizeBoardCode(typed).slice(0, 12))
   return event && (event.status !== 'draft' || isOrganizer(actor)) ? event.slug : null

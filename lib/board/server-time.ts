@@ -25,10 +25,7 @@ export async function syncServerClock(): Promise<void> {
   else clock.measuring.catch(() => undefined)
 }
 
-/**
- * Measures the offset to the database's clock with the fastest of a few queries. The error is at most half of that
- * query's round trip.
- */
+/** Measures the offset to the database's clock with the fastest of a few queries, to within half of its round trip. */
 async function measureClockOffset(): Promise<void> {
   let best = Number.POSITIVE_INFINITY
   for (let sample = 0; sample < samples; sample++) {

@@ -13,9 +13,7 @@ import { printStep, runCommand } from './steps.ts'
 
 const outputFolder = join(root, packageFolder)
 
-/**
- * Packages left out of the archive: compilers, Next's unused image optimizer, and native binaries, which npm installs.
- */
+/** Left out of the archive: compilers, Next's unused image optimizer, and native binaries, which npm installs. */
 const excludedPackages =
   /node_modules\/(?:@next\/(?:swc|safe-image-optimization)|@img\/sharp|caniuse-lite|prisma|typescript)\b/
 /** Files that a running site never reads. Nested packages are also skipped here, and copied separately. */

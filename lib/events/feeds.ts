@@ -22,10 +22,7 @@ export async function getPublicCalendar(actor: Actor): Promise<string> {
   return toCalendarFeed(name, entries, calendarOrganizerOf(name))
 }
 
-/**
- * A person's private iCalendar feed: their RSVPs and the events they moderate, with the links to join. Null if the
- * token is invalid.
- */
+/** A person's RSVPs and the events they moderate, as a private iCalendar feed with join links. Null for a bad token. */
 export async function getPersonalCalendarFeed(actor: Actor, token: string): Promise<string | null> {
   const owner = await findCalendarOwner(db(), token)
   if (!owner) return null

@@ -179,10 +179,7 @@ export async function calendarInvitationMail(
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }
 }
 
-/**
- * Attaches a calendar cancellation to an email. Attaches nothing if `sequence` is null, which means that the guest
- * never got a calendar invitation.
- */
+/** Attaches nothing to the email if `sequence` is null, which means that the guest never got a calendar invitation. */
 export function withCalendarCancellation(
   mail: RenderedMail,
   rsvp: RsvpForMail,

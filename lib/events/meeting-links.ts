@@ -105,10 +105,7 @@ export async function findPersonalMeetingPath(eventId: string, personId: string)
   return seat && personalMeetingPathOf({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
 }
 
-/**
- * The member's personal meeting link, if they have a seat online. Null for organizers and moderators, who use the
- * meeting's own URL.
- */
+/** The member's own link, if they have a seat online. Null for organizers and moderators, who use the meeting's URL. */
 export async function getMyJoinPath(
   actor: Actor,
   event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,

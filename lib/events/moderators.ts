@@ -30,10 +30,7 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
   })
 }
 
-/**
- * Makes an invited person a moderator when they sign in by email. Opening an RSVP link is not enough proof of who they
- * are, since emails get forwarded.
- */
+/** Runs when a person signs in by email. An RSVP link is not enough proof of identity, since emails get forwarded. */
 export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)

@@ -41,10 +41,7 @@ export function uidOf(event: { id: string; uid?: string | null }): string {
   return event.uid ?? `${event.id}@${calendarHost()}`
 }
 
-/**
- * The ORGANIZER of a calendar invitation. It has the address that our emails are sent from, because email programs
- * distrust an invitation if the two differ.
- */
+/** An invitation's ORGANIZER has our sender address, since email programs distrust the invitation if the two differ. */
 export function calendarOrganizerOf(community: string): CalendarPerson {
   return { name: community, email: senderAddressOf(env().mailFrom) }
 }

@@ -48,9 +48,7 @@ export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Re
 /** How often per hour someone may RSVP again after canceling. Each time sends an email, maybe to a stranger. */
 const maxRejoinsPerHour = 6
 
-/**
- * Refuses someone who keeps canceling and RSVPing. `cancellations` counts the last hour's cancellation emails to them.
- */
+/** Refuses someone who keeps canceling and RSVPing. `cancellations` is their cancellation emails in the last hour. */
 export function checkMayRsvpAgain(cancellations: number): Result<null> {
   if (cancellations < maxRejoinsPerHour) return ok(null)
   const message = 'You’ve changed your RSVP too many times this hour. Try again later.'

@@ -165,10 +165,7 @@ export const placeMissing = { path: ['place'], error: 'Tell people where to go.'
 export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
 export type EventInput = z.output<typeof eventBody>
 
-/**
- * The fields of an event that may be in the past, so its time and place are optional. `checkHasTimeAndPlace` requires
- * them for upcoming events.
- */
+/** Time and place are optional, as the event may be past. `checkHasTimeAndPlace` requires them for upcoming events. */
 export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOfDay), endTime: optional(timeOfDay) }
 
 /** Whether an event has both a start and an end, or neither. */

@@ -83,10 +83,7 @@ export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
   return rows.flatMap(({ comment }) => comment ?? [])
 }
 
-/**
- * The next published event of this series, or else of the site. The event `afterId` is excluded: if it was held early,
- * its start may still be in the future.
- */
+/** Looks in this series, or else the whole site. Skips event `afterId`: if held early, it may have a future start. */
 export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
   const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }

@@ -186,10 +186,7 @@ export async function findEvent(id: string): Promise<Event | null> {
   return db().event.findUnique({ where: { id } })
 }
 
-/**
- * Loads an RSVP for an email to its guest, with the event as that guest attends it. An online event has no place, even
- * if its row still holds one.
- */
+/** Includes the event as the RSVP's guest attends it. An online event has no place, even if its row still holds one. */
 export async function findRsvpForMail(id: string, to: string) {
   const where = { id, person: { email: to } }
   const rsvp = await db().rsvp.findUnique({ where, include: { person: true, event: true } })

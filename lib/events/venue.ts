@@ -20,10 +20,7 @@ import { wrongField } from './rules-row.ts'
 import { findEvent } from './store.ts'
 import { readVenue, saveVenueRow } from './store-venue.ts'
 
-/**
- * Saves the directions, door code and photo of an event's place, for all events at that place. An empty `upload` keeps
- * the current photo.
- */
+/** Saves a place's directions, door code and photo for all events there. An empty `upload` keeps the current photo. */
 export async function saveVenue(
   actor: Actor,
   input: VenueInput,
@@ -115,10 +112,7 @@ export async function getMeetingLinkAndDoorCode(actor: Actor, eventId: string): 
   return actor.kind === 'member' ? readMeetingLinkAndDoorCode(eventId, isOrganizer(actor) ? null : actor.id) : null
 }
 
-/**
- * How to join online, and the door code, for the guest with this RSVP link; null unless they have a seat. `joinUrl` is
- * their personal link.
- */
+/** How to join online, and the door code; null unless the guest has a seat. `joinUrl` is their personal link. */
 export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView): Promise<EventAccess | null> {
   if (link.state !== 'going' || link.personId === null) return null
   const access = await readMeetingLinkAndDoorCode(link.event.id, link.personId)

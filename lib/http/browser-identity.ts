@@ -7,10 +7,7 @@ export type Browser = { hash: string; cookie: string | null }
 const name = 'browser'
 const hashOf = (value: string) => createHash('sha256').update(value).digest('base64url')
 
-/**
- * Identifies a browser by its cookie, or makes a new cookie for it. This ties form drafts and sign-in codes to the
- * browser that they were made for.
- */
+/** Reads the browser's cookie, or makes a new one. This ties form drafts and sign-in codes to their browser. */
 export function identifyBrowser(header: string | null): Browser {
   const known = readCookie(header, name)
   if (known && /^[\w-]{20,64}$/.test(known)) return { hash: hashOf(known), cookie: null }

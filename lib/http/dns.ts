@@ -43,10 +43,7 @@ export async function resolveHost(
 
 const running = new Map<string, Promise<LookupAddress[]>>()
 
-/**
- * Looks up a host in the operator's own network with the system's resolver. Concurrent lookups of one name share one
- * thread.
- */
+/** Uses the system's resolver for a host in the operator's network. Concurrent lookups of a name share one thread. */
 export function resolveInternalHost(name: string): Promise<LookupAddress[]> {
   const found = running.get(name) ?? lookup(name, { all: true }).finally(() => running.delete(name))
   running.set(name, found)

@@ -57,17 +57,11 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
   }
 }
 
-/**
- * Percent-encodes a header's non-ASCII bytes, as browsers do. Some servers put raw UTF-8 into Location, and Node reads
- * headers as Latin-1.
- */
+/** Percent-encodes as browsers do. Some servers put raw UTF-8 into Location, and Node reads headers as Latin-1. */
 const escapeNonAsciiBytes = (header: string) =>
   header.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/**
- * The cookies set during one chain of redirects, since some sites redirect until they get their cookie back. `scope` is
- * a host or ".domain".
- */
+/** Kept for one chain of redirects, as some sites redirect until they get a cookie. `scope` is a host or ".domain". */
 type Cookies = Map<string, { scope: string; pair: string }>
 
 const matchesHost = (scope: string, host: string) =>

@@ -102,10 +102,7 @@ export function limitBoardJoins(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('join', address)
 }
 
-/**
- * Keeps guests from one IP address from filling a board. Returns a function that undoes the count, for when the guest
- * doesn't join after all.
- */
+/** Keeps guests from one IP address from filling a board. Returns a function to undo the count if the join fails. */
 export async function limitGuestsPerNetwork(boardId: string, address: string): Promise<Result<() => Promise<void>>> {
   const key = counterKeyOf('guests-address', `${boardId} ${rateLimitKeyOf(address)}`)
   const free = async () => {

@@ -6,10 +6,7 @@ import { isApiUrl, isMultipart } from './request.ts'
 
 export const outageRetrySeconds = 5
 
-/**
- * Whether a request's body or headers are in the format of Next's browser code. Next answers 500 if it cannot decode
- * them.
- */
+/** Whether the body or headers are in the format of Next's browser code. Next answers 500 if it cannot decode them. */
 const isInNextFormat = (request: IncomingMessage) =>
   isMultipart(request) ||
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)

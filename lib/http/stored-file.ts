@@ -5,10 +5,7 @@ export type StoredFile = {
   type: string
   /** The version for the ETag. It changes whenever the content does. */
   version: string
-  /**
-   * How the file may be cached. `forever`: its content never changes. `revalidate`: caches must check before each use.
-   * `private`: only browsers may store it.
-   */
+  /** `forever`: the file never changes. `revalidate`: caches check on each use. `private`: only browsers store it. */
   caching: 'forever' | 'revalidate' | 'private'
 }
 

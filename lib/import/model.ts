@@ -54,9 +54,7 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /**
-     * Whether the event comes from a calendar file. If not, it can match an event of the same day with another title.
-     */
+    /** An event that doesn't come from a calendar file can match an event of the same day with another title. */
     fromCalendar?: boolean
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
     hasPlaceholderTitle?: boolean | undefined
@@ -123,10 +121,7 @@ export type ItemKind = Item['kind']
 /** A preview row for a record in a Quorum export. */
 export type ExportedItem = Planned<ItemKind> & { date?: string | undefined; hasNotes?: boolean | undefined }
 
-/**
- * The files to import. `name` is the folder's or archive's name, or null for a single file. `vaults` are the folders
- * that are Obsidian vaults.
- */
+/** `name` is the imported folder's or archive's name, or null for a single file. `vaults` are its Obsidian vaults. */
 export type Source = { name: string | null; files: SourceFile[]; vaults: string[]; problems: Problem[] }
 
 /** An ambiguity that the organizer must resolve, and where it first occurs. */

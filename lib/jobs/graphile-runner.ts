@@ -34,10 +34,7 @@ const schedule = [
  */
 const recordMs = 3_000
 
-/**
- * Starts one run of graphile-worker. It sets `completeJobBatchDelay: 0`, since otherwise version 0.18.0 would rerun the
- * last job after a graceful stop.
- */
+/** Sets `completeJobBatchDelay: 0`, or else graphile-worker 0.18.0 would rerun the last job after a graceful stop. */
 export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
   const events: WorkerEvents = new EventEmitter()
   const ids: string[] = []

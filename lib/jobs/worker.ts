@@ -44,10 +44,7 @@ function toGraphileTaskList(workers: Partial<Workers>): TaskList {
   )
 }
 
-/**
- * Starts the job worker in this process, after unlocking the jobs of dead workers. The worker reconnects whenever it
- * loses the database.
- */
+/** Unlocks the jobs of dead workers, then starts a worker in this process. It reconnects if it loses the database. */
 export async function startWorker(workers: Partial<Workers>): Promise<RunningWorker> {
   const { directUrl } = env()
   const locks = new LivenessLocks(directUrl)

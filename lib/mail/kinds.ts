@@ -73,9 +73,7 @@ export type MailPayloads = {
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
-  /**
-   * Reminds people who have a role at an event but no seat. `startsAt` is the start that it states, as an ISO string.
-   */
+  /** Reminds people with a role at an event but no seat. `startsAt` is the start that it states, as an ISO string. */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
@@ -123,10 +121,7 @@ export type MailKind = keyof MailPayloads
 /** An email of one of these kinds, without its recipient. */
 export type MailPart<Kinds extends MailKind = MailKind> = { [K in Kinds]: { kind: K; payload: MailPayloads[K] } }[Kinds]
 
-/**
- * The kinds of email that go to people whose data was deleted. Their delivery records are deleted once delivery
- * succeeds or fails.
- */
+/** Emails to people whose data was deleted. Their delivery records are deleted once delivery succeeds or fails. */
 export const kindsAfterDeletion: readonly string[] = ['seat-returned', 'farewell'] satisfies MailKind[]
 
 /** A calendar attachment: iCalendar text and its method (RFC 5546). */

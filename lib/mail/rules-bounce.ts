@@ -45,16 +45,10 @@ export function redactSmtpResponse(response: string): string {
     .toWellFormed()
 }
 
-/**
- * Matches the status codes of a dead address: unknown mailbox or domain, moved, or a domain without email (RFC 3463,
- * RFC 7505).
- */
+/** The codes of a dead address: unknown mailbox or domain, moved, or a domain without email (RFC 3463, RFC 7505). */
 const deadStatus = /^5\.1\.(?:1|2|6|10)$/
 
-/**
- * Matches status codes that rule out a dead address: temporary failure, bad sender, full mailbox, size, content or
- * policy.
- */
+/** The codes that rule out a dead address: temporary failure, bad sender, full mailbox, size, content or policy. */
 const notDeadStatus = /^(?:4\.|5\.(?:1\.[78]$|2\.[23]$|3\.4$|[67]\.))/
 
 const deadWords = [
@@ -91,10 +85,7 @@ export function isProbablyDeadAddress(reason: string): boolean {
 
 export type FailedDelivery = { failedAt: Date; errorResponse: string }
 
-/**
- * Whether two ambiguous bounces since the last delivery are at least a day apart. One outage can cause several bounces
- * in a shorter time.
- */
+/** Whether two ambiguous bounces since the last delivery are at least a day apart, as one outage can cause several. */
 export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   const times = failed
     .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))

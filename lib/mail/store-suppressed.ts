@@ -31,10 +31,7 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
 }
 
-/**
- * Unblocks an address, and resumes its subscription if a bounce paused it, but not if the person ended it. Returns
- * whether anything changed.
- */
+/** Also resumes a subscription paused by a bounce, but not one the person ended. Returns whether anything changed. */
 export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean> {
   const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
   const data = { endedAt: null, undeliverable: false }

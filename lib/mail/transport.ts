@@ -13,10 +13,7 @@ const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTim
 /** Reuse SMTP connections, as opening one costs more than sending an email. Microsoft 365 allows three at once. */
 const pooling = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
 
-/**
- * Whether TLS is mandatory: yes if a password crosses a network, since an attacker could remove STARTTLS from the
- * server's greeting.
- */
+/** True if a password crosses a network, since an attacker could remove STARTTLS from the server's greeting. */
 function needsTls(url: URL): boolean {
   const loopback = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url.hostname)
   return url.protocol === 'smtp:' && url.password !== '' && !loopback && !url.searchParams.has('ignoreTLS')
@@ -57,10 +54,7 @@ export function messageId(mailId: string): string {
 
 const extraHeaders = (mail: RenderedMail) => ({ 'Auto-Submitted': 'auto-generated', ...mail.headers })
 
-/**
- * Sends an email by SMTP or, without MAIL_URL, to the local mailbox. Throws if it is not accepted. Returns the server's
- * response; null for the local mailbox.
- */
+/** Returns the SMTP response, or throws if not accepted. Without MAIL_URL, uses the local mailbox and returns null. */
 export async function deliverMail(mailId: string, to: string, mail: RenderedMail): Promise<string | null> {
   const { url, pool } = mailServerFor(mail)
   const { name, address } = parseNameAndAddress(env().mailFrom)

@@ -57,10 +57,7 @@ function estimateUrlParseCost(block: string): number {
   return 3 * words * (words + countOf(block, punctuation))
 }
 
-/**
- * Estimates the parser's steps for lines that continue a quotation, list item or footnote. Each such line can start a
- * search through the lines before it.
- */
+/** Counts parser steps: each line that continues a quotation, list item or footnote can search the lines before it. */
 function estimateLazyContinuationCost(block: string): number {
   if (!/^(?:[ \t>]|\[\^|(?:[*+-]|\d{1,9}[.)])[ \t])/m.test(block)) return 0
   return countOf(block, /\n/g) ** 2

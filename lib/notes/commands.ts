@@ -100,10 +100,7 @@ async function emailNotesReviewRequest(
 const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
-/**
- * Renders the draft notes of a board. If they exceed the Markdown limits, retries without links and with less text, so
- * it never fails.
- */
+/** If the draft notes exceed the Markdown limits, retries without links and with less text, so it never fails. */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
   for (const style of draftStyles) {
     const draft = renderMarkdown(buildNotesDraftMarkdown(topics, style, closing))

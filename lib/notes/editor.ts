@@ -72,10 +72,7 @@ async function storeAutosave(
   })
 }
 
-/**
- * Deletes the autosaves of a form that was saved or discarded. The actor's autosaves from other tabs move to the
- * version history. Idempotent.
- */
+/** For a saved or discarded form. The actor's autosaves from other tabs move to the version history. Idempotent. */
 export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await loadEditableText(tx, actor, ref)
@@ -137,10 +134,7 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
-/**
- * Builds the filters that remove from notes what was hidden or withdrawn on their board. For a text without a board,
- * the filters change nothing.
- */
+/** The filters remove from notes what was hidden or withdrawn on their board. Without a board, they change nothing. */
 async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null

@@ -43,10 +43,7 @@ export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 
-/**
- * The keys of a table's rows that have Markdown. Notes are sorted by date, so that a link to a topic binds to its
- * earliest discussion.
- */
+/** Notes are sorted by date, so that a link to a topic binds to its earliest discussion. */
 async function listRowKeysWithMarkdown({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''

@@ -3,10 +3,7 @@ import { id, optional, prose, revisionNumber } from '#lib/text'
 import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
 import { filterTextsContainedIn } from './rules-quotes.ts'
 
-/**
- * Filters for earlier texts of the notes, which remove lines that were since withdrawn on the board. A line that is
- * also in the saved notes is never removed.
- */
+/** These remove lines withdrawn on the board from earlier texts of the notes, unless the saved notes have them too. */
 export type WithdrawnLineFilters = {
   /** Filters the text being typed: removes lines that came from earlier drafts and are no longer on the board. */
   fromTyped: (markdown: string) => string

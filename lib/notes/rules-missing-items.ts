@@ -9,10 +9,7 @@ import {
 } from './rules.ts'
 import { normalizeForMatching } from './rules-quotes.ts'
 
-/**
- * A board item that the notes lack: a topic, a note, link, takeaway or action under a topic, or a takeaway of the
- * closing round.
- */
+/** A board item that the notes lack: a topic, its note, link, takeaway or action, or a closing round's takeaway. */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }
 
 export const textOfMissingItem = ({ topic, line }: MissingItem): string => line?.text ?? topic?.title ?? ''

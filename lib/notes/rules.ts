@@ -86,10 +86,7 @@ function minimalAutolink(url: string): string {
 /** A function that escapes users’ text for Markdown. `links` is set if it also turns URLs into links. */
 type Escaper = ((text: string) => string) & { links?: true }
 
-/**
- * Wraps an escaper so that it also turns URLs into links. While the text is escaped, a NUL character stands in for each
- * URL; users' text never contains one.
- */
+/** Makes an escaper also link URLs. During escaping, NUL stands in for each URL, as users' text never contains NUL. */
 function withAutolinks(asText: (text: string) => string): Escaper {
   const escapeText = (text: string) => {
     const links: string[] = []

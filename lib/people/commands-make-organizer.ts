@@ -10,10 +10,7 @@ import { emailAddress } from '#lib/text'
 import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
-/**
- * Stands in for the browser's hash in sign-in requests made on the command line. No browser matches it, so only the
- * request's link works, not its code.
- */
+/** The browser hash of command-line sign-in requests. No browser matches it, so only their link works, not the code. */
 const commandLineBrowser = 'the command line'
 
 /**

@@ -6,10 +6,7 @@ import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
 
-/**
- * Sets a person's tags. Fails if the stored tags differ from `seen`, the comma-joined tags that the form showed.
- * Idempotent.
- */
+/** Fails if the person's stored tags differ from `seen`, the comma-joined tags that the form showed. Idempotent. */
 export async function setTags(
   actor: Actor,
   change: { personId: string; tags: string[]; seen?: string },

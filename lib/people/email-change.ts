@@ -71,10 +71,7 @@ export async function findAddressChangeByToken(
   return side ? { change, side } : null
 }
 
-/**
- * Records that the old or the new address confirms or refuses an email change. The change is applied once both have
- * confirmed. Idempotent.
- */
+/** Records the answer of the old or the new address. The change is applied once both have confirmed. Idempotent. */
 export async function confirmOrRefuseEmailChange(act: {
   token: string
   action: 'confirm' | 'refuse'

@@ -196,10 +196,7 @@ export async function setPersonRole(tx: Tx, personId: string, role: 'member' | '
   if (role === 'organizer') await deleteRsvpLinkSessions(tx, personId)
 }
 
-/**
- * Ends the sessions that a person started by an RSVP link. Such a link can be forwarded, so these sessions must not
- * gain organizer rights.
- */
+/** An RSVP link can be forwarded, so the sessions that were started by one must not gain organizer rights. */
 async function deleteRsvpLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }

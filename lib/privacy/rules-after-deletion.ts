@@ -1,7 +1,4 @@
-/**
- * One kind of personal data. The privacy page shows `what`. A test compares `columns` with the database, so that no new
- * column is forgotten.
- */
+/** The privacy page shows `what`. A test compares `columns` with the database, so that no new column is forgotten. */
 export type StoredData = { what: string; columns: readonly string[] }
 
 /**

@@ -28,10 +28,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.delete({ where: { id } })
 }
 
-/**
- * Deletes a person's rows, and all rows with one of their email addresses. `afterDeletion` (rules-after-deletion.ts)
- * lists what stays.
- */
+/** Includes all rows with the person's email addresses. `afterDeletion` (rules-after-deletion.ts) lists what stays. */
 export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await addressesOf(tx, id, email)
   await tx.localMail.deleteMany({ where: { recipient: { in: addresses } } })

@@ -88,10 +88,7 @@ async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null)
   return slug
 }
 
-/**
- * Updates a library page, and stores its old and new text as versions. Returns its slug, or null if the page has
- * changed since `before` was read.
- */
+/** Stores the old and new text as versions. Returns the page's slug, or null if it changed since `before` was read. */
 async function updateLibraryPageWithHistory(
   tx: Tx,
   before: EntryForEditor & { updatedAt: Date },

@@ -21,9 +21,7 @@ export type NewResource = {
 
 type ResourceRef = { id: string; slug: string }
 
-/**
- * Returns for each item the existing resource that it matches (`known`), and a key that its duplicates share (`same`).
- */
+/** For each item, the existing resource that it matches (`known`), and a key that its duplicates share (`same`). */
 async function matchExistingResources(
   tx: Tx,
   items: readonly NewResource[],

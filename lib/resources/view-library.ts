@@ -27,10 +27,7 @@ export type LibraryFilters = {
   page?: number | undefined
 }
 
-/**
- * A resource or library page in a list. `meetingCount` is how many events' notes link to it; `mentionCount` also
- * includes the library pages that link to it.
- */
+/** `meetingCount` is how many events' notes link to the resource or page; `mentionCount` also counts library pages. */
 export type LibraryItem = {
   id: string
   slug: string

@@ -1,7 +1,4 @@
-/**
- * What can be wrong with a link. The keys are saved in the database, where earlier releases saved `silent` for every
- * failed request.
- */
+/** The keys are saved in the database, where earlier releases saved `silent` for every failed request. */
 export const linkProblems = {
   gone: 'The page is gone',
   'no-site': 'The site doesn’t exist',

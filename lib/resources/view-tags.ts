@@ -23,20 +23,14 @@ export type TagItem = { key: string; name: string; stage: CurveStage | null; use
 /** A tag with what organizers wrote about it. `source` is the URL that the definition is based on. */
 export type TagView = TagItem & { definition: string; source: string | null; revision: number }
 
-/**
- * Where a tag was discussed: a topic in published notes, or the whole notes if `topic` is null. `day` is the event's
- * date.
- */
+/** A topic in published notes that has the tag, or the whole notes if `topic` is null. `day` is the event's date. */
 export type Discussion = {
   event: { slug: string; title: string }
   topic: { slug: string; title: string } | null
   day: string
 }
 
-/**
- * A section of a tag's page, with the first items of one or more kinds. `kind` is the library filter that shows the
- * section's full list.
- */
+/** A section of a tag's page, with the first items of one or more kinds. The library filter `kind` shows them all. */
 export type TagShelf = { title: string; kind: LibraryKind | undefined; items: LibraryItem[]; hasMore: boolean }
 
 export type TagPage = { tag: TagView; discussions: Discussion[]; shelves: TagShelf[] }

@@ -23,10 +23,7 @@ const eventsWithOpenAction = 2
 /** The minutes spent on each topic. Together with proposing, voting and closing, they fill the hour. */
 const minutesPerTopic = [18, 15, 13]
 
-/**
- * Creates the past year's sample events with guests, boards and notes. Skips an event whose slug already exists, even
- * if the stored event has another date.
- */
+/** Creates a year of events with guests, boards and notes. Skips any whose slug exists, even with another date. */
 export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
   const emails = people.map(({ email }) => email)
   const [moderator, ...others] = await store.findPeople(tx, emails)

@@ -71,10 +71,7 @@ export function separateUnspacedScripts(text: string): { runs: string[]; rest: s
 
 const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 
-/**
- * Splits text in a script without spaces, such as Japanese, into words. Drops grammatical particles, and appends a
- * single character to the word before it.
- */
+/** For scripts such as Japanese. Drops grammatical particles, and appends a single character to the word before it. */
 export function splitUnspacedWords(run: string): string[] {
   const words = ['']
   for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
@@ -167,10 +164,7 @@ export function searchTermOfWord({ key, typed, isName }: Word): Term {
   }
 }
 
-/**
- * The index tokens that match a term as an acronym: of a title (`initials:`), then of a phrase in a text (`phrase:`).
- * Empty if the term can’t be an acronym.
- */
+/** The index tokens for the acronym of a title (`initials:`), then of a phrase (`phrase:`). Empty for a non-acronym. */
 export function acronymTokensOf({ typed, plain }: Term): string[] {
   // Drops the plural s of “RPCs”.
   const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain
@@ -192,10 +186,7 @@ const maxCorrectedLength = 20
 
 const alphabet = [...'abcdefghijklmnopqrstuvwxyz']
 
-/**
- * Lists all strings that are one typo away from a word. Empty for up to three letters, because too many real words
- * would be that close.
- */
+/** All strings one typo away from a word. Empty for up to three letters, as too many real words would be that close. */
 export function typoCandidates(word: string): string[] {
   if (word.length < 4 || word.length > maxCorrectedLength) return []
   const letters = [...word]

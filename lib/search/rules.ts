@@ -43,10 +43,7 @@ function trigramsOf(words: readonly string[]): Set<string> {
 
 const similarityOf = (same: number, one: number, other: number): number => same / (one + other - same || 1)
 
-/**
- * The trigram similarity from which two titles count as the same topic. For comparison, "Event sourcing" and "Event
- * flows" score less.
- */
+/** The trigram similarity from which two titles count as one topic. "Event sourcing" and "Event flows" score less. */
 const minSameTopicSimilarity = 0.6
 
 export function isSameTopic(one: string, other: string): boolean {

@@ -55,10 +55,7 @@ export const anyOf = joined(' | ')
 const textArray = (list: readonly Prisma.Sql[]) =>
   Prisma.sql`ARRAY[${list.length > 0 ? Prisma.join(list) : Prisma.empty}]::text[]`
 
-/**
- * SQL condition: the index row `s` is of one of these kinds. The kinds are literals instead of parameters, so that the
- * query planner can use them.
- */
+/** An SQL condition on the index row `s`. The kinds are literals, not parameters, so the query planner can use them. */
 const isOfKind = (kinds: readonly ItemKind[]) =>
   Prisma.raw(`s."kind" IN (${kinds.map((kind) => `'${kind}'`).join(', ')})`)
 
@@ -104,10 +101,7 @@ export async function compileQuery(
   }
 }
 
-/**
- * SQL condition: the index row `s` is a topic that so far only its author and moderators may read (`isSecret` in
- * lib/board/model/state.ts).
- */
+/** SQL: index row `s` is a topic that only its author and moderators may read so far (see lib/board/model/state.ts). */
 const isSecret = Prisma.sql`(s."kind" = 'topic' AND (s."ownerId", s."id") IN (
   SELECT t."boardId", t."id" FROM "Board" b JOIN "Topic" t ON t."boardId" = b."id"
   WHERE b."topicsHidden" AND b."stage" = 'before' AND t."carriedTopicId" IS NULL))`

@@ -17,10 +17,7 @@ export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
-/**
- * The site's name, marked if the site is the sample. It is for link previews, feeds and calendars, which lack the
- * notice about the sample that pages show.
- */
+/** For link previews, feeds and calendars, which lack the notice that pages show if the site is the sample. */
 export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
 }

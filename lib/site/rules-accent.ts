@@ -36,10 +36,7 @@ function mixColorUntilLuminance(color: string, other: string, isEnough: (luminan
   return other
 }
 
-/**
- * Derives both themes' shades from an accent color (#rrggbb). Contrast depends only on luminance, so the limits below
- * give WCAG AA contrast for any hue.
- */
+/** Both themes' shades of a #rrggbb color. Only luminance affects contrast, so the limits meet WCAG AA for any hue. */
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]

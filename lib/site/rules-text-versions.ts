@@ -1,8 +1,6 @@
 import { type ArrayChange, diffArrays, diffWordsWithSpace } from 'diff'
 
-/**
- * One entry in the list of a text's earlier versions. `isAutosave` marks text that the viewer typed but never saved.
- */
+/** An entry in the list of a text's earlier versions. `isAutosave` marks text that the viewer typed but never saved. */
 export type VersionItem = { id: string; savedAt: string; author: string | null; isAutosave: boolean }
 
 /** What an editor form needs for autosaves and earlier versions. */
@@ -16,10 +14,7 @@ export type TextHistory = {
   timeZone: string
 }
 
-/**
- * A block of lines in a diff. The `marked` pieces are the words that differ. A `gap` stands for omitted unchanged
- * lines.
- */
+/** A block of lines. The `marked` pieces are the words that differ. A `gap` stands for omitted unchanged lines. */
 export type DiffBlock = { kind: 'same' | 'removed' | 'added' | 'gap'; pieces: { text: string; marked: boolean }[] }
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n'))
@@ -66,10 +61,7 @@ function hunksOf(theirs: Edit[], mine: Edit[]): Hunk[] {
 const containsLines = (all: string[], part: string[]) =>
   part.length === 0 || `\n${all.join('\n')}\n`.includes(`\n${part.join('\n')}\n`)
 
-/**
- * Merges two people's edits of `base` line by line. Where they conflict, both versions are kept, `theirs` first, and
- * `overlaps` is true.
- */
+/** Merges two edits of `base` line by line. A conflict keeps both versions, `theirs` first, and sets `overlaps`. */
 export function mergeTexts(base: string, theirs: string, mine: string): { text: string; overlaps: boolean } {
   const lines = linesOf(base)
   const parts: string[][] = []

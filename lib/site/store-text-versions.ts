@@ -18,10 +18,7 @@ const latestFirst = [{ savedAt: 'desc' }, { revision: 'desc' }] satisfies Prisma
 
 const isUnsaved = { formId: { not: null }, setAside: false }
 
-/**
- * A Prisma filter for the versions that a person may read: saved ones and their own autosaves, but no drafts generated
- * from a board.
- */
+/** A Prisma filter for saved versions and the person's own autosaves, but not for drafts generated from a board. */
 const readableBy = (owner: VersionOwner, authorId: string) => ({
   ...owner,
   fromBoard: false,
@@ -94,10 +91,7 @@ export async function deleteVersionsUnlessBeingEdited(tx: Tx, owner: VersionOwne
   if (unsaved === 0) await tx.textVersion.deleteMany({ where: { ...owner, formId: null } })
 }
 
-/**
- * Adds an autosave. Each gets a new id, so that a form that was opened with an older autosave, and later deletes it by
- * id, never deletes a newer one.
- */
+/** Each autosave gets a new id, so that a form that deletes its older autosave by id never deletes a newer one. */
 export async function createAutosave(
   tx: Tx,
   owner: VersionOwner,

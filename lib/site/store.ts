@@ -120,10 +120,7 @@ export async function lockLogo(tx: Tx): Promise<number> {
   return row?.logoType ? row.logoVersion : 0
 }
 
-/**
- * Saves the logo, or removes it if null, and increments the version in its URL so that browsers reload it. Returns
- * false if the site has no settings yet.
- */
+/** Null removes the logo. Bumps the version in its URL so browsers reload it. False if the site has no settings yet. */
 export async function saveLogo(
   tx: Tx,
   logo: { bytes: Uint8Array<ArrayBuffer>; type: string } | null,

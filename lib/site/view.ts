@@ -38,10 +38,7 @@ export type SiteView = {
 export const siteTextKeys = ['about', 'format', 'problems', 'credits', 'call', 'conduct', 'privacy', 'imprint'] as const
 export type SiteTextKey = (typeof siteTextKeys)[number]
 
-/**
- * Which Markdown mode renders a site text. The code of conduct uses `article`, since it is usually pasted with line
- * breaks inside its paragraphs.
- */
+/** The code of conduct uses the Markdown mode `article`, since it is usually pasted with line breaks in paragraphs. */
 export function siteTextKind(key: string): 'text' | 'article' {
   return key === 'conduct' ? 'article' : 'text'
 }

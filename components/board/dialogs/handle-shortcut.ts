@@ -5,10 +5,7 @@ const textInputSelector = 'input, textarea, select, [contenteditable]'
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 const openDialogSelector = 'dialog[open]'
 
-/**
- * Runs the shortcut for a key press, unless the user is typing or a dialog is open. The `?` key works even if shortcuts
- * are turned off.
- */
+/** Runs a key's shortcut, unless the user is typing or a dialog is open. `?` works even if shortcuts are off. */
 export function handleShortcut(
   event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
   showShortcutList: () => void,

@@ -157,10 +157,7 @@ function playDing(context: AudioContext, at: number): void {
   }
 }
 
-/**
- * Allows sound to play. Call it on each user gesture, because browsers block sound until the first gesture, and again
- * after a phone was locked.
- */
+/** Call this on each user gesture: browsers block sound until the first one, and again after a phone was locked. */
 export function unlockAudio(): void {
   if (!isAlertEnabled('sound') || !isAlertSupported('sound')) return
   runIgnoringErrors(() => {

@@ -33,10 +33,7 @@ export type OutboxOptions = {
   onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
-  /**
-   * The storage keys for unsent commands. All keys are read, but only the first is written. A visitor who has not
-   * joined has no keys, and so stores nothing.
-   */
+  /** The storage keys for unsent commands: all are read, only the first is written. Empty until a visitor joins. */
   keys(): readonly string[]
 }
 

@@ -38,10 +38,7 @@ const wakeRetries = { attempts: 4, apartMs: 400 }
  * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
 export function createEventStreamConnection(port: StreamConnectionOptions) {
-  /**
-   * The open streams: one while connected. While reconnecting, there are up to two new attempts, plus the stalled
-   * stream, which may still respond.
-   */
+  /** One stream while connected. While reconnecting, up to two new ones plus the stalled one, which may yet respond. */
   let streams: EventStream[] = []
   let since: string | null = port.place
   let tries = 0
@@ -155,9 +152,7 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
       if (withSnapshot) since = null
       restart()
     },
-    /**
-     * When the browser goes offline, closes the stream. The retry waits, as one made at once could connect and stall.
-     */
+    /** Closes the stream. The retry waits, because one made at once could connect and stall. */
     handleOffline(): void {
       if (streams.length > 0) closeAndRetry()
     },

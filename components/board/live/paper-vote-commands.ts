@@ -12,10 +12,7 @@ export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'pape
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
 
-/**
- * The commands that set the paper votes to the form's values. They start from the board as it is now, because it may
- * have changed since the form was opened.
- */
+/** The commands that set the form's paper votes, based on the current board, which may be newer than the form. */
 export function paperVoteCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,

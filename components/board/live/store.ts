@@ -17,10 +17,7 @@ import type { ConnectionState } from './connection.ts'
 import type { MissedLine } from './missed-changes.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
-/**
- * Who is viewing the board. A member joins automatically on their first command or keystroke. A visitor must join as a
- * guest first.
- */
+/** A member joins the board automatically on their first command or keystroke. A visitor must first join as a guest. */
 export type Viewer = {
   member: { id: Id; name: string } | null
   /** The name of a visitor who RSVPed through an invitation in this browser. */

@@ -39,10 +39,7 @@ export function useDialog(): (dialog: DialogKind) => void {
 
 export const LiveRegionHostContext = createContext<Element | null>(null)
 
-/**
- * The element in the open dialog that takes screen reader announcements, because the page behind a dialog is inert.
- * Null if no dialog is open.
- */
+/** The open dialog's element for screen reader announcements, as the page behind it is inert. Null without a dialog. */
 export function useLiveRegionHost(): Element | null {
   return use(LiveRegionHostContext)
 }

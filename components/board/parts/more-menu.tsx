@@ -4,10 +4,7 @@ import { Ellipsis } from 'lucide'
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 
-/**
- * A dropdown menu. It is not a native popover, because iOS has those only since version 17, and closes them on an
- * outside tap only since 18.3.
- */
+/** A dropdown, not a native popover: iOS has those only since 17, and closes them on an outside tap only since 18.3. */
 export function MoreMenu({ name, children }: { name: string; children: ReactNode }): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)

@@ -22,10 +22,7 @@ export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): 
   )
 }
 
-/**
- * Shows "Starts 6:00 PM" in the 12 hours before the event, and "Ends 7:00 PM" once it runs. It uses the server's clock
- * and the event's time zone.
- */
+/** Shows "Starts 6:00 PM" from 12 hours ahead, then "Ends 7:00 PM", by the server's clock and the event's time zone. */
 export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: string } }): ReactNode {
   const now = useCurrentMinute()
   const hourCycle = useHourCycle()

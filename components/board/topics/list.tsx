@@ -89,10 +89,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
   )
 }
 
-/**
- * Whether the list shows a topic. It omits topics that are hidden until voting and, during the discussion, other
- * tables' topics, which are listed separately.
- */
+/** False for topics hidden until voting and, during the discussion, for other tables' topics (listed separately). */
 const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 

@@ -1,7 +1,4 @@
-/**
- * Finds the largest text size (0 to 1) that needs no more pages than the smallest size does. This avoids a nearly empty
- * last page.
- */
+/** The largest size (0 to 1) that needs no more pages than the smallest does. This avoids a nearly empty last page. */
 export function findBestTextSize(pagesAt: (fit: number) => number): number {
   const fewest = pagesAt(0)
   if (pagesAt(1) <= fewest) return 1

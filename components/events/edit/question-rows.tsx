@@ -4,10 +4,7 @@ import { questionSlots } from '#lib/events/rules-questions'
 import type { EventFormFields } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
-/**
- * The fields for an event's RSVP questions, from question number `slot` on. Blank rows are nested `<details>`, so
- * adding a question needs no JavaScript.
- */
+/** The RSVP questions from number `slot` on. Blank rows are nested `<details>`, so adding one needs no JavaScript. */
 export function QuestionRows({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields

@@ -106,10 +106,7 @@ function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: Rsvp
   )
 }
 
-/**
- * Links to the page that organizers most likely need now: Edit, Board or Notes. They reach the event's other pages
- * through its title.
- */
+/** Links to the page that organizers most likely need now: Edit, Board or Notes. The event title leads to the rest. */
 function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null

@@ -7,10 +7,7 @@ import { formatDeadline } from '#lib/events/seats/view'
 
 type Props = { until: string; timeZone: string; readerZone: string | null }
 
-/**
- * Shows a deadline in the event’s time zone, and also in the reader’s if that differs. If `readerZone` is null, the
- * device’s zone is used.
- */
+/** Shows a deadline in the event’s time zone and, if different, in `readerZone` (or the device’s zone if null). */
 export function Deadline({ until, timeZone, readerZone }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const device = useDeviceZone()

@@ -31,10 +31,7 @@ export function anonymizeParticipants(
   ]
 }
 
-/**
- * Removes a topic with its lines (notes, links and so on). Topics that were merged into it are separated again, except
- * those in `alsoRemoved`.
- */
+/** Also removes the topic's lines (such as notes), and separates topics merged into it unless in `alsoRemoved`. */
 export function removeTopic(
   board: Board,
   topicId: Id,

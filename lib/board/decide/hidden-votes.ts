@@ -25,9 +25,7 @@ export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
   }
 }
 
-/**
- * Whether early vote counts are visible although the board is set to hide votes. That happens only before the meeting.
- */
+/** Whether early vote counts are visible although the board hides votes. That happens only before the meeting. */
 export function hasPublicEarlyVotes({ stage, voting, sealed, settings }: Board): boolean {
   return settings.votesHidden && stage === 'before' && voting && !sealed
 }

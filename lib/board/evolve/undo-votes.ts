@@ -37,10 +37,7 @@ export function revertMerges(board: Board, undo: UndoData, unchanged: UndoData):
 const votersIn = (changes: UndoData) =>
   new Set(changes.flatMap(({ path: [key, id = ''] }) => (key === 'ballots' ? id : [])))
 
-/**
- * After an undo, separates topics that are now merged into a removed topic. If the undo removed a participant again, it
- * also deletes their votes.
- */
+/** Separates topics that are now merged into a removed topic, and deletes the votes of anyone the undo removed. */
 export function cleanUpAfterUndo(board: Board, undo: UndoData): Board {
   let next = board
   for (const { id, status, mergedInto } of board.topics.values())

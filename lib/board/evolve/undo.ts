@@ -90,10 +90,7 @@ const isVoteChange = ({ path: [key = ''] }: FieldChange) => (COMPARED_BY_ENTRY a
 const isUnchangedSince = (board: Board, { path, to }: FieldChange) =>
   canonicalJson(boardValueAtPath(board, path)) === canonicalJson(to)
 
-/**
- * Returns JSON with sorted keys and entries, so that equal values compare equal. The database returns votes in any
- * order, and jsonb reorders keys.
- */
+/** Sorts keys and entries so that equal values match: the database returns votes in any order, and reorders keys. */
 function canonicalJson(value: unknown): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
   // Lists of pairs come from maps (see `toJsonValue`), so their order does not matter.

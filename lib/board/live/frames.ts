@@ -4,10 +4,7 @@ import type { ViewPatch } from '#lib/board/view/patch'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import type { BoardView, Me } from '#lib/board/view/view'
 
-/**
- * Why the server ends a stream. Clients reconnect after a random delay, except after `gone`, which means that the board
- * no longer exists or is now a draft.
- */
+/** Clients reconnect after a random delay, except after `gone`: the board no longer exists or is now a draft. */
 export type StreamEndReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
 /**

@@ -209,10 +209,7 @@ export type Board = {
   phase: Phase
   proposing: boolean
   voting: boolean
-  /**
-   * Whether vote counts stay hidden until voting ends. Becomes true once there are hidden votes, or when the meeting
-   * starts during early voting.
-   */
+  /** Whether counts stay hidden until voting ends. Set by hidden votes, or by starting the meeting in early voting. */
   sealed: boolean
   settings: Settings
   /** The board is closed to new participants. */

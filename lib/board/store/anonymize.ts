@@ -1,10 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 
-/**
- * The ids of the boards that this person has joined, sorted so that locking them in order can't deadlock (rule 1 in
- * docs/architecture.md).
- */
+/** The boards that the person joined, sorted so that locking them can't deadlock (rule 1 in docs/architecture.md). */
 export async function readBoardIdsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
   const where = { personId }
   const rows = await tx.participant.findMany({ where, select: { boardId: true }, orderBy: { boardId: 'asc' } })

@@ -112,10 +112,7 @@ const MAX_HISTORY_STEPS = 24
 const votesAreHidden = Prisma.sql`(b."votesHidden" AND (b."stage" = 'running' AND b."voting"
   OR b."sealed" AND b."phase" IN ('collecting', 'voting')))`
 
-/**
- * The meetings that each of these topics was on, oldest first. Omits drafts, hidden or removed titles, and hidden
- * votes.
- */
+/** The meetings that each topic was on, oldest first. Omits drafts, hidden or removed titles, and hidden votes. */
 export async function readTopicHistory(
   tx: Tx,
   refs: readonly TopicRef[],

@@ -218,10 +218,7 @@ export async function findBoardIdsByNameVisibility(
   return rows.map(({ boardId, id: participantId }) => ({ boardId, participantId }))
 }
 
-/**
- * The boards that store an old name of this person. They are sorted by id, so that locking them in order can't deadlock
- * (rule 1 in docs/architecture.md).
- */
+/** The boards are sorted by id, so that locking them in order can't deadlock (rule 1 in docs/architecture.md). */
 export async function findBoardIdsWithOutdatedName(
   tx: Tx,
   personId: Id,

@@ -33,10 +33,7 @@ export type CommandLogEntry = {
   at: Instant
 }
 
-/**
- * Creates an event's board, unless the event is missing, or is a draft and `byOrganizer` is false. The table's column
- * defaults must match `newBoard`.
- */
+/** Skips a missing event, and a draft unless `byOrganizer`. The table's column defaults must match `newBoard`. */
 export async function createBoardIfMissing(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Retries in the rare case that the random join code already belongs to another board.
   for (let tries = 0; tries < 3; tries++) if (await tryInsertBoard(tx, eventId, byOrganizer)) return

@@ -2,9 +2,7 @@ import type { BoardView, TopicView } from './view.ts'
 
 // The board's components assume a single table. These functions turn the view of a split room into that of one table.
 
-/**
- * Returns the view with one table's topic, timer, thumb vote, speaker and hands; unchanged if there is no such table.
- */
+/** The view with one table's topic, timer, thumb vote, speaker and hands; unchanged if there is no such table. */
 export function viewForTable(view: BoardView, number: number): BoardView {
   const table = view.tables?.[number - 1]
   if (!table) return view

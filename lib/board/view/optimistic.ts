@@ -234,9 +234,7 @@ function withHandRaisedOrLowered(view: BoardView, id: Id, up: boolean): BoardVie
   return { ...view, people, counts: { ...view.counts, hands: people.filter(({ hand }) => hand).length } }
 }
 
-/**
- * Marks a topic, line or person as hidden or not. The text is kept, since the viewer is a moderator and may read it.
- */
+/** Marks a topic, line or person as hidden or not. The text stays, since the viewer is a moderator and may read it. */
 function withItemHidden(view: BoardView, what: Hideable, id: Id, hidden: boolean): BoardView {
   const update = <T extends { id: Id; hidden?: true }>(list: T[]): T[] =>
     list.map((item) => {
@@ -333,9 +331,7 @@ function withoutOwnHiddenTexts({ hidden, ...me }: Me, ids: readonly Id[]): Me {
   return left.length > 0 ? { ...me, hidden: left } : me
 }
 
-/**
- * Changes a topic's vote count, if counts are shown. Topics keep their order, so they don't move while people click.
- */
+/** Changes a topic's count, if counts are shown. Topics keep their order, so they don't move while people click. */
 function withVoteCountChanged(view: BoardView, topicId: Id, by: 1 | -1): BoardView {
   const votes = view.topics.find((topic) => topic.id === topicId)?.votes
   return votes === undefined ? view : withTopicChange(view, topicId, { votes: votes + by })

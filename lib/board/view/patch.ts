@@ -56,9 +56,7 @@ export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   }
 }
 
-/**
- * Applies a patch, unless the view already has it. Returns `gap` if earlier patches are missing: fetch the view again.
- */
+/** Skips a patch that the view already has. Returns `gap` if earlier patches are missing: fetch the view again. */
 export function applyPatch(view: BoardView, patch: ViewPatch): BoardView | 'gap' {
   if (patch.to <= view.version) return view
   if (patch.from !== view.version) return 'gap'

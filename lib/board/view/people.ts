@@ -67,10 +67,7 @@ function buildParticipantViews(participants: readonly Participant[], kind: ViewK
   }
 }
 
-/**
- * Numbers people with the same name: the second Ana is "Ana (2)", even after the first is removed. Guests and members
- * are numbered separately.
- */
+/** The second Ana is "Ana (2)", even after the first is removed. Guests and members are numbered separately. */
 function numberDuplicateNames(participants: readonly Participant[]): ReadonlyMap<Id, string> {
   const names = new Map<Id, string>()
   const counts = new Map<string, number>()

@@ -87,10 +87,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
 
 const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
 
-/**
- * The next command of a simulated participant, or null if they wait. The board's rules may still refuse it. `random`
- * works like `Math.random`.
- */
+/** Null if the participant waits. The board's rules may still refuse the command. `random` is like `Math.random`. */
 export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null
@@ -142,9 +139,7 @@ function emptiestTable(board: Board): number {
   return tableNumbers(board).toSorted((a, b) => peopleAt(board, a).length - peopleAt(board, b).length)[0] ?? 1
 }
 
-/**
- * Starts or finishes a topic at a table of simulated people. Null if neither is due, or if the moderator sits there.
- */
+/** Starts or finishes a topic at a simulated table. Null if neither is due, or if the moderator sits there. */
 function simulateStartOrFinishTopic(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
   const { current } = tableOf(board, table)

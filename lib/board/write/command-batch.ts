@@ -192,9 +192,7 @@ export class CommandBatch {
     return ok(this.#answer(here.id))
   }
 
-  /**
-   * Whether the meeting is under way: it is not over, and its start time has passed or a moderator started it early.
-   */
+  /** Whether the meeting is not over, and either its start time has passed or a moderator started it early. */
   #isMeetingInProgress(): boolean {
     const { stage } = this.#board
     return !this.#over && (stage === 'running' || (stage === 'before' && this.#started))
@@ -260,10 +258,7 @@ export class CommandBatch {
     return who?.moderator && !member ? [...mine, null] : mine
   }
 
-  /**
-   * Checks a command id for reuse. Returns the original answer for a retry, a refusal if another command had this id,
-   * or null if the id is new.
-   */
+  /** The original answer for a retry, a refusal if another command had this id, or null if the id is new. */
   #earlierAnswer(id: Id, hash: string, mine: readonly (Id | null)[]): Result<Answer> | null {
     const known = this.#known.get(id)
     if (!known) return null

@@ -17,10 +17,7 @@ const maxCachedIds = 4_096
 /** How long the last state of an idle board is cached, in ms. */
 const idleCacheMs = 60_000
 
-/**
- * Queues one board's requests in this process, and decides them in batches: one transaction each, with the board
- * locked.
- */
+/** Decides one board's requests in this process in batches: one transaction each, with the board locked. */
 class BoardQueue {
   #cached: Board | null = null
   readonly #acceptedIds = new Set<Id>()

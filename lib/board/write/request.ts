@@ -92,10 +92,7 @@ export function joinCommandOf(
   }
 }
 
-/**
- * Whether a command adds an anonymous topic. Its sender must have joined earlier: a join at the same moment would
- * reveal the author.
- */
+/** The sender of an anonymous topic must have joined earlier: a join at the same moment would reveal the author. */
 export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, sources: Sources): boolean {
   if (command.type === 'propose') return command.anonymous === true
   if (command.type !== 'carry-in') return false

@@ -113,10 +113,7 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
-/**
- * The job that updates the draft notes after this change, or null if none is needed. An open board has no draft notes,
- * and ratings don't affect them.
- */
+/** The job that updates the draft notes, if needed. An open board has no draft notes, and ratings don't affect them. */
 function draftNotesJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const

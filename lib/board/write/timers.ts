@@ -99,9 +99,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   }
 }
 
-/**
- * Ends the acting moderator's role because a moderator is connected. If that fails, the next one to connect retries.
- */
+/** Ends the role because a moderator is connected. If that fails, the next moderator to connect retries. */
 export function endActingModeratorRole(boardId: Id, { id: deputyId, at }: Deputy): void {
   const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()

@@ -80,10 +80,7 @@ function copyExistingBuild(build: string, hash: string): void {
     cpSync(other, join(root, build), { recursive: true, verbatimSymlinks: true, filter: isBuildOutput })
 }
 
-/**
- * Whether a path belongs to the build itself. A running site adds process markers and a compile cache, which may change
- * while the build is copied.
- */
+/** False for a running site's process markers and compile cache, which may change while the build is copied. */
 export function isBuildOutput(path: string): boolean {
   return !/quorum-(?:users|compiled)$/.test(path)
 }

@@ -4,10 +4,7 @@ import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growthPercent = 30
-/**
- * With this many open board streams, the heap may grow as V8 likes: a full garbage collection triples the p99 latency
- * in a meeting of 500 voters.
- */
+/** From this many board streams on, the heap grows freely: a full collection triples the p99 latency for 500 voters. */
 const largeMeetingStreams = 50
 
 function hasHeapLimit(): boolean {

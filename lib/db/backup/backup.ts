@@ -22,9 +22,7 @@ export type BackupFooter = { sequences: { name: string; value: string }[]; table
 /** Marks the end of a table's rows. No row can look like it. */
 export const endOfRows = '\\.'
 
-/**
- * Writes a consistent snapshot of our tables and the job queue, without the site's secret key. Returns the row count.
- */
+/** Writes a consistent snapshot of our tables and job queue, without the site's secret key. Returns the row count. */
 export async function writeBackup(databaseUrl: string, out: Writable): Promise<number> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

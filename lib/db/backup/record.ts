@@ -8,10 +8,7 @@ const hour = 3_600_000
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 
-/**
- * Records that a backup was made, and when the next is due. It uses plain SQL, because `npm run backup` does not
- * generate the Prisma client.
- */
+/** Also records when the next backup is due. Uses plain SQL, as `npm run backup` doesn't generate the Prisma client. */
 export async function recordBackup(databaseUrl: string, by: 'worker' | 'command', now: Date): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

@@ -4,10 +4,7 @@ import { cp, mkdtemp, readFile, realpath, rename, rm, writeFile } from 'node:fs/
 import { basename, dirname, join } from 'node:path'
 import { type Binaries, binariesIn } from './binaries.ts'
 
-/**
- * The folders that are not copied: C headers, manuals and terminal data. They hold most of the files, and PostgreSQL
- * reads none of them.
- */
+/** C headers, manuals and terminal data are not copied: they are most of the files, and PostgreSQL never reads them. */
 const unusedFolders = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
 
 /** Copies conda-forge's PostgreSQL to the folder `to`, readable by every account, unless it is already there. */

@@ -18,10 +18,7 @@ export type LaunchConfig = {
   runAs: Owner | undefined
   /** The folder that contains PostgreSQL's data folder. */
   home: string
-  /**
-   * Whether pg_ctl starts and stops the server. On Windows, nothing else can start it for an administrator, or send it
-   * a signal.
-   */
+  /** Whether pg_ctl starts and stops the server. On Windows, only pg_ctl can signal it, or start it for an admin. */
   byPgCtl: boolean
 }
 

@@ -6,10 +6,7 @@ import { isSignatureAlive, processSignature } from './processes.ts'
 
 const LOCK_TIMEOUT_MS = 60_000
 
-/**
- * Runs the work while holding a lock file. If the lock's owner is dead, takes the lock over. If the owner is alive,
- * waits for it, by default for a minute.
- */
+/** Runs the work under a lock file. Takes over from a dead owner, and waits for a live one, by default for a minute. */
 export async function withLock<T>(
   file: string,
   work: () => Promise<T>,
@@ -49,10 +46,7 @@ async function tryAcquireLock(file: string): Promise<boolean> {
 
 const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
-/**
- * Removes a lock file whose owner is dead. The file is renamed first, so that two processes that both do this can't
- * delete each other's new lock.
- */
+/** Renames a dead owner's lock first, so that two processes that both remove it can't delete each other's new lock. */
 async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)

@@ -43,10 +43,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   return undefined
 }
 
-/**
- * Starts PostgreSQL and waits until it accepts connections. It gets its own process group, so that Ctrl-C reaches only
- * our process.
- */
+/** Waits until PostgreSQL accepts connections. It gets its own process group, so Ctrl-C reaches only our process. */
 export async function startPostmaster(
   launchConfig: LaunchConfig,
   dataDir: string,

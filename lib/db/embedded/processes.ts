@@ -22,10 +22,7 @@ export function isSignatureAlive(written: string): boolean {
   return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }
 
-/**
- * The ids of the processes whose working directory is this folder; undefined without /proc. All of PostgreSQL's
- * processes work in their data folder.
- */
+/** Returns process ids, or undefined without /proc. All of PostgreSQL's processes work in their data folder. */
 export function processesWorkingInFolder(folder: string): number[] | undefined {
   return allProcessIds()?.filter((pid) => workingFolderOfProcess(pid) === folder)
 }
@@ -69,10 +66,7 @@ function workingFolderOfProcess(pid: number): string | undefined {
   }
 }
 
-/**
- * Reads a process's state and start time: fields 3 and 22 of /proc/<pid>/stat. The name in field 2 may contain spaces
- * and parentheses.
- */
+/** The state and start time: fields 3 and 22 of /proc/<pid>/stat. Field 2 may contain spaces and parentheses. */
 function readProcessStat(pid: number): { state: string; startedAt: string } | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')

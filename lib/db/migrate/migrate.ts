@@ -112,10 +112,7 @@ export async function applyMigrations(databaseUrl: string, only?: readonly strin
   }
 }
 
-/**
- * Runs a migration and records it in the same transaction, unlike Prisma's engine. A migration that fails or is killed
- * can therefore run again.
- */
+/** Runs and records a migration in one transaction, unlike Prisma's engine, so a failed or killed one can run again. */
 async function applyMigration(client: Client, name: string, script: string): Promise<void> {
   try {
     await client.query('BEGIN; SET LOCAL statement_timeout = 0')

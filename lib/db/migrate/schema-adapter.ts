@@ -38,10 +38,7 @@ export function schemaAdapter(databaseUrl: string): SchemaAdapter {
   }
 }
 
-/**
- * Lets the adapter read "char" columns. It can read arrays of "char", so these columns are declared as arrays, and
- * their type is corrected in the result.
- */
+/** Declares "char" columns as arrays of "char", which the adapter can read, and corrects their type in the result. */
 function patchCharColumns(adapter: Adapter): SqlDriverAdapter {
   const pool = adapter.underlyingDriver()
   const query = pool.query.bind(pool) as Query

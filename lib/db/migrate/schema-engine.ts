@@ -37,10 +37,7 @@ function loadEngineOnce(): Promise<void> {
   return shared.__quorumSchemaEngine
 }
 
-/**
- * Loads the engine's WebAssembly by hand, with the same steps as the package's entry file for bundlers. Node would need
- * a flag to import a .wasm file.
- */
+/** Loads the WebAssembly as the package's entry file for bundlers does. Node would need a flag to import it. */
 async function instantiateEngine(): Promise<void> {
   // Called when the engine panics.
   const registry = { set_message: (message: string) => throwEnginePanic(message) }
@@ -55,10 +52,7 @@ async function instantiateEngine(): Promise<void> {
   if (typeof start === 'function') start()
 }
 
-/**
- * Replaces the engine's `setTimeout` with one that doesn't keep the process alive, because the engine never clears its
- * 10-second lock timeout.
- */
+/** Keeps the engine's timers from holding the process open, because it never clears its 10-second lock timeout. */
 function unrefTimers([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
   if (!name.startsWith('__wbg_setTimeout')) return [name, value]
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]

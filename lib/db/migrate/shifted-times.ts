@@ -113,10 +113,7 @@ async function inferZoneFromTimeShifts(client: Client, samples: Sample[], likely
   return rows[0]?.name ?? 'UTC'
 }
 
-/**
- * Throws if the earlier release still runs. After the correction, it would email wrong times and store shifted ones
- * again.
- */
+/** Throws if the old release runs. After the correction, it would email wrong times and store shifted ones again. */
 async function assertOldReleaseStopped(client: Client): Promise<void> {
   // Only look for direct connections. A pooler keeps its own open after the site has stopped.
   const { rowCount } = await client.query(

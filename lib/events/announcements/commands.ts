@@ -59,10 +59,7 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
   return true
 }
 
-/**
- * Starts the announcements that are due. One that has no recipients yet is left for a later run. The caller must hold
- * the Event locks.
- */
+/** An announcement that has no recipients yet is left for a later run. The caller must hold the Event locks. */
 export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
   for (const { id, due } of await store.listUnannouncedEvents(tx, which)) if (due) await startAnnouncement(tx, id)
 }

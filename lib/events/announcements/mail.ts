@@ -90,10 +90,7 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
   })
 }
 
-/**
- * The announcement's template. It sends nothing if the subscriber has unsubscribed or RSVP’d meanwhile, or the event is
- * canceled.
- */
+/** This template sends nothing if the subscriber has since unsubscribed or RSVP’d, or the event is canceled. */
 export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-announced'> => ({
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)

@@ -13,10 +13,7 @@ import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { checkMayAnnounceEvent } from './rules.ts'
 
-/**
- * The invitation as plain text to post on social media. Only organizers get it. Null for drafts, and for canceled and
- * past events.
- */
+/** The invitation as plain text. Only organizers get it. Null for drafts, and for canceled and past events. */
 export async function getSocialMediaPost(actor: Actor, id: string): Promise<string | null> {
   const event = mayEditEvents(actor) && isId(id) ? await findEvent(id) : null
   if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null

@@ -84,10 +84,7 @@ export async function lockAnnouncement(tx: Tx, eventId: string): Promise<Announc
   return tx.announcement.findUnique({ where: { eventId } })
 }
 
-/**
- * Saves how far an announcement's sending has got. `batch.reached` is the id of the batch's last subscription, or null
- * if no recipients are left.
- */
+/** `batch.reached` is the id of the batch's last subscription, or null if no recipients are left. */
 export async function saveAnnouncementProgress(
   tx: Tx,
   eventId: string,

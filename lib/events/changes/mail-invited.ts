@@ -32,10 +32,7 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
   return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberFooter(invitee.id), headers }
 }
 
-/**
- * The email that tells an invited person about a change to the event. It is skipped if they have since answered or
- * unsubscribed, or if it is out of date.
- */
+/** Tells an invitee about a change, unless they have since answered or unsubscribed, or the email is out of date. */
 export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
   'invitation-changed': async ({ eventId, news, before }, to) => {
     const event = await findEvent(eventId)

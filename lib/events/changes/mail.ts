@@ -187,10 +187,7 @@ async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   return { event, reader: invitee, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
-/**
- * Builds one email out of several about a series' events. Each is first rendered alone, to check that it is still
- * current and to get its calendar file.
- */
+/** Merges several emails. Each is first rendered alone, to check that it is current and to get its calendar file. */
 export async function mergedSeriesMail(
   templates: MailTemplates,
   { parts }: MailPayloads['series-changed'],

@@ -19,10 +19,7 @@ export type NotifiedFields = {
   timeZone: string
 }
 
-/**
- * What an edit changed. Changes to `title`, `link` and `details` are emailed only to guests with a seat, who have the
- * event in their calendar.
- */
+/** Changes to `title`, `link` and `details` go only to guests with a seat, who have the event in their calendar. */
 export type EventChange = 'title' | 'time' | 'place' | 'mode' | 'link' | 'details'
 
 export function notifiableChangesOf(before: NotifiedFields, after: NotifiedFields): EventChange[] {

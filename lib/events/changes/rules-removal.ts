@@ -8,10 +8,7 @@ export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'de
 /** Something that can block an event's removal. `text` and `settings` are those set on the event, not on its series. */
 type Blocker = Dependency | 'guests' | 'text' | 'settings'
 
-/**
- * What blocks each kind of removal. Text written for one event alone (`text`) is deleted only if an organizer deletes
- * that draft, after a warning.
- */
+/** Text written for one event alone (`text`) is deleted only if an organizer deletes that draft, after a warning. */
 const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
   unpublish: ['guests', 'invitations'],
   skip: ['invitations', 'writing', 'people'],

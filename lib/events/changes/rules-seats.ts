@@ -27,10 +27,7 @@ export type SeatChanges = {
   excess: number
 }
 
-/**
- * How a guest attends after a change. If an online event gets separate in-person and online seats, guests who never
- * chose between them stay online.
- */
+/** If an online event gets separate in-person and online seats, guests who never chose between them stay online. */
 export function seatModeAfterChange(before: EventVersion, after: EventVersion, mode: string | null): string | null {
   return mode ?? (after.separateSeats && before.mode === 'online' ? 'online' : null)
 }

@@ -43,16 +43,11 @@ export type Consequences = {
   refusal: Failure | null
   /** Set if the event is deleted. `ownText` lists its own texts, which are lost with it. */
   deletion: { ownText: string[] } | null
-  /**
-   * The RSVPs deleted when a series skips a date: those of regulars who weren't emailed yet. Restoring the date
-   * recreates them.
-   */
+  /** When a series skips a date: the RSVPs of regulars who weren't emailed yet. Restoring the date recreates them. */
   rsvpsToDelete: string[]
   changes: EventChange[]
   notices: Notice[]
-  /**
-   * Invited people whose invitation is now out of date. They are emailed only if the organizer chose `emailInvited`.
-   */
+  /** People whose invitation is now out of date. They are emailed only if the organizer chose `emailInvited`. */
   invited: readonly Invitee[]
   seats: SeatChanges
   /** Whether the event is postponed after it began, which resets its attendance. */

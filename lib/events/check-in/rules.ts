@@ -24,10 +24,7 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isEndedByOrganizer(state)
 }
 
-/**
- * The error for a guest who may not be checked in. Only organizers get the reason, since a host could type any email
- * address to learn about its owner.
- */
+/** Only organizers get the reason for the refusal, as a host could type any email address to learn about its owner. */
 export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'
@@ -35,10 +32,7 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
   return fail('forbidden', 'removed', message)
 }
 
-/**
- * Whether the text contains every typed word. Accents, apostrophes, hyphens and spaces are ignored: "obrien" finds
- * O’Brien.
- */
+/** Whether the text has every typed word, ignoring accents, apostrophes, hyphens and spaces: "obrien" finds O’Brien. */
 export function matchesSearch(text: string, typed: string): boolean {
   // Remove the apostrophes in names like Kaʻiulani separately, because Unicode counts them as letters.
   const wordsOf = (any: string) => normalizeSearchText(any).replace(/[ʹ-ʿ]/g, '').split(' ')

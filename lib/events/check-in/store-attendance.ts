@@ -62,10 +62,7 @@ export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boa
 const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() AND ${isAttendanceKnown}
   THEN greatest(${knownAttendeeCount}, ${attendanceByCheckInOrLink}, ${boardAttendance})::int END`
 
-/**
- * SQL: the attendance of event `e`; null if the event is not over or no one counted. A number in the published notes
- * overrides the recorded attendance.
- */
+/** SQL for event `e`'s attendance; null if it is not over or no one counted. A number in the published notes wins. */
 export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
 

@@ -17,10 +17,7 @@ export async function listLocalStartTimes(
   )
 }
 
-/**
- * Counts each event's guests by time zone, including those without a seat. The zone in a person's settings overrides
- * the one that their browser reported.
- */
+/** Includes guests without a seat. The zone in a person's settings overrides the one that their browser reported. */
 async function countGuestsByTimeZone(eventIds: readonly string[]): Promise<ReadonlyMap<string, ZoneCount[]>> {
   const rows = await db().$queryRaw<(ZoneCount & { id: string })[]>`
     SELECT r."eventId" AS "id", coalesce(p."timeZone", r."timeZone") AS "timeZone", count(*)::int AS "guests"

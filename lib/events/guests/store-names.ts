@@ -3,10 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { maySeeEmailAddresses } from '#lib/events/policy'
 
-/**
- * SQL for the people who agreed to be named on an event's page. That consent is stored on the RSVP and also on each
- * role, because moderators need no RSVP.
- */
+/** SQL for who agreed to be named on an event's page: on their RSVP, or on a role, since moderators need no RSVP. */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
   UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"

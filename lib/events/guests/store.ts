@@ -39,10 +39,7 @@ function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql 
   return show === 'waitlisted' ? onWaitlistSql('r') : Prisma.sql`${guestStateSql('r')} = ${show}`
 }
 
-/**
- * A page of an event's guest list. If no name matches the search, it lists similar names. A page number that is too
- * high returns the last page.
- */
+/** If no name matches the search, lists similar names. A page number that is too high returns the last page. */
 export async function listGuestsPage(
   eventId: string,
   { search, show, sort, page }: GuestListOptions,

@@ -42,9 +42,7 @@ function isRepeatedSendRequest(
   )
 }
 
-/**
- * Saves a message. `intent` says whether to also send it, or a test to the organizer. A second Send changes nothing.
- */
+/** `intent` says whether to also send the saved message, or a test to the organizer. A second Send changes nothing. */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
   const { id, eventId, revision, subject, intent } = input

@@ -35,10 +35,7 @@ export type ListedMessage = {
   mailed: number
 }
 
-/**
- * An event's messages, latest first; with a null `eventId`, those that belong to no event. Only for organizers:
- * everyone else gets an empty list.
- */
+/** An event's messages, latest first; for a null `eventId`, those without an event. Empty except for organizers. */
 export async function getMessages(actor: Actor, eventId: string | null): Promise<ListedMessage[]> {
   if (!mayEditEvents(actor)) return []
   const now = new Date()

@@ -19,10 +19,7 @@ export async function convertUploadedPicture(bytes: Bytes): Promise<Result<NewPi
   return bytes.length === 0 ? ok(null) : resizePictureForStorage(bytes)
 }
 
-/**
- * Saves the cover of an event or series. A series passes it on to its upcoming events, except those with their own
- * cover. No one is emailed.
- */
+/** A series passes the cover on to its upcoming events, except those with their own cover. No one is emailed. */
 export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }: PictureInput): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const picture = await convertUploadedPicture(bytes)

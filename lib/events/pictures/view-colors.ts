@@ -77,10 +77,7 @@ const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one 
 /** The hue to use for a dark shade. Dark yellow looks muddy, so yellow hues shift toward brown. */
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
 
-/**
- * The background colors for covers: the site's accent color, a dark and a pale shade of it, and six other hues whose
- * saturation follows the accent's.
- */
+/** The site's accent color, a dark and a pale shade of it, and six other hues whose saturation follows the accent's. */
 function backgroundsOf(accent: Oklch): Oklch[] {
   const [lightness, chroma, hue] = accent
   const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]

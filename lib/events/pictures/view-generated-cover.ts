@@ -57,10 +57,7 @@ export function distanceBetween(one: PlacedItem, other: PlacedItem): number {
   return Math.sqrt(min) - one.radius - other.radius
 }
 
-/**
- * Whether an item looks right however the cover is cropped: each edge of a crop must either miss the item or clearly
- * cut it. Small items must never be cut.
- */
+/** Whether each edge of every crop of the cover misses the item or clearly cuts it. Small items must never be cut. */
 function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))

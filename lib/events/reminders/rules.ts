@@ -21,10 +21,7 @@ export const reminderTimes: Readonly<Record<Reminder, { from: number; until: num
 /** A guest gets a reminder only if they got their seat at least this many ms before the reminder was due. */
 export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: dayMs, day: dayMs, hour: 0 }
 
-/**
- * If an event is postponed by at least this many ms, the reminder is sent again. `day` and `week` are an hour short, to
- * allow for daylight saving time.
- */
+/** Postponing an event this much resends the reminder. `day` and `week` are an hour short, for daylight saving time. */
 export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = {
   week: 7 * dayMs - hourMs,
   day: dayMs - hourMs,

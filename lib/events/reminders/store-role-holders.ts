@@ -38,10 +38,7 @@ export async function findRoleHoldersToRemind(
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }
 
-/**
- * Finds the roles of an email address at an event. Null if it has none, or if the person has a seat and therefore gets
- * the emails for guests.
- */
+/** Null if the person has no role at the event, or has a seat and therefore gets the emails for guests. */
 export async function findRoleHolder(
   eventId: string,
   email: string,

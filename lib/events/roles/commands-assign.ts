@@ -67,10 +67,7 @@ export async function removeRole(
   return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
 }
 
-/**
- * Gives a person a role on behalf of an organizer, and emails them. Idempotent. The caller must lock the Person and
- * Event rows.
- */
+/** Acts for an organizer, and emails the person. Idempotent. The caller must lock the Person and Event rows. */
 export async function giveRole(
   tx: Tx,
   actor: Actor,
@@ -87,10 +84,7 @@ export async function giveRole(
   await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
 }
 
-/**
- * Takes a role away from a person, and emails them. Returns false if they didn't have the role. The caller must lock
- * the Person and Event rows.
- */
+/** Also emails the person. Returns false if they lacked the role. The caller must lock the Person and Event rows. */
 export async function revokeRole(
   tx: Tx,
   actor: Actor,

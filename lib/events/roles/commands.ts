@@ -73,10 +73,7 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
   })
 }
 
-/**
- * Sets whether the event's page shows the actor's name, as a guest and in all their roles. This can be changed after
- * the event too.
- */
+/** Applies to the actor's name as a guest and in all their roles. This can be changed after the event too. */
 export async function setOwnNameShownOnEvent(
   actor: Actor,
   eventId: string,

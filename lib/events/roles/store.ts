@@ -85,10 +85,7 @@ export async function removeRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.deleteMany({ where: key })).count === 1
 }
 
-/**
- * Deletes a volunteer's `EventRole` row once they are accepted as a moderator. Their consent to be named is copied to
- * their `EventModerator` row.
- */
+/** Deletes an accepted volunteer's `EventRole` row, copying their consent to be named to their `EventModerator` row. */
 export async function deleteModeratorVolunteerRow(tx: Tx, eventId: string, personId: string): Promise<void> {
   const where = { eventId, personId, role: 'moderator' }
   const named = (await tx.eventRole.count({ where: { ...where, named: true } })) > 0

@@ -76,10 +76,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   return fail('conflict', 'no-offer', 'This offer has ended, so the seat went to the next person.')
 }
 
-/**
- * Changes how many people a guest brings. Freed seats go to the waitlist. Adding people needs free seats, unless the
- * guest is waitlisted. Idempotent.
- */
+/** Freed seats go to the waitlist. Adding people needs free seats, unless the guest is waitlisted. Idempotent. */
 export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked

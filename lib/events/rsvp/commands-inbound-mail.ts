@@ -14,10 +14,7 @@ import { cancelRsvpByLink, undoCancelByLink } from './commands.ts'
 
 export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
 
-/**
- * Processes an incoming email if it is a calendar reply or a bounce. Duplicates and replies that arrive out of order
- * change nothing.
- */
+/** Processes only calendar replies and bounces. Duplicates and replies that arrive out of order change nothing. */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
   const posted = await parseInboundWebhookBody(text, contentType)
   if (posted.kind === 'refused' && cut) {
@@ -92,9 +89,7 @@ async function findRsvpForReply(uid: string, email: string) {
   return (await find({ equals: email })) ?? find({ startsWith: `${name}+`, endsWith: `@${domain}` })
 }
 
-/**
- * Records a calendar reply on the RSVP, with its SEQUENCE before the reply (`repliedTo`) and after it (`repliedLeft`).
- */
+/** Records the reply on the RSVP, with its SEQUENCE before the reply (`repliedTo`) and after it (`repliedLeft`). */
 async function saveCalendarReply(
   id: string,
   reply: { repliedAt: Date; repliedTo: number; repliedLeft: number },

@@ -68,10 +68,7 @@ function applySeatActionByLink(
   return input.action === 'cancel' ? cancelRsvpByLink(token) : undoCancelByLink(token)
 }
 
-/**
- * Saves the name, and any topic, that a guest entered on their RSVP link's page. The callback `also` runs in the same
- * transaction.
- */
+/** Saves what a guest entered on their RSVP link's page. The callback `also` runs in the same transaction. */
 async function saveNameAndTopicByLink(
   actor: Actor,
   token: string,

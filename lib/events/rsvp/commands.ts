@@ -36,10 +36,7 @@ import {
   waitlistFrontTime,
 } from './store.ts'
 
-/**
- * Stores an unconfirmed RSVP and emails a link to confirm it. Known and unknown addresses are treated alike, to hide
- * who has an account.
- */
+/** Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account. */
 export async function requestRsvp(
   slug: string,
   input: AnswerFields & {

@@ -16,10 +16,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
-/**
- * Emails a guest their RSVP link again. The RSVP is looked up only when the email is sent, so neither the response nor
- * its timing reveals whether it exists.
- */
+/** The RSVP is looked up only when the email is sent, so neither the response nor its timing reveals if it exists. */
 export async function resendRsvpLink(slug: string, email: string): Promise<Result<null>> {
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()

@@ -153,10 +153,7 @@ export async function findRsvpLink(tx: Tx, id: string): Promise<RsvpLink | null>
   }
 }
 
-/**
- * Records that the guest was sent their personal link to join online. That link still works if the meeting's URL
- * changes, so they then need no new email.
- */
+/** A guest's personal link still works if the online meeting's URL changes, so they then need no new email. */
 export async function markJoinLinkSent(rsvpId: string): Promise<void> {
   await db().rsvp.updateMany({ where: { id: rsvpId, hasJoinLink: false }, data: { hasJoinLink: true } })
 }

@@ -55,10 +55,7 @@ function isNight(at: number, timeZone: string): boolean {
   return time >= '22:00' || time < '08:00'
 }
 
-/**
- * When a seat offer made now expires: after 4 hours, not counting the night in the event's time zone, and no later than
- * the waitlist closes.
- */
+/** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until the waitlist closes. */
 export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
   // Advance by quarter hours, because in every time zone, full hours and clock changes fall on a UTC quarter hour.
   const quarter = hourMs / 4

@@ -52,10 +52,7 @@ export async function offerSeats(tx: Tx, ids: readonly string[], until: Date | n
   await tx.rsvp.updateMany({ where: { id: { in: [...ids] } }, data: { offeredUntil: until } })
 }
 
-/**
- * Ends these RSVPs' seat offers. Waitlisted RSVPs are canceled; guests who waited to switch between in person and
- * online keep their current seat.
- */
+/** Cancels waitlisted RSVPs. Guests who waited to switch between in person and online keep their current seat. */
 export async function endUnacceptedSeatOffers(tx: Tx, ids: readonly string[], now: Date): Promise<void> {
   const where = { id: { in: [...ids] } }
   await tx.rsvp.updateMany({

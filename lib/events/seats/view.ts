@@ -79,10 +79,7 @@ export function freedSeatsText(count: number, mode: SeatMode | null): string {
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
 
-/**
- * Formats a deadline in the event's time zone. If the reader's local time differs, that is added: "(Thursday, December
- * 10, 10:00 PM in Berlin)".
- */
+/** Uses the event's time zone, adding the reader's time if different: "(Thursday, December 10, 10:00 PM in Berlin)". */
 export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`

@@ -56,9 +56,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
   }, longTransaction)
 }
 
-/**
- * Deletes a series, unless it has RSVPs. Past events, and those with people or their own text, remain as single events.
- */
+/** Refused if the series has RSVPs. Past events, and those with people or their own text, remain as single events. */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -65,10 +65,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
   })
 }
 
-/**
- * Sends regulars the calendar invitations that were held back until a week before the event. These replace the one-week
- * reminder. Idempotent.
- */
+/** Sends regulars the invitations held until a week before the event, replacing the one-week reminder. Idempotent. */
 export async function sendDueCalendarInvitations(): Promise<void> {
   for (const eventId of await store.listEventsWithDueInvitations(reminderTimes.week.from))
     await transaction(async (tx) => {

@@ -78,10 +78,7 @@ export async function editSeries(
   }, longTransaction)
 }
 
-/**
- * Skips one date of a series: its event is hidden, but keeps its content. Refused if people are involved, such as by an
- * RSVP or invitation. Idempotent.
- */
+/** Hides the date's event but keeps its content. Refused if people are involved, such as by an RSVP. Idempotent. */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -5,10 +5,7 @@ import {
   titleWithNumber,
 } from '#lib/events/rules-title-numbers'
 
-/**
- * The series' `title` with its number replaced by the one in the event's `own` title. `titles` are those of other
- * events.
- */
+/** The series' `title`, but with the number from the event's `own` title. `titles` are those of other events. */
 export function numberedEventTitleOf(title: string, own: string, titles: readonly string[]): string {
   const [counted, number] = [editionNumberOf(title, titles), splitTitleAtNumber(own)?.number]
   return counted && number ? `${counted.before}${number}${counted.after}` : title
@@ -21,10 +18,7 @@ export function seriesName(title: string): string {
   return `${counted.before.trimEnd().replace(/#$/, '').trimEnd()}${counted.after}`.trim() || title
 }
 
-/**
- * An event whose title gets a number. `title` is null for a new event. A `fixed` event keeps its title, because it has
- * begun or its title was edited.
- */
+/** `title` is null for a new event. A `fixed` event keeps its title, because it has begun or its title was edited. */
 export type EventToNumber = { title: string | null; fixed: boolean }
 
 /**

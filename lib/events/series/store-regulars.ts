@@ -72,10 +72,7 @@ export async function listEventsWithDueInvitations(within: number): Promise<stri
   return rows.map(({ id }) => id)
 }
 
-/**
- * Clears `invitationDue` on an event's RSVPs, and returns those RSVPs so that their invitations can be sent. The caller
- * must lock the Event row.
- */
+/** Clears `invitationDue` on an event's RSVPs, and returns those to be invited. The caller must lock the Event row. */
 export async function dequeueDueInvitations(tx: Tx, eventId: string): Promise<RsvpWithEmail[]> {
   return tx.rsvp.updateManyAndReturn({
     where: { eventId, invitationDue: true, status: { not: 'cancelled' } },

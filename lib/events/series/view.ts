@@ -69,9 +69,7 @@ export type SeriesDate = {
     going: number
     ownFields: SettingGroup[]
     ownSettings: OwnSetting[]
-    /**
-     * Whether the event has started, or has invitations, RSVPs or content. Then it can be canceled, but not skipped.
-     */
+    /** Whether the event has started, or has invitations, RSVPs or content. Then it can be canceled, not skipped. */
     begun: boolean
     /** Whether the event is published but not yet announced to subscribers. `invitesAt` is when that is scheduled. */
     unannounced: boolean

@@ -129,10 +129,7 @@ function pictureIdsOf(staticPage: StaticPage): string[] {
   return [staticPage.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])
 }
 
-/**
- * Yields the export's iCalendar file. Events keep their UIDs. The site's URL is left out, since the export may outlive
- * the site.
- */
+/** Yields the iCalendar file. Events keep their UIDs. Omits the site's URL, since the export may outlive the site. */
 function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<string> {
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))

@@ -235,10 +235,7 @@ export const recordSchemas = {
     proposing: flag,
     voting: flag,
     closedAt: instant.nullable(),
-    /**
-     * How many people came, if the count relied on the board's participants. An export doesn't include those, so an
-     * import couldn't count them again.
-     */
+    /** How many came, if counted from the board's participants. Exports omit those, so an import can't recount them. */
     came: count.max(10_000).nullable().default(null),
     ...boardRules.shape,
   }),

@@ -124,10 +124,7 @@ const listQueries: Record<ListName, ListQuery> = {
 /** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
 export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
-/**
- * Reads the records of one exported table, always in the same order. For boards, `came` is the SQL for how many people
- * came to the event `e`.
- */
+/** Always reads the records in the same order. For boards, `came` is the SQL for how many people came to event `e`. */
 export function readTableInBatches<Name extends ListName>(
   tx: Tx,
   name: Name,

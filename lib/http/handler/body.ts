@@ -9,10 +9,7 @@ const unreadableBodyFailure = () =>
 const bodyTooLargeFailure = () =>
   fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
 
-/**
- * Reads a body of up to `limit` bytes. It counts them as they arrive, so that a missing or false Content-Length cannot
- * exhaust memory.
- */
+/** Reads up to `limit` bytes, counting as they arrive, so a missing or false Content-Length cannot exhaust memory. */
 async function readBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure()
   const chunks: Uint8Array[] = []

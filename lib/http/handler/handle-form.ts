@@ -38,10 +38,7 @@ export type FormCall<P extends Schema, B extends z.ZodType> = {
   body: SchemaOutput<B>
 }
 
-/**
- * The result of an accepted form. A browser goes to `to` (through a forwarding page if that is on another site), and a
- * program gets `json`.
- */
+/** If a form is accepted, a browser goes to `to` (via a forwarding page for other sites), and a program gets `json`. */
 export type FormResult = { to: string; status?: number; json?: unknown; cookies?: string[] }
 
 const textValues = (data: unknown): Record<string, string> =>

@@ -6,10 +6,7 @@ export function statusOf(failure: Failure): number {
   return statusOfKind[failure.kind]
 }
 
-/**
- * Formats an error as problem+json (RFC 9457). `detail` holds the message for people; `title` repeats it for programs
- * that show only the title.
- */
+/** Follows RFC 9457. `detail` is the message for people; `title` repeats it for programs that show only the title. */
 export function serializeProblemJson(
   status: number,
   { code, message, fields }: Pick<Failure, 'code' | 'message' | 'fields'>,

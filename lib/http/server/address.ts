@@ -26,10 +26,7 @@ export function trustedProxies(list: readonly string[]): BlockList {
   return trusted
 }
 
-/**
- * The key that a client is rate-limited by: its IPv4 address, or its IPv6 /64 network, because one household or machine
- * has a whole /64.
- */
+/** A client's IPv4 address, or its IPv6 /64 network, because one household or machine has a whole /64. */
 export function rateLimitKeyOf(address: string): string {
   if (isIP(address) !== 6) return address
   const [head = '', tail = ''] = address.split('::')
@@ -44,10 +41,7 @@ export function isTrustedProxy(trusted: BlockList, address: string): boolean {
   return trusted.check(text, isIP(text) === 6 ? 'ipv6' : 'ipv4')
 }
 
-/**
- * The client's IP address: that of the socket or, behind trusted proxies, the rightmost one in X-Forwarded-For that
- * isn't a trusted proxy.
- */
+/** The socket's IP address or, behind trusted proxies, the rightmost one in X-Forwarded-For that isn't such a proxy. */
 export function clientAddress(socketAddress: string, headers: IncomingHttpHeaders, trusted: BlockList): string {
   let address = stripIpv6Prefix(socketAddress)
   const given = headers['x-forwarded-for']

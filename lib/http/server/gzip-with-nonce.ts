@@ -6,10 +6,7 @@ import { constants, crc32, deflateRawSync } from 'node:zlib'
 
 const gzipHeader = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff])
 const lastBlock = Buffer.from([3, 0])
-/**
- * A byte that never occurs in UTF-8. It replaces the nonce in the compression dictionary, so that no compressed part
- * refers back to the old nonce.
- */
+/** Never occurs in UTF-8. It replaces the nonce in the dictionary, so no compressed part refers to the old nonce. */
 const placeholderByte = 0xff
 
 /** A text in which a nonce can be replaced with another of the same length. */

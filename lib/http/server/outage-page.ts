@@ -1,7 +1,4 @@
-/**
- * The page shown during a database outage. It uses no React, scripts or data, because without the database Next could
- * only send an empty document.
- */
+/** Uses no React, scripts or data, because during a database outage Next could only send an empty document. */
 export function outagePage(nonce: string, diskFull = false): string {
   return `<!doctype html>
 <html lang="en">

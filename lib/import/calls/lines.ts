@@ -26,10 +26,7 @@ const mentionedPasscode = new RegExp(
   ].join('|'),
   'iu',
 )
-/**
- * Matches a line that is just a label and a passcode, such as "Password: abc123". Other lines that mention a passcode
- * count as prose, except in invitations.
- */
+/** Matches a line like "Password: abc123". Other mentions of a passcode count as prose, except in invitations. */
 const passcodeOnlyLine = new RegExp(
   String.raw`^\P{L}*(?:(?:the|y?our|wi-?fi|wlan|door|room|meeting)[ -]){0,2}(?!pin: \D)${passcodeWord}\s*[:：=#]`,
   'iu',

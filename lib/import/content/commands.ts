@@ -134,10 +134,7 @@ export async function importItems(
 
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
-/**
- * Finds the warnings "only guests see the call" that no longer apply: the site already has their event, so only its
- * notes are imported, and no call details.
- */
+/** The "only guests see the call" warnings for events that the site already has, as only their notes are imported. */
 function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
   const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatFileAndLine(item) : [])))

@@ -91,10 +91,7 @@ export function unpublishPrivateItems(
   return leftOut
 }
 
-/**
- * Makes an event a draft if its notes have several email addresses, which are probably those of attendees. A single
- * address is more likely a public contact.
- */
+/** Several email addresses in the notes probably belong to attendees. A single one is more likely a public contact. */
 function makeDraftIfNotesListEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)

@@ -27,10 +27,7 @@ export async function skipExistingSiteTexts(
   }
 }
 
-/**
- * Saves the imported texts as one new revision of the site's settings, so that an open settings form detects the
- * change. The caller must lock the Site row.
- */
+/** Saves one new settings revision, so an open settings form detects the change. The caller must lock the Site row. */
 export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {

@@ -17,9 +17,7 @@ export class FileListing {
     this.#name = name
   }
 
-  /**
-   * Returns false for an ignored path. As a side effect, records Obsidian vaults, found by their `.obsidian` folder.
-   */
+  /** False for an ignored path. As a side effect, records Obsidian vaults, found by their `.obsidian` folder. */
   shouldImport(path: string): boolean {
     const vault = /^(?!__MACOSX)(.*\/)?\.obsidian(?:\/|$)/.exec(path)
     if (vault) this.#vaults.add((vault[1] ?? '').normalize())
@@ -51,9 +49,7 @@ export class FileListing {
     return new UnreadableError(this.#name, `${what} Split it, and import each part.`, 'import-too-large')
   }
 
-  /**
-   * Returns the collected files. With `unwraps`, a single top-level folder, as most archives have, becomes the root.
-   */
+  /** The collected files. With `unwraps`, a single top-level folder, as most archives have, becomes the root. */
   source(unwraps: boolean): Source {
     const all = this.#files.toSorted((a, b) => (a.path < b.path ? -1 : 1))
     const top = /^[^/]+\//.exec(all[0]?.path ?? '')?.[0]

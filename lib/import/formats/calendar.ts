@@ -65,10 +65,7 @@ async function readEntriesWithSameUid(
     : [makeEventBuilder(main, zones, reading)(main.start, key)]
 }
 
-/**
- * Yields the text of each event, time zone and task in a calendar. Each is parsed separately, so that a damaged one can
- * be reported by line and skipped.
- */
+/** Yields each event, time zone and task as separate text, so a damaged one can be reported by line and skipped. */
 function* componentsOf(
   text: string,
   reading: ReaderContext,

@@ -25,10 +25,7 @@ function asRow(values: readonly unknown[], at: number): Row[] {
   return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
 }
 
-/**
- * Refuses an Excel workbook that is too large to parse. The parser has no limits of its own: it unpacks everything and
- * fills each sheet up to its last cell.
- */
+/** The Excel parser has no limits of its own: it unpacks everything and fills each sheet up to its last cell. */
 function checkWorkbookSize(bytes: Buffer): Result<null> {
   let unpacked = 0
   const sheets = unzipSync(bytes, {

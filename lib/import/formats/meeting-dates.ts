@@ -158,16 +158,11 @@ export type Meetings = {
   dated: Map<Section, DateLine>
   /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
-  /**
-   * Maps each meeting, and the whole text, to the number of its subsections that have a different date but were not
-   * split off as meetings of their own.
-   */
+  /** For each meeting and the whole text, how many subsections have another date but were not split off as meetings. */
   within: Map<Section, number>
 }
 
-/**
- * Finds the sections that are meetings: those with a date, unless they consist mostly of subsections with other dates.
- */
+/** A section is a meeting if it has a date, unless it consists mostly of subsections with other dates. */
 export async function findMeetings(document: Document): Promise<Meetings> {
   const { root, data, reading } = document
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }

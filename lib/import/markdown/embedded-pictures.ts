@@ -4,10 +4,7 @@ import { mapOutsideCode } from './dialects.ts'
 
 const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi
 
-/**
- * Moves pictures that are embedded as data URLs, as in Google Docs exports, to `files`. In the text, each URL is
- * replaced by the new file's name.
- */
+/** Moves pictures in data URLs, as in Google Docs exports, to `files`, and replaces each URL with the file's name. */
 export function extractEmbeddedPictures(text: string, files: Map<string, SourceFile>): string {
   if (!text.includes(';base64,')) return text
   return mapOutsideCode(text, (part) =>

@@ -152,10 +152,7 @@ export function findOptOutWords(cell: string, forGuests: boolean): string | unde
   return all.find(isOptOutWord) ?? (at < 0 ? undefined : `${all[at - 1]} ${all[at]}`)
 }
 
-/**
- * Derives from a column's header how to interpret its cells. A yes or no in a cell gets a meaning only if every word of
- * the header is known.
- */
+/** How to interpret a column's cells. A yes or no gets a meaning only if every word of the header is known. */
 export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   const all = splitHeaderIntoWords(header)
   const namesCode = isIdentifierWord(all.at(-1) ?? '') && all.at(-2) !== 'yes'

@@ -77,10 +77,7 @@ export function undecidedStatusWarning(
   return `We leave out ${formatPeopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
-/**
- * Gives the `free` seats to new guests in list order, with those whom the file marks as waitlisted last. Returns the
- * guests in that order.
- */
+/** Gives the `free` seats to new guests in list order, those marked as waitlisted last. Returns them in that order. */
 export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
   const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0

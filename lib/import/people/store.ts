@@ -71,10 +71,7 @@ export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], sou
     ON CONFLICT DO NOTHING`
 }
 
-/**
- * Adds an RSVP for each person, in list order. People who already exist keep their names. The caller must hold the lock
- * on the Event row.
- */
+/** Adds an RSVP per person, in list order. Existing people keep their names. The caller must lock the Event row. */
 export async function addGuests(
   tx: Tx,
   people: readonly PersonEntry[],

@@ -33,10 +33,7 @@ export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: str
 /** The row limit when searching for topics whose titles contain all the word stems of a subject. */
 const maxLongerMatches = 300
 
-/**
- * The topics on the same subject at earlier or later events, nearest in time first. Leaves out topics that were hidden
- * or withdrawn on the board.
- */
+/** The topics at earlier or later events, nearest in time first. Omits those hidden or withdrawn on the board. */
 export async function listSameSubjectDiscussions(
   tx: Tx,
   of: TopicRow,

@@ -161,10 +161,7 @@ async function countSubscribersWhere(where: Prisma.Sql): Promise<number> {
   return row?.count ?? 0
 }
 
-/**
- * One page of the subscribers whose email address or name matches, newest first. A page number beyond the end returns
- * the last page.
- */
+/** One page of matches by email address or name, newest first. A page number beyond the end returns the last page. */
 export async function searchSubscribers({ search, show, page: wanted }: SubscribersQuery): Promise<SubscribersPage> {
   const like = `%${search.replace(/[\\%_]/g, '\\$&')}%`
   const where = search
@@ -198,10 +195,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
   return db().$queryRaw`SELECT * FROM ${subscribers} ORDER BY "confirmedAt" DESC, "id"`
 }
 
-/**
- * Searches the imported people who were asked to subscribe and have not confirmed. Returns their count and at most 500
- * email addresses.
- */
+/** Searches the people asked to subscribe who haven't confirmed. Returns their count and up to 500 email addresses. */
 export async function listUnconfirmedImportedPeople(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r

@@ -12,10 +12,7 @@ export function srcsetOf({ url, width, height }: PictureView): string {
   return small === width ? `${url} ${width}w` : `${url}?size=small ${small}w, ${url} ${width}w`
 }
 
-/**
- * Identifies a cover's state for a form's `coverSeen` field, to detect concurrent edits. This works because a picture's
- * URL changes with its content.
- */
+/** A form's `coverSeen` value, to detect concurrent edits. It works since a picture's URL changes with its content. */
 export const coverVersion = (cover: { url: string; alt: string } | null): string =>
   cover ? `${cover.url} ${cover.alt}` : ''
 

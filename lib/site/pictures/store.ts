@@ -39,10 +39,7 @@ const uses = Prisma.sql`
  */
 type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
-/**
- * Reads a picture's file and who may see it. Returns null for an unused picture, unless it was uploaded in the editor
- * or an event's form.
- */
+/** The file and who may see it. Null for an unused picture, unless it was uploaded in the editor or an event's form. */
 export async function readPicture(
   tx: Tx,
   id: string,

@@ -26,10 +26,7 @@ import { maxWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
-/**
- * Adds a webhook. Its host name is not resolved here: DNS can change, so each delivery checks that the IP address is
- * public.
- */
+/** The host name is not resolved here: DNS can change, so each delivery checks that the IP address is public. */
 export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,

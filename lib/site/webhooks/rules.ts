@@ -28,10 +28,7 @@ export function deliveryErrorOf(error: unknown): string {
     : `The request failed${code ? ` (${code})` : ''}.`
 }
 
-/**
- * Discord and Slack send these texts with a 404 if the webhook was deleted. Any other 404 may be temporary, as during a
- * deployment.
- */
+/** Discord and Slack send this with a 404 for a deleted webhook. Other 404s may be temporary, as in a deployment. */
 const deletedWebhookText = /Unknown Webhook|^no_service$/
 
 /** Returns `sent` for 2xx, `gone` for 410 or a deleted webhook's 404, and otherwise `failed`. */

@@ -48,10 +48,7 @@ export async function addDelivery(tx: Tx, webhookId: string, message: Message): 
   return id
 }
 
-/**
- * Counts a delivery attempt and returns the message to send. Null if the message was already sent, has failed
- * permanently, or its webhook is gone.
- */
+/** Counts an attempt and returns the message. Null if it was sent, has failed permanently, or its webhook is gone. */
 export async function beginDelivery(
   id: string,
 ): Promise<(Message & { webhookId: string; url: string; format: WebhookFormat; tries: number }) | null> {
