@@ -75,7 +75,7 @@ export async function handleEditorButton(
  * @param saved - the form's values for the version that is saved now
  * @param conflictOf - merges the fields other than the text
  */
-export async function stateAfterTextConflict(
+export async function mergeFormAfterEditConflict(
   text: TextRef,
   { failure, values }: { failure: Failure; values: FormValues },
   saved: FormValues,

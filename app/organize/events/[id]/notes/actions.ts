@@ -5,8 +5,8 @@ import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import {
   handleEditorButton,
+  mergeFormAfterEditConflict,
   redirectAfterTextSave,
-  stateAfterTextConflict,
   valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
@@ -57,7 +57,7 @@ export async function writeNotes(_before: TextFormState, form: FormData): Promis
   const savedNotes =
     saved.failure.code === 'edited-meanwhile' ? await getNotesForEditor(await currentActor(), eventId) : null
   if (!savedNotes?.ok || !savedNotes.value.notes) return answer
-  return stateAfterTextConflict(
+  return mergeFormAfterEditConflict(
     text,
     { failure: answer.failure, values },
     notesToFormValues(savedNotes.value.notes),

@@ -3,8 +3,8 @@
 import { refresh } from 'next/cache'
 import {
   handleEditorButton,
+  mergeFormAfterEditConflict,
   redirectAfterTextSave,
-  stateAfterTextConflict,
   valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
@@ -53,7 +53,7 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   const answer = await refused(saved.failure)
   const theirs = saved.failure.code === 'edited-meanwhile' ? await getEntryForEditor(await currentActor(), id) : null
   if (!theirs?.ok) return answer
-  return stateAfterTextConflict(
+  return mergeFormAfterEditConflict(
     textRefOfLibraryPage(id),
     { failure: answer.failure, values },
     entryFormValuesOf(theirs.value),
