@@ -96,7 +96,7 @@ export async function mergeFormAfterEditConflict(
  * The form's values after unpublishing, which adds a revision. The form gets that revision number only if no one else
  * saved in between. Otherwise it keeps the old one, so that its next save detects the conflict.
  */
-export function valuesAfterUnpublishing(values: FormValues, saved: { revision: number } | null): FormValues {
+export function formValuesAfterUnpublishing(values: FormValues, saved: { revision: number } | null): FormValues {
   const revision = Number(values.revision) + 1
   return saved?.revision === revision ? { ...values, revision: String(revision) } : values
 }

@@ -4,10 +4,10 @@ import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import { z } from 'zod'
 import {
+  formValuesAfterUnpublishing,
   handleEditorButton,
   mergeFormAfterEditConflict,
   redirectAfterTextSave,
-  valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
@@ -90,7 +90,7 @@ async function unpublishAfterFailedSave(
   const savedNotes = await getNotesForEditor(await currentActor(), eventId)
   return {
     failure: { ...failure, message },
-    values: valuesAfterUnpublishing(values, savedNotes.ok ? savedNotes.value.notes : null),
+    values: formValuesAfterUnpublishing(values, savedNotes.ok ? savedNotes.value.notes : null),
   }
 }
 

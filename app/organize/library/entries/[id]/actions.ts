@@ -2,10 +2,10 @@
 
 import { refresh } from 'next/cache'
 import {
+  formValuesAfterUnpublishing,
   handleEditorButton,
   mergeFormAfterEditConflict,
   redirectAfterTextSave,
-  valuesAfterUnpublishing,
 } from '#app/organize/text-steps'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
@@ -71,5 +71,8 @@ async function unpublishAfterFailedSave(
   refresh()
   const message = 'The page is unpublished, so only organizers can see it. Your changes aren’t saved yet.'
   const entry = await getEntryForEditor(await currentActor(), values.id ?? '')
-  return { failure: { ...failure, message }, values: valuesAfterUnpublishing(values, entry.ok ? entry.value : null) }
+  return {
+    failure: { ...failure, message },
+    values: formValuesAfterUnpublishing(values, entry.ok ? entry.value : null),
+  }
 }
