@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { onGesture } from '#components/board/live/gestures.ts'
+import { onUserGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { createAlertScheduler } from './alert-scheduler.ts'
@@ -27,7 +27,7 @@ export function TimerAlerts(): ReactNode {
   }, [clock])
   const { id, endsAt, lengthMs } = time ?? { id: '', endsAt: null, lengthMs: 0 }
   useEffect(() => scheduler.current?.watch({ id, endsAt, lengthMs }), [id, endsAt, lengthMs])
-  useEffect(() => onGesture(unlockAudio), [])
+  useEffect(() => onUserGesture(unlockAudio), [])
   useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])
   return null
 }

@@ -3,7 +3,7 @@
  * wake locks only during a user gesture, and for touch `pointerdown` is too early
  * (https://webkit.org/blog/13862/the-user-activation-api/).
  */
-export function onGesture(callback: () => void): () => void {
+export function onUserGesture(callback: () => void): () => void {
   const gestures = ['pointerup', 'keydown']
   for (const name of gestures) document.addEventListener(name, callback)
   return () => {

@@ -1,4 +1,4 @@
-import { onGesture } from './gestures.ts'
+import { onUserGesture } from './gestures.ts'
 
 /**
  * Keeps the screen on with a wake lock, where supported. Requests it again as needed: browsers release it when the page
@@ -18,7 +18,7 @@ export function keepScreenOn(): () => void {
   }
 
   void requestLock()
-  const stopListening = onGesture(requestLock)
+  const stopListening = onUserGesture(requestLock)
   document.addEventListener('visibilitychange', requestLock)
   return () => {
     stopped = true
