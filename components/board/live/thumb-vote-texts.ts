@@ -25,7 +25,7 @@ export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): 
 }
 
 /** Explains how a thumb vote is decided. From the last configured timebox on, one thumb down ends the topic. */
-export function thumbRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
+export function thumbVoteRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
     ? 'From here on, one thumb down moves us on.'
     : 'A tie means we move on.'

@@ -6,10 +6,10 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { thumbChoices } from '#components/board/live/texts.ts'
 import {
   inSeconds,
-  thumbRuleText,
   thumbVoteDeciderLabel,
   thumbVotePrompt,
   thumbVoteResultText,
+  thumbVoteRuleText,
   thumbVoteTurnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -23,7 +23,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const own = useBoard((state) => state.me?.thumb ?? null)
   const runs = useBoard(mayRunDiscussion)
   const question = useBoard((state) => thumbVotePrompt(state.view))
-  const rule = useBoard((state) => thumbRuleText(state.view))
+  const rule = useBoard((state) => thumbVoteRuleText(state.view))
   const result = useBoard(({ view }) => (round && !round.open ? thumbVoteResultText(round, view) : null))
   const open = round?.open === true
   const counts = open ? null : (round?.tally ?? null)

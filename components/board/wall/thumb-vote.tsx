@@ -6,9 +6,9 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import {
   inSeconds,
-  thumbRuleText,
   thumbVotePrompt,
   thumbVoteResultText,
+  thumbVoteRuleText,
   thumbVoteTurnoutText,
 } from '#components/board/live/thumb-vote-texts.ts'
 import { useSecondsUntil } from '#components/board/stage/use-countdown.ts'
@@ -20,7 +20,7 @@ import { AutoFitPages } from './auto-fit-pages.tsx'
 
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
   const result = useBoard(({ view }) => (round.open ? null : thumbVoteResultText(round, view)))
-  const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbRuleText(view)}`)
+  const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbVoteRuleText(view)}`)
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
     <section className="wall-vote">
