@@ -8,11 +8,11 @@ import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
-import { useTopicsFittingTimeLeft } from './use-event-end.ts'
+import { useTopicsThatFitBeforeEnd } from './use-event-end.ts'
 
 /** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
 export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
-  const line = useTopicsFittingTimeLeft(until)
+  const line = useTopicsThatFitBeforeEnd(until)
   const tables = useTableComponents()
   const hourCycle = useHourCycle()
   const ids = useBoard(

@@ -8,7 +8,7 @@ import { estimateTopicsThatFit, type TopicsThatFit } from '#lib/board/view/topic
 const tickMs = 1_000
 
 /** Estimates how many topics fit before `until`, the event's end. Re-renders only when the estimate changes. */
-export function useTopicsFittingTimeLeft(until: Instant | null): TopicsThatFit | null {
+export function useTopicsThatFitBeforeEnd(until: Instant | null): TopicsThatFit | null {
   const { store, clock, pageTime } = useBoardLive()
   const last = useRef<TopicsThatFit | null>(null)
   const subscribe = useCallback(

@@ -5,7 +5,7 @@ import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
-import { type MeetingEnd, useEventEnd, useTopicsFittingTimeLeft } from '#components/board/stage/use-event-end.ts'
+import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
 import { CountDots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
@@ -20,7 +20,7 @@ export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean 
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
   const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view), haveSameItems)
   const until = useEventEnd(event)
-  const fits = useTopicsFittingTimeLeft(split ? null : until)?.fits.length ?? waiting.length
+  const fits = useTopicsThatFitBeforeEnd(split ? null : until)?.fits.length ?? waiting.length
   const shown = short ? maxTopicsWithTakeaways : maxTopics
   const from = nextIsOnStage ? 1 : 0
   const topics = waiting.slice(from, Math.max(from, fits))
