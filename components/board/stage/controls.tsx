@@ -14,7 +14,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { RaiseHandButton, raisedHandsOf } from './hand-button.tsx'
-import { RaiseHandForOther } from './raise-hand-for-other.tsx'
+import { RaiseHandOnBehalfControl } from './raise-hand-for-other.tsx'
 import { UndoLastAction } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
@@ -152,7 +152,7 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
         <RaiseHandButton topicId={topicId} variant="quiet" />
       </div>
       <RefusalMessage place="minute" />
-      <RaiseHandForOther topicId={topicId} />
+      <RaiseHandOnBehalfControl topicId={topicId} />
       <UndoLastAction />
     </div>
   )

@@ -8,7 +8,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** Lets the moderator raise a hand for someone in the room who has no phone. */
-export function RaiseHandForOther({ topicId }: { topicId: Id }): ReactNode {
+export function RaiseHandOnBehalfControl({ topicId }: { topicId: Id }): ReactNode {
   const [open, unfold] = useState(false)
   return (
     <details className="fold" onToggle={(event) => unfold(event.currentTarget.open)}>
