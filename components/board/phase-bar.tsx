@@ -9,7 +9,7 @@ import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { CommandButton, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { UndoLastAction } from '#components/board/stage/undo-last.tsx'
+import { LastActionWithUndo } from '#components/board/stage/undo-last.tsx'
 import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -37,7 +37,7 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
         </Button>
       </fieldset>
       <NextPhaseButton event={event} />
-      {phase === 'discussing' ? null : <UndoLastAction />}
+      {phase === 'discussing' ? null : <LastActionWithUndo />}
       <ModeratorToolButtons event={event} />
       <RefusalMessage place="phase" />
     </div>

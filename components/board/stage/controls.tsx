@@ -15,7 +15,7 @@ import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { RaiseHandButton, raisedHandsOf } from './hand-button.tsx'
 import { RaiseHandOnBehalfControl } from './raise-hand-for-other.tsx'
-import { UndoLastAction } from './undo-last.tsx'
+import { LastActionWithUndo } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
 function useTimeIsUp({ timebox }: Current): boolean {
@@ -153,7 +153,7 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
       </div>
       <RefusalMessage place="minute" />
       <RaiseHandOnBehalfControl topicId={topicId} />
-      <UndoLastAction />
+      <LastActionWithUndo />
     </div>
   )
 }
@@ -204,7 +204,7 @@ export function StartTopicButtons({ topicId }: { topicId: Id | undefined }): Rea
           <p className="needs-script text-muted">Or pick another topic from the list.</p>
         </>
       ) : null}
-      <UndoLastAction />
+      <LastActionWithUndo />
     </>
   )
 }

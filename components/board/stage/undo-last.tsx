@@ -12,7 +12,7 @@ import { useSecondsUntil } from './use-countdown.ts'
 const undoVisibleMs = 30_000
 
 /** Shows the latest moderator action with an Undo button, to the person who runs the discussion. */
-export function UndoLastAction(): ReactNode {
+export function LastActionWithUndo(): ReactNode {
   const runs = useBoard(mayRunDiscussion)
   const act = useBoard(({ view, me }) =>
     view.acts.find(({ id, table }) => id === view.undoable && (table || me?.moderator)),
