@@ -8,7 +8,13 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
-export function AssignmentFields({ ownerId, due }: { ownerId: Id | undefined; due: string | undefined }): ReactNode {
+export function OwnerAndDueDateFields({
+  ownerId,
+  due,
+}: {
+  ownerId: Id | undefined
+  due: string | undefined
+}): ReactNode {
   const people = useBoard(({ index }) => index.people)
   const isChathamHouse = useBoard((state) => state.view.settings.chathamHouse)
   const isOwnerOnBoard = people.has(ownerId ?? '')

@@ -10,7 +10,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
-import { AssignmentFields } from './action-assignment.tsx'
+import { OwnerAndDueDateFields } from './action-assignment.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDue } from './read-assignment.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
@@ -127,7 +127,7 @@ export function LineForm({ topicId, title, line, onDone }: Props): ReactNode {
         {line ? 'Save' : 'Add'}
       </SendButton>
       {kind === 'action' ? (
-        <AssignmentFields key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} />
+        <OwnerAndDueDateFields key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} />
       ) : null}
       {line ? null : <NoteVisibilityHint id={`${errorId}-readers`} />}
       {error ? (
