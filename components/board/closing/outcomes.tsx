@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { AssignmentLabel } from '#components/board/topics/action-assignment.tsx'
+import { OwnerAndDueDateLabel } from '#components/board/topics/action-assignment.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
@@ -42,7 +42,7 @@ function OutcomeGroup({ title, lines }: { title: string; lines: readonly LineVie
               <bdi>
                 <LinkedText text={line.text} />
               </bdi>{' '}
-              <AssignmentLabel line={line} />
+              <OwnerAndDueDateLabel line={line} />
             </li>
           ))}
         </ul>

@@ -41,7 +41,7 @@ export function OwnerAndDueDateFields({
   )
 }
 
-export function AssignmentLabel({ line }: { line: LineView }): ReactNode {
+export function OwnerAndDueDateLabel({ line }: { line: LineView }): ReactNode {
   const owner = useBoard(({ index }) => index.people.get(line.ownerId ?? '')?.name)
   const text = ownerAndDueText(owner, line.due)
   return text ? <span className="line-assigned fact">{text}</span> : null

@@ -12,7 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { urlsOfLine } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
-import { AssignmentLabel } from './action-assignment.tsx'
+import { OwnerAndDueDateLabel } from './action-assignment.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
 import { LineForm } from './line-form.tsx'
 import { RemoveLineButton } from './remove-line.tsx'
@@ -66,7 +66,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
       <div className="line-body">
         <p dir="auto" className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
           <LinkedText text={line.text} whole={line.kind === 'link'} />{' '}
-          {line.kind === 'action' ? <AssignmentLabel line={line} /> : null}
+          {line.kind === 'action' ? <OwnerAndDueDateLabel line={line} /> : null}
           {author ? (
             <span className="line-author fact">
               {' '}
