@@ -12,7 +12,7 @@ import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
 import { OwnerAndDueDateFields } from './action-assignment.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
-import { readActionOwnerAndDue } from './read-assignment.ts'
+import { readActionOwnerAndDueDate } from './read-assignment.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
 const kinds = Object.keys(noteKindLabels) as LineKind[]
@@ -142,5 +142,5 @@ export function LineForm({ topicId, title, line, onDone }: Props): ReactNode {
 
 function readLineForm(form: HTMLFormElement): LineDraft {
   const data = new FormData(form)
-  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readActionOwnerAndDue(data) }
+  return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readActionOwnerAndDueDate(data) }
 }

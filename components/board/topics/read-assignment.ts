@@ -1,7 +1,7 @@
 import type { LineView } from '#lib/board/view/view'
 
 /** Reads the owner and due date from a note's form. Only notes of the kind "action" have these fields. */
-export function readActionOwnerAndDue(data: FormData): Pick<LineView, 'ownerId' | 'due'> {
+export function readActionOwnerAndDueDate(data: FormData): Pick<LineView, 'ownerId' | 'due'> {
   const ownerId = data.get('ownerId')
   const due = data.get('due')
   return {

@@ -4,7 +4,7 @@ import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
-import { readActionOwnerAndDue } from '#components/board/topics/read-assignment.ts'
+import { readActionOwnerAndDueDate } from '#components/board/topics/read-assignment.ts'
 import type { Board } from '#lib/board/model/state'
 import { type LineView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
@@ -32,13 +32,13 @@ describe('an action', () => {
 
   it('only takes from its form what was chosen', () => {
     const data = new FormData()
-    expect(readActionOwnerAndDue(data)).toEqual({})
+    expect(readActionOwnerAndDueDate(data)).toEqual({})
     data.set('ownerId', '')
     data.set('due', '')
-    expect(readActionOwnerAndDue(data)).toEqual({})
+    expect(readActionOwnerAndDueDate(data)).toEqual({})
     data.set('ownerId', 'bo')
     data.set('due', '2026-12-01')
-    expect(readActionOwnerAndDue(data)).toEqual({ ownerId: 'bo', due: '2026-12-01' })
+    expect(readActionOwnerAndDueDate(data)).toEqual({ ownerId: 'bo', due: '2026-12-01' })
   })
 })
 
