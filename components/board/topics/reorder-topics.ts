@@ -17,7 +17,7 @@ function insertionIndexOf(others: readonly Id[], { beside, side }: Exclude<Move,
  * Returns the command that moves a topic, and its new position (`place`, counted from 1). Null if the topic would not
  * move, or if the topic that it should go beside is gone.
  */
-export function moveCommandOf(
+export function moveTopicCommandOf(
   ids: readonly Id[],
   topicId: Id,
   move: Move,

@@ -3,13 +3,13 @@
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import type { Id } from '#lib/board/model/state'
-import { type Move, moveCommandOf, openTopicIds } from './reorder-topics.ts'
+import { type Move, moveTopicCommandOf, openTopicIds } from './reorder-topics.ts'
 
 export function useMoveTopic(topicId: Id, title: string): (move: Move) => void {
   const { run, store } = useBoardLive()
   return (move) => {
     const ids = openTopicIds(store.get().view)
-    const moved = moveCommandOf(ids, topicId, move)
+    const moved = moveTopicCommandOf(ids, topicId, move)
     if (!moved) {
       store.announce(`${bidiIsolate(title)} stays ${ids.indexOf(topicId) + 1} of ${ids.length}.`)
       return

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { MoveHandle } from '#components/board/topics/move-handle.tsx'
-import { type Move, moveCommandOf, openTopicIds } from '#components/board/topics/reorder-topics.ts'
+import { type Move, moveTopicCommandOf, openTopicIds } from '#components/board/topics/reorder-topics.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { applyPendingCommands } from '#lib/board/view/optimistic'
@@ -17,7 +17,7 @@ const more = ['cats', 'dogs', 'emus'].reduce(
 )
 const ids = (board: Board) => openTopicIds(viewBoard(board, 'moderator'))
 const moved = (board: Board, topicId: string, move: Move) => {
-  const found = moveCommandOf(ids(board), topicId, move)
+  const found = moveTopicCommandOf(ids(board), topicId, move)
   return found ? ids(act(board, by('mo'), found.command)) : null
 }
 
@@ -28,7 +28,7 @@ it('moves a topic by one place, to the top or to the end, and not beyond', () =>
   expect(moved(more, 'tea', 'end')).toEqual(['naps', 'cats', 'dogs', 'emus', 'tea'])
   for (const move of ['up', 'top'] as const) expect(moved(more, 'tea', move)).toBeNull()
   expect(moved(more, 'emus', 'down')).toBeNull()
-  expect(moveCommandOf(ids(more), 'gone', 'up')).toBeNull()
+  expect(moveTopicCommandOf(ids(more), 'gone', 'up')).toBeNull()
 })
 
 it('puts a topic beside the one that it was dropped on, wherever that is by then', () => {
@@ -56,7 +56,7 @@ it("announces a moved topic's place, and shows it there before the server answer
         let board = more
         for (const [at, to, side] of steps) {
           const topicId = ids(board)[at] ?? ''
-          const found = moveCommandOf(ids(board), topicId, { beside: ids(board)[to] ?? '', side })
+          const found = moveTopicCommandOf(ids(board), topicId, { beside: ids(board)[to] ?? '', side })
           if (!found) continue
           const command: BoardCommand = { id: 'c', ...found.command }
           const shown = applyPendingCommands(
