@@ -10,7 +10,7 @@ import type { Id } from '#lib/board/model/state'
  * Marks the viewer as done voting once they have no votes left. The browser does this, because if the server did, it
  * would reveal hidden votes and count people who voted in advance but didn't come.
  */
-export function finishVotingIfNoVotesLeft({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
+export function markDoneIfNoVotesLeft({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
   const { me, view } = store.get()
   if (view.phase !== 'voting' || !view.voting || !me || me.done || me.votesLeft > 0) return
   void run({ type: 'set-done', done: true }, 'done')
@@ -21,14 +21,14 @@ export function useMarkEarlyVoterDone(): void {
   const live = useBoardLive()
   const voting = useBoard(({ view, joined }) => view.phase === 'voting' && joined)
   useEffect(() => {
-    if (voting) finishVotingIfNoVotesLeft(live)
+    if (voting) markDoneIfNoVotesLeft(live)
   }, [voting, live])
 }
 
 /** Votes for a topic. If that was the viewer's last vote, it also marks them as done voting. */
 export async function castVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): Promise<void> {
   const { ok } = await live.run({ type: 'vote', topicId }, `topic ${topicId}`)
-  if (ok) finishVotingIfNoVotesLeft(live)
+  if (ok) markDoneIfNoVotesLeft(live)
 }
 
 /** Takes a vote back. Also clears the voter's "done" state, since they now have a vote to use. */

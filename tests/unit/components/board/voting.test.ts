@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { castVote, finishVotingIfNoVotesLeft, takeVoteBack } from '#components/board/voting/use-voting.ts'
+import { castVote, markDoneIfNoVotesLeft, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
@@ -44,7 +44,7 @@ it('marks people as done who used all their votes before voting started, and no 
       withTopics(aBoard({ votesEach: 2 })),
     )
     const { live, sent } = hands(act(early, by('mo'), { type: 'set-phase', phase: 'voting' }))
-    for (const _twice of [1, 2]) finishVotingIfNoVotesLeft(live)
+    for (const _twice of [1, 2]) markDoneIfNoVotesLeft(live)
     return sent()
   }
   expect(sentAfter('tea', 'naps')).toEqual(['done true'])
