@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { splitUrlForWrapping } from '#components/board/wall/join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
 import { findBestTextSize } from '#components/board/wall/text-size.ts'
-import { titleShrinkSteps } from '#components/board/wall/title.tsx'
+import { fontShrinkStepsOf } from '#components/board/wall/title.tsx'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, ThumbValue } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
@@ -38,12 +38,12 @@ const wall = (board: Board, present = 2, change: Partial<WallEvent> = {}) => {
 }
 
 it('shows long titles in a smaller font, by the width of their characters, without cutting any', () => {
-  expect(titleShrinkSteps('How far do clocks drift?')).toBe(0)
-  expect(titleShrinkSteps('a'.repeat(60))).toBe(1)
-  expect(titleShrinkSteps('a'.repeat(140))).toBe(1)
-  expect(titleShrinkSteps('W'.repeat(140))).toBe(2)
-  expect(titleShrinkSteps('会'.repeat(29))).toBe(0)
-  expect(titleShrinkSteps('会'.repeat(75))).toBe(2)
+  expect(fontShrinkStepsOf('How far do clocks drift?')).toBe(0)
+  expect(fontShrinkStepsOf('a'.repeat(60))).toBe(1)
+  expect(fontShrinkStepsOf('a'.repeat(140))).toBe(1)
+  expect(fontShrinkStepsOf('W'.repeat(140))).toBe(2)
+  expect(fontShrinkStepsOf('会'.repeat(29))).toBe(0)
+  expect(fontShrinkStepsOf('会'.repeat(75))).toBe(2)
   const long = 'word '.repeat(28).trim()
   const proposed = act(withTopics(), by('mo'), { type: 'propose', id: 'long', title: long, details: '' })
   const discussing = act(proposed, by('mo'), { type: 'set-phase', phase: 'discussing' })
