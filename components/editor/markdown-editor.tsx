@@ -10,7 +10,7 @@ import { unreachableFailure, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
 import { useTextTypedBeforeHydration } from './use-text-typed-before-hydration.ts'
-import { pictureTypes, useUpload } from './use-upload.ts'
+import { pictureTypes, usePictureUpload } from './use-upload.ts'
 
 type Props = Omit<FieldProps, 'label'> & {
   label: string
@@ -33,7 +33,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
     const found = await findLinks({ typed })
     return found.ok ? found.value : []
   })
-  const { upload, progress, errors: refused } = useUpload(text, field)
+  const { upload, progress, errors: refused } = usePictureUpload(text, field)
   const chooser = useRef<HTMLInputElement>(null)
   const [preview, setPreview] = useState<Root | null>(null)
   const [problems, setProblems] = useState<string[]>([])

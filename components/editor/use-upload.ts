@@ -16,7 +16,7 @@ type Upload = {
 }
 
 /** While an upload runs, the form around `field` cannot be submitted, because the text would lack the pictures. */
-export function useUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | null>): Upload {
+export function usePictureUpload(text: TextRef, field: RefObject<HTMLTextAreaElement | null>): Upload {
   const send = useEditorAction('upload', text)
   const [left, setLeft] = useState(0)
   const [errors, setErrors] = useState<string[]>([])

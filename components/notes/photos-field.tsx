@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { setFieldValue, watchField } from '#components/editor/field-value.ts'
-import { pictureTypes, useUpload } from '#components/editor/use-upload.ts'
+import { pictureTypes, usePictureUpload } from '#components/editor/use-upload.ts'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, TextArea } from '#components/ui/field.tsx'
@@ -17,7 +17,7 @@ type Props = Pick<FieldProps, 'scope' | 'errors'> & { text: TextRef; defaultValu
 export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Props): ReactNode {
   const list = useRef<HTMLTextAreaElement>(null)
   const [photos, setPhotos] = useState(() => picturesIn(defaultValue))
-  const { upload, progress, errors: refused } = useUpload(text, list)
+  const { upload, progress, errors: refused } = usePictureUpload(text, list)
   useEffect(() => {
     const field = list.current
     if (!field) return
