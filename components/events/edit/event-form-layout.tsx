@@ -12,7 +12,7 @@ import { EventOptions } from './event-options.tsx'
 import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { SelectField } from './select-field.tsx'
-import { ShuffleCover } from './shuffle-cover.tsx'
+import { ShuffleCoverButton } from './shuffle-cover.tsx'
 
 const hiddenFieldNames =
   'id revision opened copyOf coverSeen placeSeen placeRevision coverAltWas photoAltWas directionsWas doorCodeWas'.split(
@@ -98,7 +98,7 @@ export function EventFormLayout({ fields, extras, draft, when, options, children
       <div className="lg:row-span-2">
         <PictureFields fields={fields} name="cover" label="Cover" saved={extras.cover}>
           {typed.id && extras.coverSpec ? (
-            <ShuffleCover cover={extras.coverSpec} fields={fields} />
+            <ShuffleCoverButton cover={extras.coverSpec} fields={fields} />
           ) : (
             <p className="text-fine text-muted">
               Without a cover, each event gets a café table of its own. You can shuffle it under Edit.

@@ -10,7 +10,7 @@ import type { EventFormFields } from './form-fields.ts'
 type Props = { cover: CoverSpec; fields: EventFormFields }
 
 /** Picks a new seed for the generated cover, which the form saves. Without JavaScript, the button is a checkbox. */
-export function ShuffleCover({ cover, fields: { field, typed } }: Props): ReactNode {
+export function ShuffleCoverButton({ cover, fields: { field, typed } }: Props): ReactNode {
   const [seed, setSeed] = useState(Number(typed.coverSeed) || null)
   const hydrated = useHydrated()
   return (
