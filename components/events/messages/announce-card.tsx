@@ -22,7 +22,7 @@ type Props = {
 }
 
 /** Sends the invitation to subscribers, now or later, with a note. */
-export function AnnounceCard({ who, values, recipients, late, action }: Props): ReactNode {
+export function InviteSubscribersCard({ who, values, recipients, late, action }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),

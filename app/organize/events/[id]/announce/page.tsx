@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { AnnounceCard } from '#components/events/messages/announce-card.tsx'
+import { InviteSubscribersCard } from '#components/events/messages/announce-card.tsx'
 import { announcementStatusText } from '#components/events/messages/announcement-texts.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -46,7 +46,7 @@ export default async function AnnouncePage({
         )}
       </p>
       {announcement.state === 'open' || recipients > 0 ? (
-        <AnnounceCard
+        <InviteSubscribersCard
           who={actor.id}
           values={{ id, topics, note: event.inviteNote, inviteDays: String(event.inviteDays ?? '') }}
           recipients={recipients}
