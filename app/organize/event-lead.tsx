@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { AnnouncePrompt } from '#components/events/messages/announce-prompt.tsx'
+import { InviteSubscribersPrompt } from '#components/events/messages/announce-prompt.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
 import { NextStep } from '#components/events/overview/next-step.tsx'
@@ -49,9 +49,9 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
           {past || event.boardIsClosed ? (
             next
           ) : (
-            <AnnouncePrompt timeZone={event.timeZone} eventId={event.id} announcement={announcement}>
+            <InviteSubscribersPrompt timeZone={event.timeZone} eventId={event.id} announcement={announcement}>
               {next}
-            </AnnouncePrompt>
+            </InviteSubscribersPrompt>
           )}
         </div>
       ) : null}

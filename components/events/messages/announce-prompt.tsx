@@ -15,7 +15,7 @@ type Props = {
 }
 
 /** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
-export function AnnouncePrompt({ eventId, timeZone, announcement, children }: Props): ReactNode {
+export function InviteSubscribersPrompt({ eventId, timeZone, announcement, children }: Props): ReactNode {
   if (announcement?.state === 'open' && announcement.recipients > 0)
     return (
       <div className="grid justify-items-start gap-3">
