@@ -6,7 +6,7 @@ import { cutAtWord } from '#lib/markdown/excerpt'
 import type { Highlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 
-export function HighlightsCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
+export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of
   const day = (isFarAhead(new Date(), startsAt) ? formatMonth : formatMonthAndDay)(startsAt, timeZone)
   return (

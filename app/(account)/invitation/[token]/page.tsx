@@ -5,7 +5,7 @@ import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
 import { LocationRow } from '#components/events/getting-there.tsx'
-import { HighlightsCard } from '#components/events/highlights-card.tsx'
+import { TakeawaysCard } from '#components/events/highlights-card.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
@@ -63,7 +63,7 @@ export default async function InvitationPage({
           </>
         }
         people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}
-        aside={lastTime ? <HighlightsCard heading="Last time" of={lastTime} /> : null}
+        aside={lastTime ? <TakeawaysCard heading="Last time" of={lastTime} /> : null}
       >
         <InvitationCard token={token} invitation={found.value} board={board} draft={draft} />
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}

@@ -9,7 +9,7 @@ import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/getting-there.tsx'
-import { HighlightsCard } from '#components/events/highlights-card.tsx'
+import { TakeawaysCard } from '#components/events/highlights-card.tsx'
 import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
@@ -212,9 +212,9 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}
         aside={
           warmUp?.lastTime ? (
-            <HighlightsCard heading="Last time" of={warmUp.lastTime} />
+            <TakeawaysCard heading="Last time" of={warmUp.lastTime} />
           ) : highlights?.takeaways.length ? (
-            <HighlightsCard heading="Takeaways" of={highlights} />
+            <TakeawaysCard heading="Takeaways" of={highlights} />
           ) : null
         }
       >
