@@ -4,7 +4,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'
 
-export function EmbedSection({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
+export function EmbedSnippetsSection({ name, siteUrl }: { name: string; siteUrl: string }): ReactNode {
   const { frame, readme } = embedSnippets(name, siteUrl)
   return (
     <CollapsibleFields title="On other sites" summary="Snippets to copy">

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
-import { EmbedSection } from '#components/events/embed-section.tsx'
+import { EmbedSnippetsSection } from '#components/events/embed-section.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportSection } from '#components/export/export-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
@@ -61,7 +61,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
         <CollapsibleFields title="Automatic emails" summary="Reminders and the thank-you" open={done === 'reminder'}>
           <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
         </CollapsibleFields>
-        <EmbedSection name={site.name} siteUrl={env().siteUrl} />
+        <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />
         <BackupSection {...backups} zone={site.timeZone} />
         <ExportSection />
       </div>
