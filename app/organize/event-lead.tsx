@@ -3,7 +3,7 @@ import { EventCover } from '#components/events/event-cover.tsx'
 import { InviteSubscribersPrompt } from '#components/events/messages/announce-prompt.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
-import { NextStep } from '#components/events/overview/next-step.tsx'
+import { OrganizerNextStep } from '#components/events/overview/next-step.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
@@ -28,7 +28,7 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
   ])
   if (!view) return children
   const invited = announcement && (announcement.state === 'sent' ? announcement.mailed : 0)
-  const next = <NextStep event={event} edits={mayEditEvents(actor)} now={now} />
+  const next = <OrganizerNextStep event={event} edits={mayEditEvents(actor)} now={now} />
   return (
     <Card
       as="section"

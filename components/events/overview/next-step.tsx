@@ -4,7 +4,15 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 
-export function NextStep({ event, edits, now }: { event: ManagedEvent; edits: boolean; now: Date }): ReactNode {
+export function OrganizerNextStep({
+  event,
+  edits,
+  now,
+}: {
+  event: ManagedEvent
+  edits: boolean
+  now: Date
+}): ReactNode {
   const { toApprove } = countExpectedGuests(event.parties)
   const isSoon = +event.startsAt - +now < 2 * 3_600_000
   const [text, button, href] =
