@@ -10,7 +10,7 @@ import { lacksJoinLink } from './event-status-notice.tsx'
 
 type Props = { event: ManagedEvent; past: boolean; publish: FormAction }
 
-export function PreviewNotice({ event, past, publish }: Props): ReactNode {
+export function DraftEventPreviewNotice({ event, past, publish }: Props): ReactNode {
   const { id } = event
   return (
     <Notice tone="warning" title="Preview. Only organizers see this page." className="sticky top-3 z-20 mb-10">

@@ -10,7 +10,7 @@ import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { EventPeople } from '#components/events/event-people.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/getting-there.tsx'
 import { TakeawaysCard } from '#components/events/highlights-card.tsx'
-import { PreviewNotice } from '#components/events/overview/preview-notice.tsx'
+import { DraftEventPreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { RsvpCard, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
@@ -181,7 +181,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   return (
     <Page tight>
       {preview ? (
-        <PreviewNotice event={preview} past={past} publish={publishDraft} />
+        <DraftEventPreviewNotice event={preview} past={past} publish={publishDraft} />
       ) : (
         <EventJsonLd event={event} url={env().siteUrl + paths.event(event.slug)} community={site.name} />
       )}
