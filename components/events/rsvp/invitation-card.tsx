@@ -12,7 +12,7 @@ import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
-import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
+import { ExtraRsvpFields, rsvpButtonLabel } from './seat-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */
@@ -77,7 +77,7 @@ export function InvitationCard({
               errors={draft?.failure.fields?.name}
             />
           )}
-          <SeatFields event={event} draft={draft} />
+          <ExtraRsvpFields event={event} draft={draft} />
           <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
           <div className="flex flex-wrap justify-center gap-2 empty:hidden">
             <SeatAvailability event={event} />

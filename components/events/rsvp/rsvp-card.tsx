@@ -23,7 +23,7 @@ import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
-import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
+import { ExtraRsvpFields, rsvpButtonLabel } from './seat-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>
@@ -221,7 +221,7 @@ function MemberRsvp({
       <p>
         You’re signed in as <strong dir="auto">{name}</strong>. One click does it.
       </p>
-      <SeatFields event={event} draft={draft} />
+      <ExtraRsvpFields event={event} draft={draft} />
       {subscribed ? null : (
         <Checkbox
           scope="rsvp"

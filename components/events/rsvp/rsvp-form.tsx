@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
-import { rsvpButtonLabel, SeatFields } from './seat-fields.tsx'
+import { ExtraRsvpFields, rsvpButtonLabel } from './seat-fields.tsx'
 
 type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
 
@@ -38,7 +38,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
           errors={fields?.email}
         />
       </div>
-      <SeatFields event={event} draft={draft} />
+      <ExtraRsvpFields event={event} draft={draft} />
       {board?.stage === 'closed' ? null : (
         <TextInput
           scope="rsvp"
