@@ -47,7 +47,7 @@ export function FailedMails({ mails, zone, again }: Props): ReactNode {
 }
 
 /** The button that resends all failed emails. Hidden if there is only one, which has its own button. */
-export function ResendAll({ count, action }: { count: number; action: FormAction }): ReactNode {
+export function ResendAllButton({ count, action }: { count: number; action: FormAction }): ReactNode {
   if (count < 2) return null
   return (
     <ActionForm action={action} fields={{}} className="my-6 grid justify-items-start gap-2">

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { FailedMails, ResendAll } from '#components/mail/failed-mails.tsx'
+import { FailedMails, ResendAllButton } from '#components/mail/failed-mails.tsx'
 import { InboundStatus } from '#components/mail/inbound-status.tsx'
 import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { RetryingMailsNotice } from '#components/mail/retrying-mails-notice.tsx'
@@ -41,7 +41,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
       <SuccessNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
       {mails.value.mails.length > 0 ? <p className="mb-4 text-muted">{failedMailsText}</p> : null}
-      <ResendAll count={mails.value.resendable} action={allAgain} />
+      <ResendAllButton count={mails.value.resendable} action={allAgain} />
       <FailedMails mails={mails.value.mails} zone={zone} again={again} />
       <Pager page={mails.value.page} pages={mails.value.pages} href={(page) => paths.organizeMail({ page })} />
       {suppressed.length > 0 ? (
