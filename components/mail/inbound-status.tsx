@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/rules-inbound'
 
 /** Shows whether calendar replies and bounces reach the site, and when the mail provider last posted each kind. */
-export function InboundStatus({ status, zone }: { status: Status; zone: string }): ReactNode {
+export function InboundMailStatus({ status, zone }: { status: Status; zone: string }): ReactNode {
   const { on, emailAt, reportAt, refused } = status
   if (!on)
     return (

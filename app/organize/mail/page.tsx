@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { FailedMails, ResendAllButton } from '#components/mail/failed-mails.tsx'
-import { InboundStatus } from '#components/mail/inbound-status.tsx'
+import { InboundMailStatus } from '#components/mail/inbound-status.tsx'
 import { MailCounts } from '#components/mail/mail-counts.tsx'
 import { RetryingMailsNotice } from '#components/mail/retrying-mails-notice.tsx'
 import { SuppressedAddressList } from '#components/mail/suppressed-list.tsx'
@@ -60,7 +60,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
       </Section>
       {inbound ? (
         <Section title="Do replies reach us?">
-          <InboundStatus status={inbound} zone={zone} />
+          <InboundMailStatus status={inbound} zone={zone} />
         </Section>
       ) : null}
       {counts.value.length > 0 ? (
