@@ -4,7 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 
 type Count = { kind: string; sent: number; failed: number; dropped: number; waiting: number }
 
-export function MailCounts({ counts }: { counts: readonly Count[] }): ReactNode {
+export function MailCountsTable({ counts }: { counts: readonly Count[] }): ReactNode {
   const figure = (key: string, value: number) => (
     <span key={key} className={value === 0 ? 'fact text-muted' : 'fact'}>
       {value}

@@ -5,7 +5,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { FailedMails, ResendAllButton } from '#components/mail/failed-mails.tsx'
 import { InboundMailStatus } from '#components/mail/inbound-status.tsx'
-import { MailCounts } from '#components/mail/mail-counts.tsx'
+import { MailCountsTable } from '#components/mail/mail-counts.tsx'
 import { RetryingMailsNotice } from '#components/mail/retrying-mails-notice.tsx'
 import { SuppressedAddressList } from '#components/mail/suppressed-list.tsx'
 import { ActionForm } from '#components/organize/action-form.tsx'
@@ -65,7 +65,7 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
       ) : null}
       {counts.value.length > 0 ? (
         <Section title="Last 30 days">
-          <MailCounts counts={counts.value} />
+          <MailCountsTable counts={counts.value} />
         </Section>
       ) : null}
     </Page>
