@@ -13,7 +13,7 @@ type Props = {
   changeRole: FormAction
 }
 
-export function RoleForm({ person: { id, name, email, role }, self, only, changeRole }: Props): ReactNode {
+export function PersonRoleForm({ person: { id, name, email, role }, self, only, changeRole }: Props): ReactNode {
   if (only) return <p className="text-muted">They’re the only organizer. Make someone else an organizer first.</p>
   const next = role === 'organizer' ? 'member' : 'organizer'
   const who = name || email

@@ -4,7 +4,7 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { HideNameForm } from '#components/organize/hide-name-form.tsx'
-import { RoleForm } from '#components/organize/person-role.tsx'
+import { PersonRoleForm } from '#components/organize/person-role.tsx'
 import { TagsForm } from '#components/organize/person-tags.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
@@ -71,7 +71,7 @@ export default async function PersonPage({
       </Section>
       {removed ? null : (
         <Section title="Role">
-          <RoleForm person={person} self={actor.id} only={onlyOrganizer} changeRole={changeRole} />
+          <PersonRoleForm person={person} self={actor.id} only={onlyOrganizer} changeRole={changeRole} />
         </Section>
       )}
       <Section title="Name">
