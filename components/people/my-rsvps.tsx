@@ -22,7 +22,7 @@ const ownStateLabels = { ...guestStateLabels, going: 'You’re going', 'to-appro
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
 /** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
-export function MyRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }): ReactNode {
+export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boolean }): ReactNode {
   if (rsvps.length === 0) return <NoRsvps own={own} />
   return (
     <ul className="border-line border-t">

@@ -8,7 +8,7 @@ import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { EmailChangeForm } from '#components/people/address/email-change-form.tsx'
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
 import { SearchVisibilitySwitch } from '#components/people/findable-switch.tsx'
-import { MyRsvps } from '#components/people/my-rsvps.tsx'
+import { UpcomingRsvps } from '#components/people/my-rsvps.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
 import { SignedInDevices } from '#components/people/sessions.tsx'
 import { InvitationEmailsSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
@@ -74,7 +74,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
         )}
       </Section>
       <Section title="Your RSVPs" id="going">
-        <MyRsvps rsvps={rsvps} own />
+        <UpcomingRsvps rsvps={rsvps} own />
       </Section>
       {calendar ? (
         <Section title="Your calendar" id="calendar">

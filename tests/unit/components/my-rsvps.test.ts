@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { MyRsvps } from '#components/people/my-rsvps.tsx'
+import { UpcomingRsvps } from '#components/people/my-rsvps.tsx'
 
 const going = {
   slug: 'a',
@@ -11,7 +11,7 @@ const going = {
   state: 'going' as const,
   off: false,
 }
-const shown = (own: boolean, rsvps = [going]) => renderToStaticMarkup(createElement(MyRsvps, { rsvps, own }))
+const shown = (own: boolean, rsvps = [going]) => renderToStaticMarkup(createElement(UpcomingRsvps, { rsvps, own }))
 
 describe('the list of upcoming RSVPs', () => {
   it("addresses the person on their own page, but not on the organizers'", () => {

@@ -9,7 +9,7 @@ import { TagsForm } from '#components/organize/person-tags.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { BlockPersonForm } from '#components/people/block-person-form.tsx'
-import { MyRsvps } from '#components/people/my-rsvps.tsx'
+import { UpcomingRsvps } from '#components/people/my-rsvps.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -47,7 +47,7 @@ export default async function PersonPage({
         ]}
       />
       <Section title="Upcoming RSVPs">
-        <MyRsvps rsvps={rsvps} own={false} />
+        <UpcomingRsvps rsvps={rsvps} own={false} />
       </Section>
       {past.length > 0 ? (
         <Section title="Past events">
