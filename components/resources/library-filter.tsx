@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
-import { ListFilter } from '#components/search/list-filter.tsx'
+import { ListSearchForm } from '#components/search/list-filter.tsx'
 import { Chip, Chips } from '#components/ui/chip.tsx'
 import { tagSlug } from '#lib/paths'
 import {
@@ -39,7 +39,7 @@ export function LibraryFilter({ library, search, ...props }: LibraryFilterProps)
     <>
       {/* The key resets the uncontrolled search field when the URL changes. */}
       <div key={href(listQuery)} className="min-w-0">
-        <ListFilter
+        <ListSearchForm
           label="Search the library"
           typed={listQuery.q ?? ''}
           filter={search}

@@ -7,7 +7,7 @@ import type { Filter } from '#lib/search/queries'
 import { maxQueryLength } from '#lib/search/rules'
 
 /** A search form that works without JavaScript and keeps `otherFilters`. `all` is the list's URL without a search. */
-export function ListFilter({
+export function ListSearchForm({
   label,
   typed,
   filter,

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { paths } from '#lib/paths'
 import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-organizers'
-import { ListFilter } from './list-filter.tsx'
+import { ListSearchForm } from './list-filter.tsx'
 
 const filterLabels: Record<PeopleFilter, string> = {
   everybody: 'Everyone',
@@ -29,7 +29,7 @@ export function PeopleSearch({ listQuery: { search, show }, similar, counts }: P
   }))
   return (
     <>
-      <ListFilter
+      <ListSearchForm
         label="Search by name, email or tag"
         typed={search}
         filter={{ similar, problem: null }}

@@ -6,7 +6,7 @@ import { SeriesTable } from '#components/events/series/series-table.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
-import { ListFilter } from '#components/search/list-filter.tsx'
+import { ListSearchForm } from '#components/search/list-filter.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -43,7 +43,7 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
       <OrganizeNav active="events" />
       <PageHeader title="Events" actions={ahead.total > 0 || filter ? create : null} />
       {filter || ahead.total + past.total > 0 ? (
-        <ListFilter
+        <ListSearchForm
           label="Search events"
           typed={q}
           filter={filter}

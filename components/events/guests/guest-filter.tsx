@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
-import { ListFilter } from '#components/search/list-filter.tsx'
+import { ListSearchForm } from '#components/search/list-filter.tsx'
 import {
   type GuestListFilter,
   type GuestListOptions,
@@ -44,7 +44,7 @@ export function GuestFilter({
     paths.organizeGuests(eventId, { q, ...otherFilters, ...change })
   return (
     <>
-      <ListFilter
+      <ListSearchForm
         label={addresses ? 'Search by name or email address' : 'Search by name'}
         typed={q}
         filter={{ similar, problem: null }}
