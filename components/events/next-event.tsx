@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { EmptyCup } from '#components/ui/empty-state.tsx'
+import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
@@ -54,7 +54,7 @@ export function NextEvent({
 export function NoNextEvent({ children }: { children: ReactNode }): ReactNode {
   return (
     <Card as="section" size="roomy" className="grid justify-items-center gap-4">
-      <EmptyCup className="w-28" />
+      <EmptyCupDrawing className="w-28" />
       <h2 className="text-title">Be the first to know</h2>
       <p className="mb-2 text-center text-balance text-muted">
         No event on the calendar yet. We’ll post the next date here.

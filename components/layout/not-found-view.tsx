@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { EmptyCup } from '#components/ui/empty-state.tsx'
+import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { Page } from './page.tsx'
 
@@ -8,7 +8,7 @@ export function NotFoundView({ children }: { children?: ReactNode }): ReactNode 
   return (
     <Page width="narrow">
       <div className="grid justify-items-center gap-6 py-8 text-center sm:py-14">
-        <EmptyCup className="w-36" />
+        <EmptyCupDrawing className="w-36" />
         <p className="fact text-muted">404</p>
         <h1 className="heading-tight text-display">This cup is empty.</h1>
         <p className="text-lead text-balance text-muted">

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from './cx.ts'
 
-export function EmptyCup({ className }: { className?: string }): ReactNode {
+export function EmptyCupDrawing({ className }: { className?: string }): ReactNode {
   return (
     <svg viewBox="0 0 120 96" aria-hidden="true" className={className} fill="none">
       <path d="M84 36h14a12 12 0 0 1 0 24H84" className="stroke-rim" strokeWidth="5" />
@@ -17,7 +17,7 @@ type Props = { children: ReactNode; action?: ReactNode; className?: string }
 export function EmptyState({ children, action, className }: Props): ReactNode {
   return (
     <div className={cx('grid justify-items-center gap-5 px-4 py-10 text-center', className)}>
-      <EmptyCup className="w-24" />
+      <EmptyCupDrawing className="w-24" />
       <div className="max-w-[42ch] text-balance text-muted">{children}</div>
       {action}
     </div>

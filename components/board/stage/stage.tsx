@@ -15,7 +15,7 @@ import { TopicOrigin } from '#components/board/topics/origin.tsx'
 import { introducerTextOf } from '#components/board/topics/topic-introducer.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { EmptyCup } from '#components/ui/empty-state.tsx'
+import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
@@ -121,7 +121,7 @@ function NextTopic(): ReactNode {
   if (!next)
     return (
       <div className="stage-top speckled">
-        <EmptyCup className="w-28" />
+        <EmptyCupDrawing className="w-28" />
         <h2 id="stage" tabIndex={-1} className="stage-title heading-tight">
           {othersTalk ? 'No topics are left.' : anyDiscussed ? 'We’ve covered everything.' : 'No topics yet.'}
         </h2>
@@ -144,7 +144,7 @@ function NextTopic(): ReactNode {
       </h2>
       {next.votes === undefined ? null : <p className="fact text-muted">{formatCount(next.votes, 'vote')}</p>}
       {intro ? <p className="fact text-muted">{intro}</p> : null}
-      <EmptyCup className="my-3 w-32" />
+      <EmptyCupDrawing className="my-3 w-32" />
       {controls ? <controls.StartTopicButtons topicId={next.id} /> : null}
       {runs ? null : (
         <p className="text-muted">

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
-import { EmptyCup } from '#components/ui/empty-state.tsx'
+import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { formatCount } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
 import { WallQueue } from './queue.tsx'
@@ -57,7 +57,7 @@ function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
     <>
       <WallTitle title={title} />
       <div className="wall-cup">
-        <EmptyCup />
+        <EmptyCupDrawing />
       </div>
       <p className="wall-word">
         {next && !table ? `Up next${next.introduced ? '. Someone will introduce it.' : ''}` : null}

@@ -7,7 +7,7 @@ import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts
 import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
 import { useSecondsLeft, useSecondsUntil } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
-import { EmptyCup } from '#components/ui/empty-state.tsx'
+import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current } from '#lib/board/model/state'
 import type { TableView } from '#lib/board/view/tables'
@@ -61,7 +61,7 @@ function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): Reac
         <TileTimer current={current} people={people} roomy={roomy} />
       ) : roomy ? (
         <div className="wall-cup">
-          <EmptyCup />
+          <EmptyCupDrawing />
         </div>
       ) : null}
     </li>
