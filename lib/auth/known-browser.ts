@@ -1,9 +1,9 @@
 import { readCookie, setCookie } from '#lib/http/cookies'
-import { isEqualInConstantTime, sign } from './site-key.ts'
+import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
 
 const name = 'known'
 const yearSeconds = 365 * 86_400
-const signatureOf = (email: string) => sign('known-browser', email).toString('base64url')
+const signatureOf = (email: string) => signWithSiteKey('known-browser', email).toString('base64url')
 
 /**
  * A Set-Cookie line that marks a browser as having signed in with this email address. Such a browser has its own rate

@@ -1,8 +1,8 @@
-import { isEqualInConstantTime, sign } from './site-key.ts'
+import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
 
 /** The six-digit code of a sign-in email. Derived from the request's id and the site key, so it is not stored. */
 export function signInCodeFor(requestId: string): string {
-  return String(sign('code', requestId).readUInt32BE(0) % 1_000_000).padStart(6, '0')
+  return String(signWithSiteKey('code', requestId).readUInt32BE(0) % 1_000_000).padStart(6, '0')
 }
 
 /** Whether the typed text is the code of this sign-in request. Ignores spaces. */

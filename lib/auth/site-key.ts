@@ -5,7 +5,7 @@ import { env } from '#lib/env'
  * Signs the parts with the site's secret key (HMAC-SHA-256). Each part is prefixed with its length, so that ("ab", "c")
  * and ("a", "bc") get different signatures.
  */
-export function sign(purpose: string, ...parts: string[]): Buffer {
+export function signWithSiteKey(purpose: string, ...parts: string[]): Buffer {
   const mac = createHmac('sha256', env().secret)
   for (const part of [purpose, ...parts]) mac.update(`${Buffer.byteLength(part)}:${part}`)
   return mac.digest()

@@ -1,5 +1,5 @@
 import { isId } from '#lib/ids'
-import { isEqualInConstantTime, sign } from './site-key.ts'
+import { isEqualInConstantTime, signWithSiteKey } from './site-key.ts'
 
 /** Each token has exactly one purpose (rule 5). An `rsvp` link manages one RSVP; others perform a single action. */
 export type TokenPurpose =
@@ -24,7 +24,7 @@ export type UncheckedToken = { id: string; expiresAt: Date; mac: Buffer }
 
 const seconds = (date: Date) => Math.floor(date.getTime() / 1000)
 const macOf = (id: string, expiry: number, scope: TokenScope) =>
-  sign(`token:${scope.purpose}`, id, scope.subject, String(scope.generation), String(expiry)).subarray(0, 24)
+  signWithSiteKey(`token:${scope.purpose}`, id, scope.subject, String(scope.generation), String(expiry)).subarray(0, 24)
 
 /**
  * A suffix that makes every token end in a letter, because email programs leave a trailing "-" or "_" out of a link.

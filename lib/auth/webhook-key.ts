@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto'
-import { sign } from './site-key.ts'
+import { signWithSiteKey } from './site-key.ts'
 
-const keyOf = (webhookId: string) => sign('webhook', webhookId)
+const keyOf = (webhookId: string) => signWithSiteKey('webhook', webhookId)
 
 /** The secret of a webhook, in the form of the Standard Webhooks specification. Derived from the site key, not stored. */
 export function webhookSecret(webhookId: string): string {

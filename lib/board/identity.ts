@@ -1,5 +1,5 @@
 import { sessionIdFromCookie } from '#lib/auth/session'
-import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
+import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import type { Id } from '#lib/board/model/state'
 import { readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'
@@ -13,7 +13,7 @@ export type Claim = { sessionId: Id | null; guest: Id | null }
 const guestSeconds = 30 * 86_400
 
 const cookieNameOf = (boardId: Id) => `guest-${boardId}`
-const macOf = (boardId: Id, participantId: Id) => sign('board-guest', boardId, participantId).subarray(0, 24)
+const macOf = (boardId: Id, participantId: Id) => signWithSiteKey('board-guest', boardId, participantId).subarray(0, 24)
 
 /** The Set-Cookie header for a guest. There is one cookie per board, since a guest belongs to one board. */
 export function guestCookie(boardId: Id, participantId: Id): string {

@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
+import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, meters } from '#lib/metrics/meters'
@@ -10,7 +10,10 @@ import { checkNames } from './rules.ts'
 export function hasMetricsToken(header: string | null): boolean {
   const { metricsToken } = env()
   const [, given = ''] = /^bearer +(\S+)$/i.exec(header ?? '') ?? []
-  return metricsToken !== null && isEqualInConstantTime(sign('metrics', given), sign('metrics', metricsToken))
+  return (
+    metricsToken !== null &&
+    isEqualInConstantTime(signWithSiteKey('metrics', given), signWithSiteKey('metrics', metricsToken))
+  )
 }
 
 /** All metrics in Prometheus's text format. */

@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
+import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { env } from '#lib/env'
 import { problemResponse } from '#lib/http/handler/problem'
 import { log } from '#lib/log'
@@ -24,7 +24,7 @@ async function readInboundEmailBody(request: Request): Promise<Result<InboundBod
   const { mailInboundSecret } = env()
   if (!mailInboundSecret)
     return fail('not-found', 'inbound-off', 'This site takes no emails. Set MAIL_INBOUND_SECRET to change that.')
-  const mark = (secret: string) => sign('inbound', secret)
+  const mark = (secret: string) => signWithSiteKey('inbound', secret)
   const secret = secretOfAuthHeader(request.headers.get('authorization'))
   if (!isEqualInConstantTime(mark(secret), mark(mailInboundSecret))) {
     if (secret) log().warn('the inbound hook got a wrong secret')

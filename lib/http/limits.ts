@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
-import { sign } from '#lib/auth/site-key'
+import { signWithSiteKey } from '#lib/auth/site-key'
 import { newPool } from '#lib/db/connection'
 import { env } from '#lib/env'
 import { rateLimitKeyOf } from '#lib/http/server/address'
@@ -61,7 +61,7 @@ function limiters(): Limiters {
 }
 
 /** The key of a rate-limit counter. It is an HMAC, so that no one can be identified without the site's secret. */
-const counterKeyOf = (purpose: string, who: string) => sign(purpose, who).toString('base64url')
+const counterKeyOf = (purpose: string, who: string) => signWithSiteKey(purpose, who).toString('base64url')
 
 async function consumeRateLimit(limit: Limit, key: string, message: string): Promise<Result<null>> {
   try {

@@ -1,4 +1,4 @@
-import { isEqualInConstantTime, sign } from '#lib/auth/site-key'
+import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Me, privateView } from '#lib/board/view/view'
 import { codeAlphabet } from '#lib/ids'
@@ -13,7 +13,7 @@ export function normalizeBoardCode(typed: string): string {
 
 /** Derives a board's secret code, which is never stored: 10 characters from an alphabet of 30, or 49 bits. */
 export function admissionCode(boardId: Id, codeNumber: number): string {
-  const mac = sign('board-admission', boardId, String(codeNumber))
+  const mac = signWithSiteKey('board-admission', boardId, String(codeNumber))
   let rest = mac.readBigUInt64BE()
   let code = ''
   for (let place = 0; place < 10; place++) {

@@ -1,4 +1,4 @@
-import { sign } from '#lib/auth/site-key'
+import { signWithSiteKey } from '#lib/auth/site-key'
 import { hasPublicEarlyVotes } from '#lib/board/decide/hidden-votes'
 import type { Board, Deputy, Id, Instant, Meeting } from '#lib/board/model/state'
 import { serverNow } from '#lib/board/server-time'
@@ -38,7 +38,7 @@ function timerCommandOf(boardId: Id, due: NextTimer): ScheduledCommand {
 }
 
 function deterministicId(type: string, boardId: Id, about: Id, at: Instant): Id {
-  const hash = sign(type, boardId, about, String(at)).toString('hex')
+  const hash = signWithSiteKey(type, boardId, about, String(at)).toString('hex')
   // Formats the hash as a version 8 UUID, the version for custom ids (RFC 9562).
   return `${hash.slice(0, 8)}-${hash.slice(8, 12)}-8${hash.slice(13, 16)}-a${hash.slice(17, 20)}-${hash.slice(20, 32)}`
 }

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from 'vitest'
 import { isSignInCodeFor, signInCodeFor } from '#lib/auth/sign-in-code'
-import { sign } from '#lib/auth/site-key'
+import { signWithSiteKey } from '#lib/auth/site-key'
 import { checkToken, makeToken, readToken, type TokenScope } from '#lib/auth/token'
 import { newId } from '#lib/ids'
 import { linkToken } from '#lib/text'
@@ -70,9 +70,9 @@ it.each([
 ])('does not parse %j', (text) => expect(readToken(text)).toBeNull())
 
 it('signs the boundaries between parts', () => {
-  expect(sign('a', 'bc', 'd')).not.toEqual(sign('a', 'b', 'cd'))
-  expect(sign('ab')).not.toEqual(sign('a', 'b'))
-  expect(sign('a', 'é')).not.toEqual(sign('a', 'e\u0301'))
+  expect(signWithSiteKey('a', 'bc', 'd')).not.toEqual(signWithSiteKey('a', 'b', 'cd'))
+  expect(signWithSiteKey('ab')).not.toEqual(signWithSiteKey('a', 'b'))
+  expect(signWithSiteKey('a', 'é')).not.toEqual(signWithSiteKey('a', 'e\u0301'))
 })
 
 it('makes a six-digit code for each request, and ignores spaces in it', () => {
