@@ -12,7 +12,10 @@ import { fail, ok, type Result } from '#lib/result'
  * Hides a person's name on all their boards from everyone but moderators and themselves, or shows it again. Each board
  * has its own transaction, so none is locked for long. Idempotent: call it again after an interruption.
  */
-export async function hideName(actor: Actor, change: { personId: string; hidden: boolean }): Promise<Result<null>> {
+export async function setNameHiddenOnAllBoards(
+  actor: Actor,
+  change: { personId: string; hidden: boolean },
+): Promise<Result<null>> {
   if (!isOrganizer(actor)) return fail('forbidden', 'organizers-only', 'Only organizers hide names.')
   const { personId, hidden } = change
   const exists = await transaction(async (tx) => {

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
@@ -33,7 +33,7 @@ export const aResource = resourceBody.parse({ title: 'Raft', kind: 'paper', line
 export const libraryCommands: Record<string, () => Promise<Case>> = {
   hideName: async () => {
     const { id } = await aPerson('Mo')
-    const run = (actor: Actor) => hideName(actor, { personId: id, hidden: true })
+    const run = (actor: Actor) => setNameHiddenOnAllBoards(actor, { personId: id, hidden: true })
     return { run, act: 'name-hidden', subjectId: id, again: 'ok' }
   },
   createEntry: async () => {

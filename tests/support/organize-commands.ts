@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { announceEvent } from '#lib/events/announcements/commands'
 import {
@@ -293,7 +293,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   hideName: async () => {
     const { id } = await aPerson('Mo')
-    const run = (actor: Actor) => hideName(actor, { personId: id, hidden: true })
+    const run = (actor: Actor) => setNameHiddenOnAllBoards(actor, { personId: id, hidden: true })
     return { run, act: 'name-hidden', subjectId: id, again: 'ok' }
   },
   saveReportNoteAndStatus: async () => {

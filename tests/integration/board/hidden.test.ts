@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
 import { runBoardCommand } from '#lib/board/commands'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { type Board, newBoard } from '#lib/board/model/state'
 import { getBoard, getPublicTopicsOfEvent } from '#lib/board/queries'
 import { readBoard } from '#lib/board/store/read'
@@ -126,15 +126,17 @@ it('hides a name on past and future boards when an organizer hides it, until it 
   const { claim: other } = await aMember('Mia')
   await aTopic(claim, past)
   for (const boardId of [past, next]) await aTopic(other, boardId)
-  expect(codeOf(await hideName({ kind: 'visitor' }, { personId, hidden: true }))).toBe('organizers-only')
-  expect(codeOf(await hideName(actor, { personId: newId(), hidden: true }))).toBe('no-such-person')
-  for (const _twice of [1, 2]) accepted(await hideName(actor, { personId, hidden: true }))
+  expect(codeOf(await setNameHiddenOnAllBoards({ kind: 'visitor' }, { personId, hidden: true }))).toBe(
+    'organizers-only',
+  )
+  expect(codeOf(await setNameHiddenOnAllBoards(actor, { personId: newId(), hidden: true }))).toBe('no-such-person')
+  for (const _twice of [1, 2]) accepted(await setNameHiddenOnAllBoards(actor, { personId, hidden: true }))
   await aTopic(claim, next)
   for (const boardId of [past, next]) {
     expect(await bytesFor(other, boardId)).not.toMatch(/Rudename/)
     expect(await bytesFor(other, boardId)).toMatch(/Someone/)
   }
-  accepted(await hideName(actor, { personId, hidden: false }))
+  accepted(await setNameHiddenOnAllBoards(actor, { personId, hidden: false }))
   for (const boardId of [past, next]) expect(await bytesFor(other, boardId)).toMatch(/Rudename/)
   const acts = await db().auditEntry.findMany({ where: { subjectId: personId }, orderBy: { at: 'asc' } })
   expect(acts.map(({ act }) => act)).toEqual(['name-hidden', 'name-restored'])

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount, deletePersonAsOrganizer } from '#lib/privacy/commands'
@@ -27,14 +27,18 @@ it('hides and shows a name board by board: no transaction locks two boards', asy
     [true, 6],
     [false, 0],
   ] as const) {
-    expect(await boardsAtOnce(async () => valued(await hideName(olga, { personId: ana.id, hidden: wish })))).toBe(1)
+    expect(
+      await boardsAtOnce(async () => valued(await setNameHiddenOnAllBoards(olga, { personId: ana.id, hidden: wish }))),
+    ).toBe(1)
     expect(await hidden()).toBe(count)
   }
 })
 
 it('ends with the last decision if a name is hidden and shown at the same time', async () => {
   const { olga, ana } = await aRegular()
-  await Promise.all([true, false, true, false].map((wish) => hideName(olga, { personId: ana.id, hidden: wish })))
+  await Promise.all(
+    [true, false, true, false].map((wish) => setNameHiddenOnAllBoards(olga, { personId: ana.id, hidden: wish })),
+  )
   const { nameHidden } = await db().person.findUniqueOrThrow({ where: { id: ana.id } })
   expect(await hidden()).toBe(nameHidden ? 6 : 0)
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { cancelEvent, publishEvent } from '#lib/events/commands'
@@ -91,9 +91,9 @@ it('names people on the event’s page only if they agreed, and no organizer hid
   expect(await viewOf(ana, event, 'host')).toMatchObject({ names: [], mine: { agreed: false } })
   valued(await setOwnNameShownOnEvent(ana, event.id, 'host', true))
   expect(await viewOf(visitor, event, 'host')).toMatchObject({ names: ['Ana'], mine: null })
-  valued(await hideName(olga, { personId: ana.id, hidden: true }))
+  valued(await setNameHiddenOnAllBoards(olga, { personId: ana.id, hidden: true }))
   expect(await viewOf(visitor, event, 'host')).toBeUndefined()
-  valued(await hideName(olga, { personId: ana.id, hidden: false }))
+  valued(await setNameHiddenOnAllBoards(olga, { personId: ana.id, hidden: false }))
 
   // They can change their mind after the event, when nothing else can change.
   await db().event.update({ where: { id: event.id }, data: { startsAt: fromNow(-day), endsAt: fromNow(-hour) } })

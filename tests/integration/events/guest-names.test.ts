@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { getGuestNames } from '#lib/events/guests/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
@@ -41,9 +41,9 @@ it('names only guests with a seat who chose it, while the event is ahead', async
 
   const olga = await aMember('Olga', 'organizer')
   const personId = (await rsvpsOf(event)).find(({ person }) => person.name === 'Cy')?.personId ?? ''
-  valued(await hideName(olga, { personId, hidden: true }))
+  valued(await setNameHiddenOnAllBoards(olga, { personId, hidden: true }))
   expect(await names()).toEqual([])
-  valued(await hideName(olga, { personId, hidden: false }))
+  valued(await setNameHiddenOnAllBoards(olga, { personId, hidden: false }))
   expect(await names()).toEqual(['Cy'])
   await db().event.update({ where: { id: event.id }, data: { startsAt: fromNow(-2 * hour), endsAt: fromNow(-hour) } })
   expect(await names()).toEqual([])

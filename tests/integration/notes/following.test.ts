@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { setPrivacy } from '#lib/board/privacy'
 import { db, transaction } from '#lib/db/client'
 import { draftNotesFromBoard, updateNotesDraft } from '#lib/notes/commands'
@@ -22,7 +22,7 @@ const changes: Record<string, [gone: string, (meeting: Meeting) => Promise<unkno
   ],
   'a name hidden on the site': [
     'Zora',
-    ({ organizer, zora }) => hideName(organizer, { personId: zora.personId, hidden: true }),
+    ({ organizer, zora }) => setNameHiddenOnAllBoards(organizer, { personId: zora.personId, hidden: true }),
   ],
   'a member’s new name': ['Zora', ({ zora }) => transaction((tx) => savePerson(tx, zora.personId, { name: 'Quill' }))],
   'the Chatham House Rule': [

@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
-import { hideName } from '#lib/board/commands-hide-name'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
@@ -29,7 +29,7 @@ export async function changeRole(_before: FormState, form: FormData): Promise<Fo
 /** Hides a person's name from others, or shows it again. */
 export async function changeName(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, nameBody, {
-    command: (actor, { personId, name }) => hideName(actor, { personId, hidden: name === 'hidden' }),
+    command: (actor, { personId, name }) => setNameHiddenOnAllBoards(actor, { personId, hidden: name === 'hidden' }),
     done: ({ personId, name }) => redirectWithConfirmation(paths.organizePerson(personId), `name-${name}`),
   })
 }
