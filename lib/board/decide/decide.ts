@@ -34,6 +34,7 @@ import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './d
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withLogEntry } from './moderator-log.ts'
 import {
+  type ActingModeratorFacts,
   checkBecomeActingModerator,
   joinParticipant,
   linkGuestToMember,
@@ -43,7 +44,6 @@ import {
   SYSTEM_COMMANDS,
   type SystemCommand,
   setTextOrNameHidden,
-  type TakeOverFacts,
 } from './people.ts'
 import { buildSituationForRuleChecks } from './situation.ts'
 
@@ -59,7 +59,7 @@ type ParticipantActor = {
   moderator: boolean
   appointed?: boolean
   started?: boolean
-  standIn?: TakeOverFacts
+  standIn?: ActingModeratorFacts
   sources?: Sources
   office?: ReadonlySet<Id>
 }

@@ -163,10 +163,10 @@ export const MODERATOR_LONG_AWAY_MS = 180_000
  * The facts that decide whether someone may become acting moderator. `going` is true if they have a confirmed RSVP.
  * `awayMs` is the time since a moderator was connected, or null before the meeting.
  */
-export type TakeOverFacts = { going: boolean; awayMs: number | null }
+export type ActingModeratorFacts = { going: boolean; awayMs: number | null }
 
 export function checkBecomeActingModerator(
-  { going, awayMs }: TakeOverFacts,
+  { going, awayMs }: ActingModeratorFacts,
   { deputy, participants }: Board,
   id: Id,
   at: Instant,
