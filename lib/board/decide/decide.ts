@@ -1,4 +1,4 @@
-import { paperVotesMoved } from '#lib/board/evolve/merge'
+import { paperVotesToMoveOnMerge } from '#lib/board/evolve/merge'
 import { withActionUndone } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
@@ -218,7 +218,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return [{ type: 'topic-moved', topicId: command.topicId, beforeId: command.beforeId, at }]
     case 'merge-topics': {
       const { topicId, intoId } = command
-      const paperReleased = (board.topics.get(topicId)?.paperVotes ?? 0) - paperVotesMoved(board, topicId, intoId)
+      const paperReleased =
+        (board.topics.get(topicId)?.paperVotes ?? 0) - paperVotesToMoveOnMerge(board, topicId, intoId)
       return [{ type: 'topics-merged', topicId, intoId, ...(paperReleased > 0 && { paperReleased }), at }]
     }
     case 'unmerge-topic':
