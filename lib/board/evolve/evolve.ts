@@ -13,9 +13,9 @@ import {
   RESET_ON_LEAVING,
   resetVotes,
   transferGuestVotesToMember,
-  withoutRoles,
   withoutRolesAndVotes,
   withoutSelfVotes,
+  withoutSpeakerAndDeputy,
   withVotesAdded,
 } from './votes.ts'
 
@@ -177,7 +177,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
         ({ anonymous, authorId }) => anonymous && authorId === event.participantId,
       )
       const apart = theirs.reduce(withoutAuthor, board)
-      const left = withParticipant(withoutRoles(apart, event.participantId), event.participantId, nameless)
+      const left = withParticipant(withoutSpeakerAndDeputy(apart, event.participantId), event.participantId, nameless)
       return { ...left, acts: removeRolesFromUndo(left.acts, event.participantId) }
     }
     case 'moderator-made':
@@ -289,7 +289,7 @@ function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board 
   const rating = board.participants.get(memberId)?.rating ?? board.participants.get(guestId)?.rating ?? null
   const either = (field: 'attended' | 'listed') => [memberId, guestId].some((id) => board.participants.get(id)?.[field])
   const both = withParticipant(gone, memberId, { rating, attended: either('attended'), listed: either('listed') })
-  const joined = isFinal && !takesBallot ? withoutRoles(both, guestId) : withoutRolesAndVotes(both, guestId)
+  const joined = isFinal && !takesBallot ? withoutSpeakerAndDeputy(both, guestId) : withoutRolesAndVotes(both, guestId)
   const table = board.participants.get(guestId)?.table
   const left = table && memberIsHere ? moveParticipantToTable(joined, memberId, table) : joined
   const voting: Ballots = takesBallot ? transferGuestVotesToMember(left, board, guestId, memberId) : left

@@ -8,7 +8,7 @@ export type Ballots = Pick<Board, 'ballots' | 'merged'>
 
 export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
 
-export function withoutRoles(board: Board, participantId: Id): Board {
+export function withoutSpeakerAndDeputy(board: Board, participantId: Id): Board {
   return {
     ...withoutSpeakerRole(board, participantId),
     deputy: board.deputy?.id === participantId ? null : board.deputy,
@@ -18,7 +18,7 @@ export function withoutRoles(board: Board, participantId: Id): Board {
 /** Removes a leaving participant's roles, their votes, and their thumb in an open thumb vote. */
 export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
   const ballots = withoutEntry(board.ballots, participantId)
-  return withoutThumb({ ...withoutRoles(board, participantId), ballots }, participantId)
+  return withoutThumb({ ...withoutSpeakerAndDeputy(board, participantId), ballots }, participantId)
 }
 
 export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
