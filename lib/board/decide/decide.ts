@@ -5,11 +5,11 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
-  flagsOfPhase,
   type Id,
   type Instant,
   type Participant,
   type Phase,
+  stageAndPermissionsOfPhase,
   timeboxSeconds,
   votesAreHidden,
 } from '#lib/board/model/state'
@@ -333,7 +333,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
 function boardReopenedEventOf(board: Board, started: boolean, at: Instant): BoardEvent {
   const resumesDiscussion = started && [...board.topics.values()].some(({ discussedOrder }) => discussedOrder !== null)
   const phase = resumesDiscussion ? 'discussing' : 'collecting'
-  return { type: 'phase-set', phase, ...flagsOfPhase(phase, 'before', board.settings), at }
+  return { type: 'phase-set', phase, ...stageAndPermissionsOfPhase(phase, 'before', board.settings), at }
 }
 
 /** Turns a timestamp into a seed for breaking ties that fits an SQL int. It only has to be unpredictable. */
@@ -346,7 +346,7 @@ const tieBreakSeedAt = (at: Instant) => at % 2_147_483_647
 function setPhase(board: Board, phase: Phase, at: Instant): BoardEvent[] {
   if (phase === board.phase) return []
   const finished = phase === 'closed' ? finishTopics(board, runningTopicsOf(board), at) : []
-  const switches = flagsOfPhase(phase, board.stage, board.settings)
+  const switches = stageAndPermissionsOfPhase(phase, board.stage, board.settings)
   const lot = phase === 'discussing' ? { lot: tieBreakSeedAt(at) } : {}
   const after = { ...board, ...switches, phase }
   const wasOpen = board.phase === 'voting' || board.stage === 'before' || votesAreHidden(board)

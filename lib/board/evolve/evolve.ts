@@ -1,6 +1,13 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
-import { type Board, flagsOfPhase, type Hideable, type Id, type Participant, type Topic } from '#lib/board/model/state'
+import {
+  type Board,
+  type Hideable,
+  type Id,
+  type Participant,
+  stageAndPermissionsOfPhase,
+  type Topic,
+} from '#lib/board/model/state'
 import { tableNumberOf, withTable } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
@@ -30,7 +37,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'settings-changed': {
       const settings = { ...board.settings, ...event.settings }
       const early = board.stage === 'before' && board.phase === 'collecting'
-      const voting = early ? flagsOfPhase('collecting', 'before', settings).voting : board.voting
+      const voting = early ? stageAndPermissionsOfPhase('collecting', 'before', settings).voting : board.voting
       return { ...board, settings, voting }
     }
     case 'board-locked':

@@ -245,7 +245,7 @@ export type Board = {
 export function newBoard(settings: Settings, createdAt: Instant): Board {
   return {
     version: 0,
-    ...flagsOfPhase('collecting', 'before', settings),
+    ...stageAndPermissionsOfPhase('collecting', 'before', settings),
     phase: 'collecting',
     sealed: false,
     settings,
@@ -275,7 +275,7 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
  * The board's stage in a phase, and whether people can propose and vote. The collecting phase keeps the current stage,
  * and allows voting only before the meeting.
  */
-export function flagsOfPhase(
+export function stageAndPermissionsOfPhase(
   phase: Phase,
   stage: Stage,
   settings: Pick<Settings, 'earlyVoting' | 'topicsHidden'>,
