@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
 import { identifySession } from '#lib/board/live/identity-lookups'
 import { viewerAccessOf } from '#lib/board/live/reader'
-import { type Id, participantOf, type Stage } from '#lib/board/model/state'
+import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findEventByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
 import { createBoardIfMissing } from '#lib/board/store/write'
@@ -81,7 +81,7 @@ export async function getPublicTopicsOfEvent(actor: Actor, eventId: Id): Promise
   const found = await readBoard(db(), eventId)
   if (!found || (found.status === 'draft' && !isOrganizer(actor))) return null
   const { board, status } = found
-  const me = actor.kind === 'member' ? participantOf(board, actor.id) : undefined
+  const me = actor.kind === 'member' ? findParticipantByPersonId(board, actor.id) : undefined
   const ballot = me && board.ballots.get(me.id)
   const { stage, proposing, voting, topics } = viewBoard(board, 'public', status === 'cancelled')
   return {

@@ -2,13 +2,13 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import {
   type Board,
+  findParticipantByPersonId,
   type Hideable,
   type Id,
   type Instant,
   isRemovedByModerator,
   type Participant,
   type Privacy,
-  participantOf,
   type Settings,
 } from '#lib/board/model/state'
 import { hasRoomForGuest } from '#lib/board/rules/limits'
@@ -72,7 +72,7 @@ export function joinParticipant(
 ): Result<BoardEvent[]> {
   const { participantId, personId, name } = command
   const sameId = board.participants.get(participantId)
-  const here = personId === null ? sameId : (participantOf(board, personId) ?? sameId)
+  const here = personId === null ? sameId : (findParticipantByPersonId(board, personId) ?? sameId)
   if (here && here.removedAt !== null) return refuse('removed-from-board')
   if (here) return personId !== null && here.personId === personId ? ok([]) : refuse('id-taken')
   const refused = checkAdmission(board, personId === null, command.welcome ?? {})
@@ -133,7 +133,8 @@ export function checkAdmission(
 export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
   if (!guest || guest.personId !== null) return undefined
-  const isClaimable = guest.removedAt === null || (isRemovedByModerator(guest) && !participantOf(board, personId))
+  const isClaimable =
+    guest.removedAt === null || (isRemovedByModerator(guest) && !findParticipantByPersonId(board, personId))
   return isClaimable ? guest : undefined
 }
 
@@ -148,7 +149,7 @@ export function linkGuestToMember(
   if (!guest) return refuse('no-such-participant')
   if (guest.personId !== null && guest.personId !== personId) return refuse('not-a-guest')
   if (!findGuestToMerge(board, guestId, personId)) return ok([])
-  const member = participantOf(board, personId)
+  const member = findParticipantByPersonId(board, personId)
   if (member) return ok([{ type: 'guest-merged', guestId, participantId: member.id, at }])
   const hideEvents = command.hidden ? setTextOrNameHidden(board, 'person', guestId, true, at) : []
   return ok([{ type: 'guest-claimed', participantId: guestId, personId, name, at }, ...hideEvents])

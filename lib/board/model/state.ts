@@ -372,7 +372,7 @@ export function isRemovedByModerator({ removedAt, personId, name }: Participant)
 }
 
 /** Finds a member's participant record on this board, even if they were removed from the board. */
-export function participantOf(board: Pick<Board, 'participants'>, personId: Id): Participant | undefined {
+export function findParticipantByPersonId(board: Pick<Board, 'participants'>, personId: Id): Participant | undefined {
   for (const participant of board.participants.values()) if (participant.personId === personId) return participant
   return undefined
 }

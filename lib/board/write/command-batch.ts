@@ -8,10 +8,10 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import {
   type Board,
   type EventStatus,
+  findParticipantByPersonId,
   type Id,
   type Instant,
   type Participant,
-  participantOf,
 } from '#lib/board/model/state'
 import type { Sources } from '#lib/board/rules/carry-over'
 import { isPrivate, moderatesThisBoard, tookPart } from '#lib/board/rules/policy'
@@ -242,7 +242,7 @@ export class CommandBatch {
   }
 
   #participant(who: Identity): Participant | undefined {
-    return participantOf(this.#board, who.personId)
+    return findParticipantByPersonId(this.#board, who.personId)
   }
 
   /** The guest with this id. Undefined once they have signed in, since the session then identifies them. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { participantOf, votesSpent } from '#lib/board/model/state'
+import { findParticipantByPersonId, votesSpent } from '#lib/board/model/state'
 import {
   aBoard,
   act,
@@ -80,7 +80,11 @@ describe('a guest who signs in', () => {
 
   it('stays the same participant if the member has not joined', () => {
     const board = act(voted, site, claim('person-ana'))
-    expect(participantOf(board, 'person-ana')).toMatchObject({ id: 'ana', name: 'Ana Lim', removedAt: null })
+    expect(findParticipantByPersonId(board, 'person-ana')).toMatchObject({
+      id: 'ana',
+      name: 'Ana Lim',
+      removedAt: null,
+    })
     expect(votesSpent(board, 'ana')).toBe(1)
     expect(answer(board, site, claim('person-ana'))).toEqual([])
     expect(answer(board, site, claim('person-other'))).toBe('not-a-guest')

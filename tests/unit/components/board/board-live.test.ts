@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { createBoardLive } from '#components/board/live/live-board.ts'
 import { applyEvents, decide } from '#lib/board/decide/decide'
-import { type Board, type Id, participantOf } from '#lib/board/model/state'
+import { type Board, findParticipantByPersonId, type Id } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
@@ -92,7 +92,7 @@ it('does not send earlier clicks as another person', async () => {
   const stop = first.start()
   void first.run({ type: 'vote', topicId: 'tea' }, 'topic tea')
   await expect.poll(() => asked).toContainEqual(expect.objectContaining({ type: 'vote' }))
-  const bo = participantOf(board, 'person-bo')?.id ?? ''
+  const bo = findParticipantByPersonId(board, 'person-bo')?.id ?? ''
   const pending = (id: Id | null) => {
     const page = aPage(id)
     page.start()()
