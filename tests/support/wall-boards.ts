@@ -1,5 +1,5 @@
 import type { Board, Settings, ThumbValue } from '#lib/board/model/state'
-import { tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { roomNames, roomTopics } from '#tests/support/full-room'
 import { aBoard, act, by, type CommandDraft, minutes, noon, site } from '#tests/unit/board/boards'
 
@@ -64,7 +64,7 @@ export function wallBoards(now = noon) {
 
   /** Opens a table's thumb vote, in which its first guests vote. */
   function thumbs(board: Board, values: ThumbValue[], table = 1): Board {
-    const timeboxId = tableOf(board, table).current?.timebox.id ?? ''
+    const timeboxId = tableStateOf(board, table).current?.timebox.id ?? ''
     const there = guests.filter((_, at) => (at % board.tableCount) + 1 === table)
     const ended = moderate(board, { type: 'end-timebox', timeboxId })
     const opened = act(ended, site, { type: 'time-up', timeboxId, endsAt: now, headCount: there.length }, now)

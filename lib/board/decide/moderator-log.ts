@@ -3,7 +3,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, type Hideable, type Id, type Instant, type Phase, votesAreHidden } from '#lib/board/model/state'
-import { tableNumberOf, tableOf } from '#lib/board/model/tables'
+import { tableNumberOf, tableStateOf } from '#lib/board/model/tables'
 import type { LoggedCommand } from '#lib/board/rules/rules'
 import { ok, type Result } from '#lib/result'
 import { evolveWithHiddenVotes } from './hidden-votes.ts'
@@ -65,7 +65,8 @@ export function checkUndoConflict(board: Board, command: BoardCommand): RefusalC
 export function decideUndo(board: Board, command: UndoCommand, by: Id, at: Instant): BoardEvent[] {
   const { actId } = command
   const last = board.acts.get(actId)
-  const leftMs = last?.kind === 'pause-timebox' ? tableOf(board, tableNumberOf(last)).current?.timebox.leftMs : null
+  const leftMs =
+    last?.kind === 'pause-timebox' ? tableStateOf(board, tableNumberOf(last)).current?.timebox.leftMs : null
   const end = leftMs ? { endsAt: at + leftMs } : {}
   const undone: BoardEvent = { type: 'undone', actId, by: by || null, ...end, whole: true, at }
   if (!revealsVotes(board, evolveWithHiddenVotes(board, undone))) return [undone]

@@ -10,7 +10,7 @@ import {
   votesAreHidden,
   votesSpent,
 } from '#lib/board/model/state'
-import { tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { introducerOf, topicsMergedInto } from '#lib/board/model/topic-order'
 import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
@@ -31,7 +31,7 @@ export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderato
     tables: numbers.map((number) => {
       const round = thumbVoteAtTable(board, number)
       return {
-        current: tableOf(board, number).current,
+        current: tableStateOf(board, number).current,
         round: round ? { open: round.closedAt === null, actsAt: round.actsAt } : null,
         undoable: numbers.length > 1 ? undoableActionId(board, number) : null,
       }

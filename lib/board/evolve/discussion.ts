@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { withEntry, withFields } from '#lib/board/model/immutable-maps'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableOf, withTable } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableStateOf, withTable } from '#lib/board/model/tables'
 
 type DiscussionEvent = Extract<
   BoardEvent,
@@ -29,7 +29,7 @@ export function parkTopic(board: Board, topicId: Id, at: Instant): Board {
 
 export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Board {
   const { at, table = 1 } = event
-  const { current } = tableOf(board, table)
+  const { current } = tableStateOf(board, table)
   if (!current) return board
   const { timebox } = current
   const withCurrent = (next: Board, change: Partial<Current>) =>

@@ -5,7 +5,7 @@ import type { Board, Current, Round, TableState } from './state.ts'
 
 export type Tables = Pick<Board, 'tableCount' | 'current' | 'speakerId' | 'otherTables'>
 
-export function tableOf(board: Tables, table: number): TableState {
+export function tableStateOf(board: Tables, table: number): TableState {
   return board.otherTables.get(String(table)) ?? board
 }
 
@@ -27,13 +27,13 @@ export type RunningTopic = Current & { table: number }
 
 export function runningTopicsOf(board: Tables): RunningTopic[] {
   return tableNumbers(board).flatMap((table) => {
-    const { current } = tableOf(board, table)
+    const { current } = tableStateOf(board, table)
     return current ? { ...current, table } : []
   })
 }
 
 export function thumbVoteAtTable(board: Tables & Pick<Board, 'rounds'>, table: number): Round | undefined {
-  return board.rounds.get(tableOf(board, table).current?.roundId ?? '')
+  return board.rounds.get(tableStateOf(board, table).current?.roundId ?? '')
 }
 
 /** The `table` field for a board event. Omitted if the room is not split, which keeps the format of older logs. */

@@ -10,7 +10,7 @@ import {
   type Settings,
   votesSpent,
 } from '#lib/board/model/state'
-import { tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { openTopicIdsOf } from '#lib/board/model/topic-order'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
@@ -142,7 +142,7 @@ function emptiestTable(board: Board): number {
 /** Starts or finishes a topic at a simulated table. Null if neither is due, or if the moderator sits there. */
 function simulateStartOrFinishTopic(board: Board, table: number): SimulatedCommand | null {
   if (table === tableNumberOf(board.participants.get(practiceModeratorId))) return null
-  const { current } = tableOf(board, table)
+  const { current } = tableStateOf(board, table)
   const round = thumbVoteAtTable(board, table)
   if (current) {
     const waits = round && round.actsAt === null && (round.closedAt !== null || round.endsAt === null)
@@ -155,7 +155,7 @@ function simulateStartOrFinishTopic(board: Board, table: number): SimulatedComma
 
 function simulateDiscussion(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const table = tableNumberOf(board.participants.get(id))
-  const { current } = tableOf(board, table)
+  const { current } = tableStateOf(board, table)
   if (!current) return null
   const round = thumbVoteAtTable(board, table)
   if (round) {

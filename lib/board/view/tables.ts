@@ -1,6 +1,6 @@
 import { undoableActionId } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
-import { tableNumberOf, tableNumbers, tableOf } from '#lib/board/model/tables'
+import { tableNumberOf, tableNumbers, tableStateOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
 import type { TableView } from './schemas.ts'
 import { viewThumbVote } from './thumb-vote.ts'
@@ -10,7 +10,7 @@ export type { TableView } from './schemas.ts'
 export function viewTables(board: Board, kind: ViewKind): TableView[] {
   const people = [...board.participants.values()].filter(({ removedAt }) => removedAt === null)
   return tableNumbers(board).map((number) => {
-    const { current, speakerId } = tableOf(board, number)
+    const { current, speakerId } = tableStateOf(board, number)
     return {
       id: String(number),
       number,

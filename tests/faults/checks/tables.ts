@@ -1,7 +1,7 @@
 import { applyEvents } from '#lib/board/decide/decide'
 import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { moderatesThisBoard } from '#lib/board/rules/policy'
 import { nextTimers } from '#lib/board/view/next-timer'
 import type { LogLine } from '#tests/faults/history'
@@ -36,7 +36,7 @@ function mayHappen(board: Board, event: LoggedEvent): string[] {
   }
   if (event.type !== 'round-opened') return []
   const table = tableNumberOf(event)
-  const { timebox, roundId } = tableOf(board, table).current ?? {}
+  const { timebox, roundId } = tableStateOf(board, table).current ?? {}
   const isDue = timebox?.id === event.roundId && roundId === null && (timebox.endsAt ?? Infinity) <= event.at
   const people = [...board.participants.values()].filter(
     (one) => one.removedAt === null && tableNumberOf(one) === table,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableNumbers, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
 import { applyPendingCommands, checkCommandInBrowser } from '#lib/board/view/optimistic'
@@ -81,7 +81,7 @@ describe('after any history', () => {
       if (!events) return
       const [table = 1] = events.flatMap((event) => ('table' in event && event.table) || [])
       const about = 'topicId' in command ? before.topics.get(command.topicId ?? '') : undefined
-      const { current } = tableOf(before, about?.status === 'discussing' ? tableNumberOf(about) : table)
+      const { current } = tableStateOf(before, about?.status === 'discussing' ? tableNumberOf(about) : table)
       expect(command).toMatchObject(aimsOf(command.type, { ...before, current }))
     })
   })
@@ -117,7 +117,7 @@ describe('after any history', () => {
       for (const table of tableNumbers(after)) {
         const round = thumbVoteAtTable(after, table)
         const open = round?.closedAt === null ? [...round.thumbs.keys()] : []
-        const people = [...open, tableOf(after, table).speakerId].flatMap(
+        const people = [...open, tableStateOf(after, table).speakerId].flatMap(
           (id) => after.participants.get(id ?? '') ?? [],
         )
         for (const one of people) if (one.removedAt === null) expect(tableNumberOf(one)).toBe(table)
@@ -135,7 +135,7 @@ describe('after any history', () => {
         tableNumbers(board)
           .filter((number) => number !== table)
           .map((number) => {
-            const { current, speakerId } = tableOf(board, number)
+            const { current, speakerId } = tableStateOf(board, number)
             const hands = [...board.participants.values()].filter((one) => tableNumberOf(one) === number && one.handAt)
             return { current, speakerId, round: thumbVoteAtTable(board, number), hands: hands.map(({ id }) => id) }
           })
@@ -168,7 +168,7 @@ describe('after any history', () => {
 
   it('nobody who left speaks, stands in or owns an action, and removing somebody with their texts leaves none, unless the Chatham House Rule applies', () => {
     always(({ after, command, events }) => {
-      for (const id of [...tableNumbers(after).map((table) => tableOf(after, table).speakerId), after.deputy?.id])
+      for (const id of [...tableNumbers(after).map((table) => tableStateOf(after, table).speakerId), after.deputy?.id])
         if (id) expect(after.participants.get(id)?.removedAt).toBeNull()
       if (!events || command.type !== 'remove-participant' || !command.words || after.settings.chathamHouse) return
       const left = [...after.topics.values()].filter(({ authorId }) => authorId === command.participantId)

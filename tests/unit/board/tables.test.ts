@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
-import { runningTopicsOf, tableOf, thumbVoteAtTable } from '#lib/board/model/tables'
+import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { headCountAtTimeboxTable } from '#lib/board/rules/thumb-vote'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
@@ -96,7 +96,7 @@ describe('topics', () => {
       [di, { type: 'call-on', topicId: 'naps', participantId: 'bo' }],
     )
     const board = act(busy, ana, finish('tea'))
-    expect(tableOf(board, 2)).toEqual({ current: tableOf(busy, 2).current, speakerId: 'bo' })
+    expect(tableStateOf(board, 2)).toEqual({ current: tableStateOf(busy, 2).current, speakerId: 'bo' })
     expect(viewBoard(board, 'participant').people.filter((one) => one.hand)).toMatchObject([{ id: 'di', hand: 1 }])
   })
 
@@ -165,7 +165,7 @@ describe('thumbs and hands', () => {
     const up = all(talking(), [di, { type: 'call-on', topicId: 'naps', participantId: 'di' }], [di, hand('naps', 'di')])
     const finished = all(up, [bo, finish('naps')], [di, sit(3)])
     for (const board of [act(up, di, sit(3)), act(finished, bo, undoAt(finished, 2))]) {
-      expect(tableOf(board, 2)).toMatchObject({ current: { topicId: 'naps' }, speakerId: null })
+      expect(tableStateOf(board, 2)).toMatchObject({ current: { topicId: 'naps' }, speakerId: null })
       expect(board.participants.get('di')?.handAt).toBeNull()
     }
   })
@@ -209,7 +209,7 @@ describe('undo', () => {
     let board = talking()
     for (let turn = 0; turn < 30; turn++)
       board = act(board, bo, { type: 'extend-timebox', timeboxId: 'box-naps', seconds: 1 })
-    expect(tableOf(act(board, cy, undoAt(board, 3)), 3).current).toBeNull()
+    expect(tableStateOf(act(board, cy, undoAt(board, 3)), 3).current).toBeNull()
   })
 })
 
