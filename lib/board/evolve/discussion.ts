@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { withEntry, withFields } from '#lib/board/model/immutable-maps'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableStateOf, withTable } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableStateOf, withTableState } from '#lib/board/model/tables'
 
 type DiscussionEvent = Extract<
   BoardEvent,
@@ -33,7 +33,7 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
   if (!current) return board
   const { timebox } = current
   const withCurrent = (next: Board, change: Partial<Current>) =>
-    withTable(next, table, { current: { ...current, ...change } })
+    withTableState(next, table, { current: { ...current, ...change } })
   switch (event.type) {
     case 'round-opened': {
       const { roundId: id, topicId, headCount, endsAt = null } = event
@@ -109,7 +109,7 @@ function addSpentTime(board: Board, current: Omit<Current, 'roundId'>, at: Insta
 function withCurrentTopic(board: Board, table: number, current: Current | null): Board {
   const up = [...board.participants.values()].filter((one) => one.handAt !== null && tableNumberOf(one) === table)
   const participants = up.reduce((rows, { id }) => withFields(rows, id, { handAt: null }), board.participants)
-  return withTable({ ...board, participants }, table, { current, speakerId: null })
+  return withTableState({ ...board, participants }, table, { current, speakerId: null })
 }
 
 function withTopic(board: Board, topicId: Id, change: Partial<Topic>): Board {

@@ -8,7 +8,7 @@ import {
   stageAndPermissionsOfPhase,
   type Topic,
 } from '#lib/board/model/state'
-import { tableNumberOf, withTable } from '#lib/board/model/tables'
+import { tableNumberOf, withTableState } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { moveParticipantToTable, setTables } from './tables.ts'
@@ -132,7 +132,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withParticipant(board, event.participantId, { handAt: null })
     case 'floor-given': {
       const spoke = (board.participants.get(event.participantId ?? '')?.spoke ?? 0) + 1
-      const speaking = withTable(board, tableNumberOf(event), { speakerId: event.participantId })
+      const speaking = withTableState(board, tableNumberOf(event), { speakerId: event.participantId })
       return event.participantId ? withParticipant(speaking, event.participantId, { handAt: null, spoke }) : speaking
     }
 

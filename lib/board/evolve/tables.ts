@@ -1,6 +1,6 @@
 import { withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import type { Board, Id } from '#lib/board/model/state'
-import { tableNumberOf, tableStateOf, thumbVoteAtTable, withTable } from '#lib/board/model/tables'
+import { tableNumberOf, tableStateOf, thumbVoteAtTable, withTableState } from '#lib/board/model/tables'
 import { removeHandAndSpeakerFromUndo } from './undo-people.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
@@ -26,7 +26,7 @@ export function moveParticipantToTable(board: Board, id: Id, table: number | nul
 
 export function withoutSpeakerRole(board: Board, id: Id): Board {
   const table = tableNumberOf(board.participants.get(id))
-  return tableStateOf(board, table).speakerId === id ? withTable(board, table, { speakerId: null }) : board
+  return tableStateOf(board, table).speakerId === id ? withTableState(board, table, { speakerId: null }) : board
 }
 
 /** Removes a participant's thumb from their table's thumb vote, unless that vote has closed. */

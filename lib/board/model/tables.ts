@@ -9,7 +9,7 @@ export function tableStateOf(board: Tables, table: number): TableState {
   return board.otherTables.get(String(table)) ?? board
 }
 
-export function withTable(board: Board, table: number, change: Partial<TableState>): Board {
+export function withTableState(board: Board, table: number, change: Partial<TableState>): Board {
   if (table === 1) return { ...board, ...change }
   return { ...board, otherTables: withFields(board.otherTables, String(table), change) }
 }
