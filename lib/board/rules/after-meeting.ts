@@ -40,13 +40,13 @@ export function checkRateMeeting(board: Closing, now: Instant): RefusalCode | nu
   return checkBoardClosedRecently(board, now, RATING_PERIOD_MS, 'rating-over')
 }
 
-export function checkClosingRound(board: Closing, now: Instant): RefusalCode | null {
+export function checkClosingRoundOpen(board: Closing, now: Instant): RefusalCode | null {
   return checkBoardClosedRecently(board, now, CLOSING_ROUND_MS, 'closing-round-over')
 }
 
 export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCode | null {
   const { me, shown } = situation
-  const refused = checkClosingRound(situation, now)
+  const refused = checkClosingRoundOpen(situation, now)
   if (refused || !me) return refused
   if (me.takeaway) return checkOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'

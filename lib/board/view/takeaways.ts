@@ -1,5 +1,5 @@
 import type { Id, Instant } from '#lib/board/model/state'
-import { checkClosingRound } from '#lib/board/rules/after-meeting'
+import { checkClosingRoundOpen } from '#lib/board/rules/after-meeting'
 import type { BoardView, LineView, TakeawayView } from './view.ts'
 
 /** A meeting's takeaways: those of the closing round, oldest first, and each topic's, in the order of discussion. */
@@ -24,5 +24,5 @@ export function takeawaysOf({
 
 /** Whether people can add a takeaway. `now` is the server's time. */
 export function isClosingRoundOpen(view: Pick<BoardView, 'stage' | 'closedAt' | 'cancelled'>, now: Instant): boolean {
-  return !view.cancelled && checkClosingRound(view, now) === null
+  return !view.cancelled && checkClosingRoundOpen(view, now) === null
 }
