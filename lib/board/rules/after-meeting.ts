@@ -48,12 +48,12 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
   const { me, shown } = situation
   const refused = checkClosingRoundOpen(situation, now)
   if (refused || !me) return refused
-  if (me.takeaway) return checkOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
+  if (me.takeaway) return checkChangeOwnTakeaway(situation) ?? checkTextCapacity(shown, me.guest)
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
 /** Refuses to change or remove a takeaway that a moderator has hidden, since its author could then post it again. */
-export function checkOwnTakeaway({ me, line }: Situation): RefusalCode | null {
+export function checkChangeOwnTakeaway({ me, line }: Situation): RefusalCode | null {
   if (!me?.takeaway) return 'no-such-line'
   return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null
 }

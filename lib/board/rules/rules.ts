@@ -3,8 +3,8 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
 import {
+  checkChangeOwnTakeaway,
   checkDropOrCarryOverTopic,
-  checkOwnTakeaway,
   checkRateMeeting,
   checkSetTakeaway,
   isUndiscussedTopic,
@@ -191,7 +191,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'set-takeaway':
       return checkSetTakeaway(situation, now)
     case 'remove-takeaway':
-      return checkOwnTakeaway(situation)
+      return checkChangeOwnTakeaway(situation)
     case 'change-name':
       return situation.me?.guest ? null : 'guests-only'
 
