@@ -3,7 +3,7 @@ import { readBoard } from '#lib/board/store/read'
 import { boardDb } from '#lib/db/client'
 
 /** The latest state of a board in this process, and whether it may be outdated. Concurrent requests share one read. */
-export class LiveBoard {
+export class CachedBoard {
   readonly boardId: Id
   board: Board | null = null
   status: EventStatus = 'published'

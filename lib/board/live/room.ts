@@ -10,7 +10,7 @@ import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { Channel } from './channel.ts'
 import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type StreamEndReason } from './frames.ts'
-import { LiveBoard } from './live-board.ts'
+import { CachedBoard } from './live-board.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
 
 /**
@@ -27,7 +27,7 @@ type Timer = 'flush' | 'read' | 'count'
 
 /** Streams one board to the clients (`Reader`) that are connected to this process. */
 export class Room {
-  readonly live: LiveBoard
+  readonly live: CachedBoard
   readonly readers = new Map<Reader, { depart: () => void }>()
   readonly #presence: Presence
   readonly #channels = new Map<ViewKind, Channel>()
@@ -44,7 +44,7 @@ export class Room {
   #longAway = false
 
   constructor(boardId: Id, presence: Presence) {
-    this.live = new LiveBoard(
+    this.live = new CachedBoard(
       boardId,
       (board) => this.#onState(board),
       (status) => this.#onStatus(status),
