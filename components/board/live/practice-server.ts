@@ -3,7 +3,7 @@ import type { SystemCommand } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
-import { headCountAtTimeboxTable } from '#lib/board/rules/thumb-vote'
+import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
 import { nextTimer } from '#lib/board/view/next-timer'
 import { diffViews } from '#lib/board/view/patch'
 import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/practice'
@@ -55,7 +55,7 @@ export function createPracticeServer(first: Board): BoardServer {
         const id = newId()
         const { at } = next
         if (next.type === 'time-up') {
-          const headCount = headCountAtTimeboxTable(board, next.timeboxId, [...board.participants.keys()])
+          const headCount = headCountForThumbVote(board, next.timeboxId, [...board.participants.keys()])
           execute({ type: 'time-up', id, timeboxId: next.timeboxId, endsAt: at, headCount }, { system: true })
         } else if (next.type === 'round-up')
           execute({ type: 'round-up', id, roundId: next.roundId, endsAt: at }, { system: true })

@@ -6,7 +6,7 @@ export const OVERRULE_MS = 5_000
 
 export type Tally = Record<ThumbValue, number>
 
-export function headCountAtTimeboxTable(board: Board, timeboxId: Id, room: readonly Id[]): number {
+export function headCountForThumbVote(board: Board, timeboxId: Id, room: readonly Id[]): number {
   const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
   return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length

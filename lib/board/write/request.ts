@@ -4,7 +4,7 @@ import type { Claim } from '#lib/board/identity'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
-import { headCountAtTimeboxTable } from '#lib/board/rules/thumb-vote'
+import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
 import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission.ts'
 
@@ -120,7 +120,7 @@ export function hiddenNameField(who: Identity | null): { hidden?: true } {
 /** Adds the number of people at the table to a `time-up` command, for the thumb vote's quorum. */
 export function withHeadCount(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
   return command.type === 'time-up'
-    ? { ...command, headCount: headCountAtTimeboxTable(board, command.timeboxId, room) }
+    ? { ...command, headCount: headCountForThumbVote(board, command.timeboxId, room) }
     : command
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { headCountAtTimeboxTable } from '#lib/board/rules/thumb-vote'
+import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
@@ -67,7 +67,7 @@ const talking = (board = ready()) => all(board, [ana, start('tea', 1)], [bo, sta
 function thumbing(board = talking()): Board {
   const endsAt = noon + minutes(5)
   return runningTopicsOf(board).reduce((next, { timebox: { id: timeboxId } }) => {
-    const headCount = headCountAtTimeboxTable(next, timeboxId, [...next.participants.keys()])
+    const headCount = headCountForThumbVote(next, timeboxId, [...next.participants.keys()])
     return act(next, site, { type: 'time-up', timeboxId, endsAt, headCount }, endsAt)
   }, board)
 }
