@@ -12,7 +12,7 @@ export function headCountForThumbVote(board: Board, timeboxId: Id, room: readonl
   return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length
 }
 
-export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
+export function thumbCountsOf(round: Pick<Round, 'thumbs'>): Tally {
   const counts = { up: 0, sideways: 0, down: 0 }
   for (const value of round.thumbs.values()) counts[value] += 1
   return counts
@@ -24,7 +24,7 @@ export function tallyOf(round: Pick<Round, 'thumbs'>): Tally {
  * down is enough to end the topic.
  */
 export function thumbVoteOutcomeOf(round: Pick<Round, 'thumbs' | 'headCount'>, isLastTimebox: boolean): Outcome {
-  const { up, down } = tallyOf(round)
+  const { up, down } = thumbCountsOf(round)
   if (round.thumbs.size * 2 <= round.headCount) return 'undecided'
   if (isLastTimebox) return up > 0 && down === 0 ? 'continue' : 'move-on'
   return up > down ? 'continue' : 'move-on'

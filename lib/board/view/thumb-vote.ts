@@ -1,7 +1,7 @@
 import { type Board, findTopic, type Round } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { tallyOf } from '#lib/board/rules/thumb-vote'
+import { thumbCountsOf } from '#lib/board/rules/thumb-vote'
 import type { RoundView } from './schemas.ts'
 
 export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {
@@ -17,7 +17,7 @@ export function viewThumbVote(board: Board, kind: ViewKind, table: number): Roun
     endsAt,
     headCount,
     thumbs: last.thumbs.size,
-    tally: counts ? tallyOf(last) : null,
+    tally: counts ? thumbCountsOf(last) : null,
     outcome,
     actsAt,
   }
