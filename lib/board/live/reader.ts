@@ -4,7 +4,7 @@ import { countRemovedTopics, remainingLineQuotaOf, remainingTopicQuotaOf } from 
 import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/policy'
 import type { Identity } from '#lib/board/store/read'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
-import { hiddenTextsKey } from '#lib/board/view/hidden-texts'
+import { hiddenTextsCacheKey } from '#lib/board/view/hidden-texts'
 import { secretTopicsKey } from '#lib/board/view/secret-topics'
 import { privateViewWithCode } from '#lib/board/write/admission'
 import { encodeFrame, type StreamEndReason } from './frames.ts'
@@ -109,7 +109,7 @@ export class Reader {
       ? [
           remainingTopicQuotaOf(board, id, moderator),
           remainingLineQuotaOf(board, id, moderator),
-          hiddenTextsKey(board, id),
+          hiddenTextsCacheKey(board, id),
           secretTopicsKey(board, id),
           ownChathamHouseItemIds(board, id).join(),
           findClosingTakeaway(board, id),

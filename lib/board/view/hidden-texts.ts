@@ -28,7 +28,7 @@ export function ownHiddenTextsOf(board: Pick<Board, 'topics' | 'lines'>, partici
 }
 
 /** A cache key that changes whenever a participant's hidden texts may have. It is cheaper to compare than the texts. */
-export function hiddenTextsKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
+export function hiddenTextsCacheKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
   const { topics, lines } = groupHiddenItemsByAuthor(board)
   const ids = [...(topics.get(participantId) ?? []), ...(lines.get(participantId) ?? [])].map(({ id }) => id)
   return ids.join(' ')
