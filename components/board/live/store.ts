@@ -6,7 +6,12 @@ import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { applyPendingCommands, type ClientState, checkCommandInBrowser, tableChosen } from '#lib/board/view/optimistic'
+import {
+  applyPendingCommands,
+  type ClientState,
+  checkCommandInBrowser,
+  viewerTableOf,
+} from '#lib/board/view/optimistic'
 import { withOwnTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
@@ -89,7 +94,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
   const listeners = new Set<() => void>()
   let server: ClientState = { view: first.view, me: first.me }
 
-  const tableOf = (seen: ClientState) => (seen.view.tables && fixedTable) ?? tableChosen(seen)
+  const tableOf = (seen: ClientState) => (seen.view.tables && fixedTable) ?? viewerTableOf(seen)
   const narrowToOwnTable = (view: BoardView) => viewForTable(view, tableOf({ view, me: server.me }) ?? 1)
 
   function viewAndTableOf(seen: ClientState): Pick<BoardState, 'view' | 'table'> {

@@ -45,7 +45,7 @@ export function applyPendingCommands(
   )
 }
 
-export function tableChosen({ view, me }: ClientState): number | null {
+export function viewerTableOf({ view, me }: ClientState): number | null {
   return (view.tables && view.people.find(({ id }) => id === me?.id)?.table) ?? null
 }
 
@@ -67,7 +67,7 @@ function buildSituationFromView({ view, me }: ClientState): Situation {
     moderator: me?.moderator === true,
     me: me && {
       ...me,
-      table: tableChosen({ view, me }),
+      table: viewerTableOf({ view, me }),
       deputy: view.deputyId === me.id && !view.people.some(({ id, moderates }) => id === me.id && moderates),
     },
     topic: (id) => {
@@ -357,7 +357,7 @@ function mapThumbVotes(view: BoardView, change: (round: RoundView) => RoundView 
 }
 
 function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientState {
-  const own = (view.tables?.[(tableChosen({ view, me }) ?? 1) - 1] ?? view).round
+  const own = (view.tables?.[(viewerTableOf({ view, me }) ?? 1) - 1] ?? view).round
   const counted = (round: RoundView): RoundView => {
     const thumbs = round.thumbs + (value ? 1 : 0) - (me.thumb ? 1 : 0)
     const tally = round.tally && { ...round.tally }
@@ -371,7 +371,7 @@ function withThumb(view: BoardView, me: Me, value: ThumbValue | null): ClientSta
 
 /** Moves the viewer to a table, lowers their hand and removes their thumb. The server updates the tables' counts. */
 function withTableChosen(view: BoardView, me: Me, table: number): ClientState {
-  const moves = (tableChosen({ view, me }) ?? 1) !== table
+  const moves = (viewerTableOf({ view, me }) ?? 1) !== table
   const left = moves ? withThumb(withHandRaisedOrLowered(view, me.id, false), me, null) : { view, me }
   const people = left.view.people.map((person) => (person.id === me.id ? { ...person, table } : person))
   return { me: left.me, view: { ...left.view, people } }
