@@ -1,6 +1,6 @@
 import { authorsAreHidden, closingRoundTitle, isHiddenUntilVoting } from '#lib/board/model/state'
 import { maskIfHidden } from '#lib/board/view/hidden-texts'
-import { withOwnTopics } from '#lib/board/view/own-topics'
+import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
@@ -19,7 +19,7 @@ export function exportedBoardOf(seen: VisibleBoard, event: BoardCopy['event']): 
   const nameOf = (id: string | undefined) => names.get(id ?? '') || null
   const lines = Map.groupBy(seen.lines, ({ topicId }) => topicId)
   const own = new Set(seen.me?.topics)
-  const readable = withOwnTopics(seen, seen.me).topics.filter(
+  const readable = withOwnSecretTopics(seen, seen.me).topics.filter(
     (topic) => !topic.secret && (own.has(topic.id) || !isHiddenUntilVoting(seen, topic)),
   )
   const unnamed = authorsAreHidden(seen)

@@ -12,7 +12,7 @@ import {
   checkCommandInBrowser,
   viewerTableOf,
 } from '#lib/board/view/optimistic'
-import { withOwnTopics } from '#lib/board/view/own-topics'
+import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
 import type { AnnouncementKind } from './announcer.ts'
@@ -99,7 +99,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
 
   function viewAndTableOf(seen: ClientState): Pick<BoardState, 'view' | 'table'> {
     const table = tableOf(seen)
-    const view = viewForTable(withOwnTopics(seen.view, seen.me), table ?? 1)
+    const view = viewForTable(withOwnSecretTopics(seen.view, seen.me), table ?? 1)
     // Before the discussion, a viewer without a table sees all topics, not one table's queue.
     const queue = table ?? (view.phase === 'discussing' ? 1 : null)
     return { table, view: queue && !fixedTable ? sortTopicsForTable(view, queue) : view }

@@ -1,7 +1,7 @@
 import type { BoardView, Me } from './view.ts'
 
 /** Fills in the viewer's secret topics, which the shared view hides. Other topics keep their object reference. */
-export function withOwnTopics<V extends Pick<BoardView, 'topics'>>(view: V, me: Pick<Me, 'secrets'> | null): V {
+export function withOwnSecretTopics<V extends Pick<BoardView, 'topics'>>(view: V, me: Pick<Me, 'secrets'> | null): V {
   if (!me?.secrets) return view
   const own = new Map(me.secrets.map((topic) => [topic.id, topic]))
   const withOwnText = <T extends { id: string }>(topic: T): T =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withOwnTopics } from '#lib/board/view/own-topics'
+import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { privateView, viewBoard } from '#lib/board/view/view'
 import { exportedBoardOf, toCsv, toMarkdown } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
@@ -36,7 +36,7 @@ describe('topics that are hidden while people write', () => {
     const edited = act(board, by('ana'), { type: 'edit-topic', topicId: 'tea', title: 'Green tea', details: 'Hot' })
     const me = privateView(edited, 'ana', false)
     expect(me?.secrets).toEqual([{ id: 'tea', title: 'Green tea', details: 'Hot' }])
-    const [own, other] = withOwnTopics(viewBoard(edited, 'participant'), me).topics
+    const [own, other] = withOwnSecretTopics(viewBoard(edited, 'participant'), me).topics
     expect(own).toMatchObject({ title: 'Green tea', details: 'Hot' })
     expect(own).not.toHaveProperty('secret')
     expect(other).toMatchObject({ title: 'Hidden until voting starts', secret: true })
