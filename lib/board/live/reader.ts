@@ -5,7 +5,7 @@ import { moderatesThisBoard, type ViewKind, viewKind } from '#lib/board/rules/po
 import type { Identity } from '#lib/board/store/read'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#lib/board/view/hidden-texts'
-import { secretTopicsKey } from '#lib/board/view/secret-topics'
+import { secretTopicsCacheKey } from '#lib/board/view/secret-topics'
 import { privateViewWithCode } from '#lib/board/write/admission'
 import { encodeFrame, type StreamEndReason } from './frames.ts'
 
@@ -110,7 +110,7 @@ export class Reader {
           remainingTopicQuotaOf(board, id, moderator),
           remainingLineQuotaOf(board, id, moderator),
           hiddenTextsCacheKey(board, id),
-          secretTopicsKey(board, id),
+          secretTopicsCacheKey(board, id),
           ownChathamHouseItemIds(board, id).join(),
           findClosingTakeaway(board, id),
         ]

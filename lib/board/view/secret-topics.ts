@@ -13,7 +13,7 @@ export function ownSecretTopicsOf(
 }
 
 /** A cache key that changes whenever a participant's own secret topics do. */
-export function secretTopicsKey(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): string {
+export function secretTopicsCacheKey(board: Pick<Board, 'stage' | 'settings' | 'topics'>, authorId: Id): string {
   return JSON.stringify(ownSecretTopicsOf(board, authorId))
 }
 
