@@ -2,7 +2,7 @@ import { findGuestToMerge } from '#lib/board/decide/people'
 import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
-import { checkEventStatus, refuseNoSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
+import { refuseIfCanceledOrDraft, refuseNoSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
 import { boardQueues } from '#lib/board/write/queue'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
@@ -29,7 +29,7 @@ export async function runBoardCommand(
 /** Refuses clients without session or guest cookie before they reach the queue. */
 async function refuseWithoutSessionOrGuest(claim: Claim, boardId: Id): Promise<Result<never>> {
   const status = await readEventStatus(db(), boardId)
-  return status === null ? refuseNoSuchBoard() : (checkEventStatus(status, null) ?? refuseNotJoined(claim))
+  return status === null ? refuseNoSuchBoard() : (refuseIfCanceledOrDraft(status, null) ?? refuseNotJoined(claim))
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Identity } from '#lib/board/store/read'
 import { fail, type Result } from '#lib/result'
 
 /** Refuses if the event is canceled, or is a draft. Organizers may prepare a draft's board. */
-export function checkEventStatus(status: EventStatus, who: Identity | null): Result<never> | null {
+export function refuseIfCanceledOrDraft(status: EventStatus, who: Identity | null): Result<never> | null {
   if (status === 'cancelled')
     return fail('conflict', 'event-cancelled', 'This meeting is cancelled, so its board stays as it is.')
   return status === 'draft' && !who?.organizer ? refuseNoSuchBoard() : null

@@ -20,7 +20,7 @@ import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
-import { checkEventStatus, refuseNotJoined, refuseSignedOut } from './access-refusals.ts'
+import { refuseIfCanceledOrDraft, refuseNotJoined, refuseSignedOut } from './access-refusals.ts'
 import {
   addsAnonymousTopic,
   type BoardRequest,
@@ -109,7 +109,7 @@ export class CommandBatch {
     const earlierAnswer = this.#earlierAnswer(command.id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer) return earlierAnswer
     const bypassesChecks = isAllowedAnytime(command.type) && who?.moderator === true
-    const closed = bypassesChecks && this.#status !== 'draft' ? null : checkEventStatus(this.#status, who)
+    const closed = bypassesChecks && this.#status !== 'draft' ? null : refuseIfCanceledOrDraft(this.#status, who)
     if (closed) return closed
     if (who && !bypassesChecks) this.#claimGuest(who, claim)
     const me = who ? this.#participant(who) : this.#guest(claim.guest)
@@ -165,7 +165,7 @@ export class CommandBatch {
     const lost = !who && browser !== null && known?.bodyHash === hash
     if (lost && this.#guest(id)) return ok(known.answer)
     if (earlierAnswer) return earlierAnswer
-    const closed = checkEventStatus(this.#status, who)
+    const closed = refuseIfCanceledOrDraft(this.#status, who)
     if (closed) return closed
     if (request.member && !who) return refuseSignedOut()
     if (who) this.#claimGuest(who, claim)
@@ -203,7 +203,7 @@ export class CommandBatch {
     const earlierAnswer = this.#earlierAnswer(command.id, hash, [null])
     if (earlierAnswer) return earlierAnswer
     const counted = withHeadCount(command, this.#board, this.#extraFacts.room ?? [])
-    return checkEventStatus(this.#status, null) ?? this.system(counted, hash, null)
+    return refuseIfCanceledOrDraft(this.#status, null) ?? this.system(counted, hash, null)
   }
 
   /** Adds the member to the board, then runs `work`. If its command is refused, the join is rolled back. */
