@@ -9,7 +9,7 @@ import { createBoardIfMissing } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
-import { normalizeBoardCode, privateViewWithCode } from '#lib/board/write/admission'
+import { normalizeBoardCode, privateViewWithAdmissionCode } from '#lib/board/write/admission'
 import { participantsConnectedLocally } from '#lib/board/write/presence'
 import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
@@ -43,7 +43,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
     { sessionId: claim.sessionId, who, guest: claim.guest },
     over,
   )
-  const me = participant ? privateViewWithCode(boardId, board, participant.id, moderator) : null
+  const me = participant ? privateViewWithAdmissionCode(boardId, board, participant.id, moderator) : null
   return ok({
     ...viewBoard(board, kind, status === 'cancelled'),
     me,

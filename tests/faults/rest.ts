@@ -4,7 +4,7 @@ import { viewerAccessOf } from '#lib/board/live/reader'
 import type { Id } from '#lib/board/model/state'
 import { readBoard, readPeopleOfSessions, type StoredBoard } from '#lib/board/store/read'
 import { viewBoard } from '#lib/board/view/view'
-import { privateViewWithCode } from '#lib/board/write/admission'
+import { privateViewWithAdmissionCode } from '#lib/board/write/admission'
 import { db } from '#lib/db/client'
 import { clientsHoldTheView, type Holding } from '#tests/faults/checks/held'
 import { nothingIsOverdue } from '#tests/faults/checks/tables'
@@ -69,7 +69,7 @@ async function holdingsOf(boardId: Id, clients: readonly Client[]): Promise<Hold
       { sessionId, who, guest: person.guestId },
       found.over,
     )
-    const me = participant ? privateViewWithCode(boardId, found.board, participant.id, moderator) : null
+    const me = participant ? privateViewWithAdmissionCode(boardId, found.board, participant.id, moderator) : null
     const held = follower.store.server()
     const stage = `the ${found.board.stage === 'closed' ? 'closed' : 'open'} board`
     return {

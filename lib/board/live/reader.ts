@@ -6,7 +6,7 @@ import type { Identity } from '#lib/board/store/read'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#lib/board/view/hidden-texts'
 import { secretTopicsCacheKey } from '#lib/board/view/secret-topics'
-import { privateViewWithCode } from '#lib/board/write/admission'
+import { privateViewWithAdmissionCode } from '#lib/board/write/admission'
 import { encodeFrame, type StreamEndReason } from './frames.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
@@ -131,7 +131,7 @@ export class Reader {
     ]
     if (this.#me && sources.every((source, index) => source === this.#sources[index])) return null
     this.#sources = sources
-    const me = id ? privateViewWithCode(boardId, board, id, moderator) : null
+    const me = id ? privateViewWithAdmissionCode(boardId, board, id, moderator) : null
     const text = JSON.stringify(me)
     if (text === this.#me) return null
     this.#me = text

@@ -28,7 +28,12 @@ export function isAdmissionCode(boardId: Id, codeNumber: number, typed: string):
 }
 
 /** A participant's private view. For moderators it includes the admission code, if the board requires one. */
-export function privateViewWithCode(boardId: Id, board: Board, participantId: Id, moderator: boolean): Me | null {
+export function privateViewWithAdmissionCode(
+  boardId: Id,
+  board: Board,
+  participantId: Id,
+  moderator: boolean,
+): Me | null {
   const me = privateView(board, participantId, moderator)
   if (!me || !moderator || board.settings.admission !== 'code') return me
   return { ...me, code: admissionCode(boardId, board.codeNumber) }
