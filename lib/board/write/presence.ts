@@ -73,11 +73,11 @@ export class Presence {
 
 const shared = globalThis as { __quorumPresence?: Presence }
 
-export function presence(): Presence {
+export function sharedPresence(): Presence {
   shared.__quorumPresence ??= new Presence()
   return shared.__quorumPresence
 }
 
 export function participantsConnectedLocally(boardId: Id): Id[] {
-  return presence().here(boardId)
+  return sharedPresence().here(boardId)
 }
