@@ -140,7 +140,7 @@ export function formatEventTime(
 }
 
 /** Whether clocks in two time zones show the same day and time. */
-export function showsSameTime(at: Date, timeZone: string, other: string): boolean {
+export function zonesShowSameTime(at: Date, timeZone: string, other: string): boolean {
   return formatTimestamp(at, timeZone, 'h23') === formatTimestamp(at, other, 'h23')
 }
 
@@ -156,7 +156,7 @@ export function formatViewerTime(
   hourCycle: HourCycle,
 ): string | null {
   const startsAt = new Date(start)
-  if (showsSameTime(startsAt, eventZone, readerZone)) return null
+  if (zonesShowSameTime(startsAt, eventZone, readerZone)) return null
   return `Your time: ${formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOfTimeZone(readerZone)})`
 }
 

@@ -9,7 +9,7 @@ import {
   formatViewerTime,
   type HourCycle,
   isFarAhead,
-  showsSameTime,
+  zonesShowSameTime,
 } from '#lib/date-format'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
@@ -73,7 +73,7 @@ function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | nu
   const [start, end] = [new Date(startsAt), new Date(endsAt)]
   return (
     <LocalTime start={startsAt} end={endsAt} zone={timeZone}>
-      {showsSameTime(start, timeZone, 'UTC') ? null : (
+      {zonesShowSameTime(start, timeZone, 'UTC') ? null : (
         <TimeText write={(hourCycle) => `${formatDateTimeRange(start, end, 'UTC', hourCycle)} UTC`} />
       )}
     </LocalTime>

@@ -4,7 +4,7 @@ import {
   formatUpcomingDay,
   type HourCycle,
   shortZoneName,
-  showsSameTime,
+  zonesShowSameTime,
 } from '#lib/date-format'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import type { SeatMode } from '#lib/events/schema'
@@ -83,6 +83,6 @@ export function freedSeatsText(count: number, mode: SeatMode | null): string {
 export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`
-  if (readerZone === null || showsSameTime(until, timeZone, readerZone)) return here
+  if (readerZone === null || zonesShowSameTime(until, timeZone, readerZone)) return here
   return `${here} (${timeIn(readerZone)} in ${cityOfTimeZone(readerZone)})`
 }
