@@ -19,7 +19,7 @@ export function isTimeZone(zone: string): boolean {
 }
 
 /** Whether a "YYYY-MM-DD" date exists, in the years 1900 to 2999. Others are typos, and PostgreSQL has no year 0. */
-export function isDate(date: string): boolean {
+export function isValidDateString(date: string): boolean {
   try {
     return (
       /^(?:19|2\d)\d{2}-\d{2}-\d{2}$/.test(date) &&

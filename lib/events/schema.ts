@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isDate, timeZone } from '#lib/dates'
+import { isValidDateString, timeZone } from '#lib/dates'
 import { emailAddress, hasVisibleText, id, label, optional, optionalBoolean, prose, webAddress } from '#lib/text'
 import { pickFromEachSetting, plusOnes } from './schema-settings.ts'
 
@@ -137,7 +137,7 @@ export const eventFields = z.object({
   date: z
     .string('The date is missing.')
     .min(1, { error: 'The date is missing.', abort: true })
-    .refine(isDate, 'Enter the date as 2026-12-10.'),
+    .refine(isValidDateString, 'Enter the date as 2026-12-10.'),
   startTime: timeOfDay,
   endTime: timeOfDay,
   timeZone,

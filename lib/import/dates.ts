@@ -1,6 +1,6 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
-import { isDate, isTimeZone, parseTimeZoneInput } from '#lib/dates'
+import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
 import type { PlannedEvent, ReaderContext } from './model.ts'
 
 /**
@@ -24,12 +24,12 @@ export function findDate(line: string): FoundDate | null {
   const text = line.slice(0, 200).replace(/https?:\S+/g, '')
   const [iso, year = '', ...parts] = yearFirstDate.exec(text) ?? []
   const [month = '', day = ''] = parts.filter(Boolean)
-  if (iso) return { text: iso, dates: [toIsoDate(year, month, day)].filter(isDate) }
+  if (iso) return { text: iso, dates: [toIsoDate(year, month, day)].filter(isValidDateString) }
   const [short, one = '', , other = '', last = ''] = yearLastDate.exec(text) ?? []
   if (short)
     return {
       text: short,
-      dates: [...new Set([toIsoDate(last, one, other), toIsoDate(last, other, one)])].filter(isDate),
+      dates: [...new Set([toIsoDate(last, one, other), toIsoDate(last, other, one)])].filter(isValidDateString),
     }
   if (!/(?<!\d)(?:19|20)\d\d(?!\d)/.test(text) || !/(?<!\d)\d\d?(?!\d)/.test(text)) return null
   for (const { strict } of languages)
@@ -38,7 +38,7 @@ export function findDate(line: string): FoundDate | null {
         start.isCertain(part) ? Number(start.get(part)) : 0,
       )
       const date = toIsoDate(inYear, inMonth, onDay)
-      if (isDate(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
+      if (isValidDateString(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
     }
   return null
 }
@@ -86,7 +86,7 @@ export function findDateWithoutYear(line: string, year: number): FoundDate | nul
   const numbers = /^(?:\p{L}+,? )?(\d\d?\/\d\d?)$/u.exec(line)?.[1]
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
   const found = matchDateParts(dayForms, line)
-  return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isDate) } : null
+  return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isValidDateString) } : null
 }
 
 /** Finds "June 2018", "2018-06" and the like. With `year`, a line that is just "June" counts too. */

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { isDate } from '#lib/dates'
+import { isValidDateString } from '#lib/dates'
 import { seatChoiceFields, timeOfDay } from '#lib/events/schema'
 import {
   checkbox,
@@ -19,7 +19,7 @@ const messageFields = {
   markdown: prose('The message', 20_000).refine(hasVisibleText, 'Write the message first.'),
   tag: optional(label('The tag', 40).toLowerCase()).describe('Also sends the message to everyone with this tag.'),
   pool: seatChoiceFields.mode.describe('Limits guests and the waitlist to those in person or those online.'),
-  date: optional(z.string().refine(isDate, 'Enter the date as 2026-12-10.')).describe(
+  date: optional(z.string().refine(isValidDateString, 'Enter the date as 2026-12-10.')).describe(
     'The day to send the message, in the event’s time zone. Blank sends it now.',
   ),
   time: optional(timeOfDay),

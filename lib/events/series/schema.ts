@@ -1,12 +1,12 @@
 import { z } from 'zod'
-import { isDate } from '#lib/dates'
+import { isValidDateString } from '#lib/dates'
 import { inviteDays } from '#lib/events/announcements/schema'
 import { type Choices, choiceFields, emailChoices } from '#lib/events/changes/schema'
 import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#lib/events/schema'
 import { id, optional, revisionNumber } from '#lib/text'
 import { maxEventsAhead, repeats, weekdays } from './rules.ts'
 
-const day = z.string().refine(isDate, 'Enter the date as 2026-12-10.')
+const day = z.string().refine(isValidDateString, 'Enter the date as 2026-12-10.')
 const aheadError = `Enter a number from 1 to ${maxEventsAhead}.`
 
 const seriesFields = eventFields.omit({ date: true, links: true }).extend({

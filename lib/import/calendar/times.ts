@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { Temporal } from 'temporal-polyfill'
-import { isDate, isTimeZone, parseTimeZoneInput } from '#lib/dates'
+import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
 import type { ReaderContext } from '#lib/import/model'
 
 /** A time as a calendar writes it. `time` is null for a whole day, and `zone` is empty if it has none. */
@@ -13,7 +13,7 @@ export function calendarTimesOf(event: ical.Component, name: string): CalendarTi
       const [, date = '', time = null, utc] =
         /^(\d{4}-\d\d-\d\d)(?:T((?:[01]\d|2[0-3]):[0-5]\d)(?::\d\d)?(Z)?)?/.exec(String(value)) ?? []
       const zone = utc ? 'UTC' : String(property.getParameter('tzid') ?? '')
-      return isDate(date) ? { date, time, zone } : []
+      return isValidDateString(date) ? { date, time, zone } : []
     }),
   )
 }

@@ -1,4 +1,4 @@
-import { dayOf, isDate } from '#lib/dates'
+import { dayOf, isValidDateString } from '#lib/dates'
 import { startAndEndInstantsOf } from '#lib/events/rules-row'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
@@ -89,7 +89,7 @@ class ItemFitter {
 
   event(written: PlannedEvent, now: Date): PlannedEvent {
     const event = this.eventOrSeries(written)
-    if (!isDate(event.date)) throw new UnusableItemError('Its date is too far away.')
+    if (!isValidDateString(event.date)) throw new UnusableItemError('Its date is too far away.')
     if (event.startTime && (!event.endTime || event.endTime === event.startTime)) {
       event.endTime = `${String((Number(event.startTime.slice(0, 2)) + 1) % 24).padStart(2, '0')}${event.startTime.slice(2)}`
       this.changes.push('It has no end, so we made it an hour long.')

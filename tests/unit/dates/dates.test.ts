@@ -10,7 +10,7 @@ import {
   shortZoneName,
   zoneName,
 } from '#lib/date-format'
-import { clockChangeError, isDate, isTimeZone, localTimeToInstant } from '#lib/dates'
+import { clockChangeError, isTimeZone, isValidDateString, localTimeToInstant } from '#lib/dates'
 
 const instant = (date: string, time: string | null, timeZone: string) => {
   const at = localTimeToInstant({ date, time, timeZone })
@@ -92,7 +92,7 @@ it.each([
   ['9999-01-01', false],
   ['2026-12-10T00:00', false],
   ['', false],
-])('knows whether the date %j exists: %s', (date, exists) => expect(isDate(date)).toBe(exists))
+])('knows whether the date %j exists: %s', (date, exists) => expect(isValidDateString(date)).toBe(exists))
 
 it.each([
   [pacific, true],
