@@ -65,7 +65,7 @@ export function dayAfter(date: string): string {
 }
 
 /** The date ("YYYY-MM-DD") of an instant in a zone. */
-export function dayOf(at: Date, timeZone: string): string {
+export function localDateOf(at: Date, timeZone: string): string {
   return Temporal.Instant.fromEpochMilliseconds(at.getTime()).toZonedDateTimeISO(timeZone).toPlainDate().toString()
 }
 

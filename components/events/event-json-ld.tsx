@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { JsonLd } from '#components/ui/json-ld.tsx'
-import { dayOf, formatWithOffset } from '#lib/dates'
+import { formatWithOffset, localDateOf } from '#lib/dates'
 import { describeEvent, type EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
@@ -33,7 +33,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
     // An event without a time gets its date in its own time zone, since the UTC date can be a day earlier.
     startDate: event.hasTime
       ? formatWithOffset(event.startsAt, event.timeZone)
-      : dayOf(new Date(event.startsAt), event.timeZone),
+      : localDateOf(new Date(event.startsAt), event.timeZone),
     ...(event.hasTime && { endDate: formatWithOffset(event.endsAt, event.timeZone) }),
     eventStatus: `https://schema.org/${event.status === 'cancelled' ? 'EventCancelled' : 'EventScheduled'}`,
     eventAttendanceMode: attendanceModes[event.mode],

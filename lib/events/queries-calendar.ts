@@ -3,7 +3,7 @@ import { makeToken } from '#lib/auth/token'
 import { googleCalendarUrl } from '#lib/calendar/google'
 import { type CalendarEvent, type CalendarPerson, toICalendar } from '#lib/calendar/ics'
 import { type OutlookLinks, outlookEventLinks } from '#lib/calendar/outlook'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -68,7 +68,7 @@ export function calendarEvent(
     endsAt: event.endsAt,
     cancelled: event.status === 'cancelled',
     stampedAt: new Date(),
-    day: event.startTime === null ? dayOf(event.startsAt, event.timeZone) : null,
+    day: event.startTime === null ? localDateOf(event.startsAt, event.timeZone) : null,
   }
 }
 

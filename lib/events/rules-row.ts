@@ -1,4 +1,4 @@
-import { clockChangeError, dayAfter, dayOf, localTimeToInstant } from '#lib/dates'
+import { clockChangeError, dayAfter, localDateOf, localTimeToInstant } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Failure, fail, ok, type Result } from '#lib/result'
@@ -99,7 +99,7 @@ export function checkHasTimeAndPlace(
   { date, timeZone, startTime, mode, place }: EventRow,
   now: Date,
 ): { ok: false; failure: Failure } | null {
-  if (date < dayOf(now, timeZone)) return null
+  if (date < localDateOf(now, timeZone)) return null
   if (!startTime) return wrongField('startTime', 'The time is missing.')
   return mode === 'online' || place ? null : wrongField('place', 'Tell people where to go.')
 }

@@ -1,6 +1,6 @@
 import type { CommandBatch } from '#lib/board/write/command-batch'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -81,7 +81,7 @@ async function createSampleSeries(tx: Tx, soonest: Date): Promise<Series> {
   const title = 'Distributed Systems Chat #'
   const number = String((await store.countEventsByTitle(tx, title)) + 1).padStart(2, '0')
   const when = { rule: 'FREQ=MONTHLY;BYDAY=2TH', startTime: '18:00', endTime: '19:00', timeZone }
-  const firstDate = dayOf(soonest, timeZone)
+  const firstDate = localDateOf(soonest, timeZone)
   const [first] = upcomingDays({ ...when, firstDate }, soonest)
   return createSeries(tx, {
     id: seriesId,

@@ -1,6 +1,6 @@
 import { lockEarlierTopics, type TopicRef } from '#lib/board/store/carry-over'
 import { recurrenceDays } from '#lib/calendar/recurrence'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { buildNotesDraftMarkdown, defaultDraftStyle } from '#lib/notes/rules'
 import { readBoardNotes } from '#lib/notes/store'
@@ -30,7 +30,7 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
   if (!moderator) return
   const guests = await ensureSampleGuests(tx)
   const dated = meetings
-    .map((meeting) => ({ ...meeting, date: lastSecondThursday(meeting.month, dayOf(now, timeZone)) }))
+    .map((meeting) => ({ ...meeting, date: lastSecondThursday(meeting.month, localDateOf(now, timeZone)) }))
     .toSorted((one, other) => one.date.localeCompare(other.date))
   const members: [Member, ...Member[]] = [moderator, ...others]
   const events = await seedPastEvents(

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { db, transaction } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import type { ItemKind } from './rules-kinds.ts'
@@ -22,7 +22,7 @@ async function parseSearchAndResolveDates(text: string, now: Date): Promise<Resu
   const query = parseSearchQuery(text)
   if (!query.ok || query.value.times.length === 0) return query
   const calendar = await store.readTimeZoneAndEventDateRange(db(), now)
-  return ok(resolveTimeExpressions(query.value, { ...calendar, today: dayOf(now, calendar.timeZone) }))
+  return ok(resolveTimeExpressions(query.value, { ...calendar, today: localDateOf(now, calendar.timeZone) }))
 }
 
 /**

@@ -5,7 +5,7 @@ import {
   newEventFormDefaults,
 } from '#components/events/edit/event-form-values.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
-import { dayAfter, dayOf } from '#lib/dates'
+import { dayAfter, localDateOf } from '#lib/dates'
 import type { ManagedEvent } from '#lib/events/queries'
 import type { ManagedSeries } from '#lib/events/series/queries'
 import type { Pattern } from '#lib/events/series/rules'
@@ -48,7 +48,7 @@ export function newSeriesFormDefaults(
   given: { timeZone: string; today: string; last: EventView | null },
   repeated: (ManagedEvent & { nextTitle: string }) | null,
 ): FormValues {
-  const last = given.last && dayOf(new Date(given.last.startsAt), given.last.timeZone)
+  const last = given.last && localDateOf(new Date(given.last.startsAt), given.last.timeZone)
   const day = repeated?.date ?? last ?? given.today
   const common = { ...monthlyPatternOf(day), from: given.today, ...seriesDefaults }
   if (!repeated) return { ...newEventFormDefaults(given.timeZone, given.last), ...common }

@@ -1,5 +1,5 @@
 import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { formatCount } from '#lib/wording'
 
 export type ZoneCount = { timeZone: string; guests: number }
@@ -33,13 +33,13 @@ export function describeLocalStart(
   hourCycle: HourCycle,
 ): string[] | null {
   const { startsAt, timeZone: eventZone } = start
-  const eventDay = dayOf(startsAt, eventZone)
+  const eventDay = localDateOf(startsAt, eventZone)
   const known = mergeCountsOfRenamedZones(zones)
-  const clock = (zone: string) => `${dayOf(startsAt, zone)} ${formatTimeInput(startsAt, zone)}`
+  const clock = (zone: string) => `${localDateOf(startsAt, zone)} ${formatTimeInput(startsAt, zone)}`
   const atNight = countGuests(known.filter(({ timeZone }) => isNight(formatTimeInput(startsAt, timeZone))))
   if (atNight === 0 && known.every(({ timeZone }) => clock(timeZone) === clock(eventZone))) return null
   const named = known.slice(0, maxZones).map(({ timeZone, guests }, index) => {
-    const day = dayOf(startsAt, timeZone)
+    const day = localDateOf(startsAt, timeZone)
     const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
     const who = index === 0 ? formatCount(guests, 'guest') : guests.toLocaleString('en-US')
     return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOfTimeZone(timeZone)} for ${who}`

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Actor } from '#lib/auth/actor'
 import { formatTimeInput } from '#lib/date-format'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event, GuestMessage } from '#lib/db/generated/client'
 import { env } from '#lib/env'
@@ -99,7 +99,7 @@ export async function getMessage(
       pool: audienceFilterOf(message.audience, 'pool'),
       mail: await messageMail(message, event),
     },
-    when: sendAt ? { date: dayOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
+    when: sendAt ? { date: localDateOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
     counts,
     tags: tag && !tags.some((each) => each.tag === tag) ? [...tags, { tag, count: 0 }] : tags,
     outcome: message && (state === 'sending' || state === 'sent') ? await deliveryReportOf(id, page) : null,

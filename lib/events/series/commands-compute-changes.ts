@@ -1,5 +1,5 @@
 import { recurrenceDays } from '#lib/calendar/recurrence'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { computeChangeConsequences } from '#lib/events/changes/commands'
@@ -31,7 +31,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   const { rule, firstDate } = schedule
   if (!seriesDateInWeekOrMonth(schedule, firstDate))
     return wrongField('until', 'The series has no date before it ends. Choose a later last date.')
-  const today = dayOf(new Date(), fields.timeZone)
+  const today = localDateOf(new Date(), fields.timeZone)
   let last: string | undefined
   for (const date of recurrenceDays(rule, firstDate)) {
     if (date < today) continue

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { applyChanges, computeChangeConsequences, longTransaction } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
@@ -43,7 +43,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
     const { series, now } = locked
     const { changes, deleted } = await planSeriesEnd(tx, id, end, now)
     const pattern = patternOf(series.rule)
-    const last = end.after ?? addDays(dayOf(now, series.timeZone), -1)
+    const last = end.after ?? addDays(localDateOf(now, series.timeZone), -1)
     const until = pattern.until && pattern.until < last ? pattern.until : last
     if (until === pattern.until && changes.length === 0) return ok(null)
     await applyChanges(tx, actor, changes, { emailGuests: end.emailGuests, emailInvited: end.emailInvited })

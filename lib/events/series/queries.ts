@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { formatDay } from '#lib/date-format'
-import { dayOf, localTimeToInstant } from '#lib/dates'
+import { localDateOf, localTimeToInstant } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event, Series } from '#lib/db/generated/client'
 import { listUnannouncedEvents } from '#lib/events/announcements/store'
@@ -88,7 +88,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
 function upcomingSkippedDatesOf({ skipped, startTime, timeZone }: Series, now: Date): SeriesDate[] {
   return skipped.flatMap((date) => {
     const startsAt = localTimeToInstant({ date, time: startTime, timeZone })
-    return startsAt === 'gap' || date < dayOf(now, timeZone)
+    return startsAt === 'gap' || date < localDateOf(now, timeZone)
       ? []
       : [{ date, startsAt, timeZone, event: null, skippedEvent: null }]
   })

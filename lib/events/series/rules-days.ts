@@ -1,4 +1,4 @@
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { startAndEndInstantsOf } from '#lib/events/rules-row'
 import { type Pattern, patternOf, recurrenceRuleOf, repeats, weekdays } from './rules.ts'
 
@@ -108,6 +108,6 @@ export function upcomingStartAndEndOf(
   date: string,
   now: Date,
 ): SeriesDay | null {
-  const times = date < dayOf(now, series.timeZone) ? null : startAndEndInstantsOf({ ...series, date })
+  const times = date < localDateOf(now, series.timeZone) ? null : startAndEndInstantsOf({ ...series, date })
   return times && times.startsAt > now ? { date, ...times } : null
 }

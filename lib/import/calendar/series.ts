@@ -1,5 +1,5 @@
 import type ical from 'ical.js'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { addDays } from '#lib/events/series/rules-days'
 import { formatLongDate } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
@@ -29,7 +29,7 @@ export async function readRecurringEntry(
 ): Promise<Item[]> {
   const { event, line, start } = main
   const title = propertyText(event, 'summary')
-  const today = dayOf(reading.now, zones.displayZoneOf(start))
+  const today = localDateOf(reading.now, zones.displayZoneOf(start))
   const rule = event.getFirstPropertyValue('rrule') as ical.Recur | null
   const until = rule?.until?.toString()
   const horizon = addDays(start.date.localeCompare(today) > 0 ? start.date : today, 366)

@@ -1,4 +1,4 @@
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import type { EventMode } from '#lib/events/schema'
 import { eventModeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
@@ -134,7 +134,7 @@ function moveVideoCallToGuestFields(
   const title = search.line(item.title)
   const notes = item.kind === 'event' && item.notes ? search.text(item.notes) : undefined
   // Don't expect a call link in a past event from a README: its links lead to slides and recordings.
-  const isInvitation = item.kind === 'series' || item.fromCalendar || item.date >= dayOf(now, item.timeZone)
+  const isInvitation = item.kind === 'series' || item.fromCalendar || item.date >= localDateOf(now, item.timeZone)
   const lacksLink = (text = '') =>
     Boolean(isOnline && isInvitation && !given) &&
     !findings.some(({ url }) => url) &&

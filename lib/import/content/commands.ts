@@ -1,5 +1,5 @@
 import { importTopics } from '#lib/board/commands-import'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { noSuchEvent } from '#lib/events/rules'
 import { createMissingSeriesEvents } from '#lib/events/series/commands-occurrences'
@@ -191,7 +191,16 @@ async function writeLibraryPage(
   entry: PlannedEntry,
   siteZone: string,
 ): Promise<void> {
-  const { type: kind, title, description, author = null, day = dayOf(now, siteZone), sources, ideas, tags } = entry
+  const {
+    type: kind,
+    title,
+    description,
+    author = null,
+    day = localDateOf(now, siteZone),
+    sources,
+    ideas,
+    tags,
+  } = entry
   const publishedAt = draft || entry.status ? null : new Date(Math.min(Date.parse(`${day}T12:00Z`), now.getTime()))
   const text = unwrapOrAbort(entry, renderArticle(entry.markdown))
   const dates = { publishedAt, day, placeholderDay: entry.day ? null : day }

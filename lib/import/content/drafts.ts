@@ -1,4 +1,4 @@
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import type { FrontMatter } from '#lib/import/markdown/front-matter'
 import type { Item, PlannedEvent, Problem } from '#lib/import/model'
 
@@ -72,7 +72,7 @@ export function unpublishPrivateItems(
 ): Set<Item> {
   const leftOut = new Set<Item>()
   // Kiritimati is the first time zone to reach each day, so any later day is in the future everywhere.
-  const today = dayOf(now, 'Pacific/Kiritimati')
+  const today = localDateOf(now, 'Pacific/Kiritimati')
   for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
     const page = own.find((item) => item.kind === 'entry')
     const folder = privateFolder.exec(file)?.[1]

@@ -1,4 +1,4 @@
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { uidOf } from '#lib/events/queries-calendar'
@@ -189,7 +189,7 @@ function eventAndNotesRowsOf(
     event.status === 'cancelled' && (!isDraft || inSeries)
       ? ({ status: 'cancelled', updatedAt: at } as const)
       : !isDraft && ({ status: 'published', revision: 1, updatedAt: at } as const)
-  const publishedAt = isDraft || event.notesHeld || date > dayOf(now, timeZone) ? null : at
+  const publishedAt = isDraft || event.notesHeld || date > localDateOf(now, timeZone) ? null : at
   return {
     event: { ...row, id, uid: uidOf({ id }), ...inSeries, ...state },
     notes: notes ? { eventId: id, text: unwrapOrAbort(event, renderMarkdown(notes)), publishedAt } : null,

@@ -1,4 +1,4 @@
-import { dayOf, isValidDateString } from '#lib/dates'
+import { isValidDateString, localDateOf } from '#lib/dates'
 import { startAndEndInstantsOf } from '#lib/events/rules-row'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
@@ -100,7 +100,7 @@ class ItemFitter {
       event.startTime = event.endTime = undefined
     }
     const lacks = !event.startTime ? 'time' : event.mode !== 'online' && !event.place ? 'place' : null
-    if (lacks && !event.status && event.date >= dayOf(now, event.timeZone) && !event.notes) {
+    if (lacks && !event.status && event.date >= localDateOf(now, event.timeZone) && !event.notes) {
       this.changes.push(`It’s upcoming and has no ${lacks}, so it becomes a draft.`)
       event.status = 'draft'
     }

@@ -1,4 +1,4 @@
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/model'
 import { paths } from '#lib/paths'
 
@@ -72,7 +72,7 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
  * skipped: they all have such a link, and it does no harm there.
  */
 function checkEventLinks(event: PlannedEvent, replaces: boolean, now: Date): string[] {
-  if (event.fromCalendar && event.date < dayOf(now, event.timeZone)) return []
+  if (event.fromCalendar && event.date < localDateOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {
     const tool = oldServiceOf(url)
     return tool?.ours === page.ours ? { url, name: tool.name } : []

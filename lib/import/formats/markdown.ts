@@ -1,4 +1,4 @@
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { findYear } from '#lib/import/dates'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
@@ -68,7 +68,7 @@ async function readNotes(document: Document, meetings: Meetings): Promise<Item[]
   const event = readMeeting(document)
   const { file, now, warn } = document.reading
   const couldBeNotes = event && !event.notes && /^## /m.test(event.summary) && !/agenda/i.test(`${file} ${event.title}`)
-  if (couldBeNotes && event.date < dayOf(now, event.timeZone))
+  if (couldBeNotes && event.date < localDateOf(now, event.timeZone))
     warn(
       null,
       'We read this text as the event’s description. If it’s the meeting’s notes, add “notes” to the file’s name.',

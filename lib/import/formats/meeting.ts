@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import {
   eventTimeOf,
   type FoundDate,
@@ -215,7 +215,7 @@ function plannedEventOf(
         .replace(/\n{3,}/, '\n\n')
         .trim()
     : written
-  const isUpcoming = when.date > dayOf(reading.now, when.timeZone)
+  const isUpcoming = when.date > localDateOf(reading.now, when.timeZone)
   const isSummary = (isAnnouncement || isUpcoming) && whole.length <= limits.summary
   const [, lead = '', notes = whole] = /^([^\n!#|*-][^\n]{0,500}[.!?])\n\n(## [\s\S]*)/.exec(whole) ?? []
   const where = locationOf(title, facts.place?.text.replace(/ \(map\)$/i, '') ?? '', isSummary ? whole : lead)

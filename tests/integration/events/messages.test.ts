@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
@@ -172,7 +172,7 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
   const olga = await aMember('Olga', 'organizer')
   const event = await anEvent()
   valued(await rsvpAsMember(await aMember('Ana'), event.id))
-  const later = { date: dayOf(fromNow(3 * day), event.timeZone), time: '09:30' }
+  const later = { date: localDateOf(fromNow(3 * day), event.timeZone), time: '09:30' }
   const message = aMessage(event, { going: true, intent: 'send', ...later })
   const codeFor = async (change: object) => codeOf(await saveOrSendMessage(olga, { ...message, ...change }))
   expect(await codeFor({ date: '2020-01-01' })).toBe('invalid')
@@ -197,7 +197,7 @@ it('can be scheduled in the event’s time zone, and stopped until then', async 
 
 /** Schedules a message, and lets its time come. */
 async function aDueMessage(olga: Member, event: Event, change: object): Promise<string> {
-  const later = { date: dayOf(fromNow(3 * day), event.timeZone), time: '09:30' }
+  const later = { date: localDateOf(fromNow(3 * day), event.timeZone), time: '09:30' }
   const message = aMessage(event, { subject: 'See you tomorrow', intent: 'send', ...later, ...change })
   valued(await saveOrSendMessage(olga, message))
   await db().guestMessage.update({ where: { id: message.id }, data: { sendAt: fromNow(-1_000) } })

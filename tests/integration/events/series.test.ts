@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { z } from 'zod'
 import { visitor } from '#lib/auth/actor'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { db } from '#lib/db/client'
 import { listAllSeries, readSeries } from '#lib/events/api'
 import { cancelEvent, deleteDraft, editEvent, restoreEvent } from '#lib/events/commands'
@@ -164,7 +164,7 @@ it('leaves today’s event alone if the new time has passed today', async () => 
   // A zone in which it is about noon, at whatever hour this runs.
   const hours = 12 - new Date().getUTCHours()
   const timeZone = `Etc/GMT${hours < 0 ? '+' : '-'}${Math.abs(hours)}`
-  const today = dayOf(new Date(), timeZone)
+  const today = localDateOf(new Date(), timeZone)
   const weekly = {
     repeat: 'weekly',
     weekday: monthlyPatternOf(today).weekday,

@@ -5,7 +5,7 @@ import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { newSeriesFormDefaults } from '#components/events/series/series-form-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { dayOf, zoneOptions } from '#lib/dates'
+import { localDateOf, zoneOptions } from '#lib/dates'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
@@ -26,7 +26,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
     ? { ...found.value, nextTitle: await getTitleForEventCopy(actor, found.value.title) }
     : null
   const [{ timeZone }, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
-  const values = newSeriesFormDefaults({ timeZone, today: dayOf(new Date(), timeZone), last }, repeated)
+  const values = newSeriesFormDefaults({ timeZone, today: localDateOf(new Date(), timeZone), last }, repeated)
   return (
     <Page>
       <OrganizeNav active="events" />

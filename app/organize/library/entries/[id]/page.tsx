@@ -9,7 +9,7 @@ import { EntryForm } from '#components/resources/entry-form.tsx'
 import { entryFormValuesOf, newEntryFormValues } from '#components/resources/library-form-values.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
-import { dayOf } from '#lib/dates'
+import { localDateOf } from '#lib/dates'
 import { getTextHistory } from '#lib/notes/editor'
 import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { paths } from '#lib/paths'
@@ -30,7 +30,7 @@ export default async function EditEntryPage({
   const { done, at } = await searchParams
   const history = await getTextHistory(actor, textRefOfLibraryPage(id))
   if (id === 'new') {
-    const today = dayOf(new Date(), (await currentSite()).timeZone)
+    const today = localDateOf(new Date(), (await currentSite()).timeZone)
     return (
       <Page>
         <OrganizeNav active="library" />
