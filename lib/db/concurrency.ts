@@ -7,7 +7,7 @@ const waiting: (() => void)[] = []
  * Runs a transaction that needs a contended lock, such as an event's. Only a few run at once; the others are queued in
  * memory without a database connection, so that pages still get connections.
  */
-export async function limitConcurrency<T>(work: () => Promise<T>): Promise<T> {
+export async function limitConcurrentTransactions<T>(work: () => Promise<T>): Promise<T> {
   if (running < maxConcurrent) running += 1
   else await new Promise<void>((begin) => waiting.push(begin))
   try {

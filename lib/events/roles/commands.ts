@@ -1,7 +1,7 @@
 import type { Actor, Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
-import { limitConcurrency } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
 import { mayEditEvents } from '#lib/events/policy'
@@ -26,7 +26,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
   if (actor.kind !== 'member') return signInFirst()
   if (role === 'moderator' && mayEditEvents(actor)) return assignModerator(actor, eventId, actor.email)
   // Any failure rolls back the transaction, so that a member who gets no seat isn't left on the waitlist.
-  return limitConcurrency(() =>
+  return limitConcurrentTransactions(() =>
     runTransactionOrRollBack<null>(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
       const seats = await lockSeats(tx, eventId)

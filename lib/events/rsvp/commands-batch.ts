@@ -1,6 +1,6 @@
 import { Batcher } from '#lib/db/batcher'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
-import { limitConcurrency } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import { ok, type Result } from '#lib/result'
 
 /** The most RSVPs per transaction: few enough to hold the event's lock only briefly, even if each proposes a topic. */
@@ -20,7 +20,7 @@ export function batchByEvent<Item extends { email: string }, Done>(
       size: batchSize,
       keyOf: ({ email }) => email,
       work: async (items) => {
-        const done = await limitConcurrency(() => runTransactionOrRollBack((tx) => work(tx, eventId, items)))
+        const done = await limitConcurrentTransactions(() => runTransactionOrRollBack((tx) => work(tx, eventId, items)))
         if (done.ok) return done.value.map(ok)
         return items.length === 1 ? [done] : null
       },

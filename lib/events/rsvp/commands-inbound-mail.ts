@@ -1,6 +1,6 @@
 import { type CalendarReply, parseCalendarReply } from '#lib/calendar/reply'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
-import { limitConcurrency } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import type { Prisma } from '#lib/db/generated/client'
 import { rsvpToken } from '#lib/events/queries-calendar'
 import type { InboundBody } from '#lib/http/inbound-email'
@@ -63,7 +63,9 @@ async function handleCalendarReply(reply: CalendarReply, from: string | null): P
 async function applyCalendarReply({ answer }: CalendarReply, status: string, link: string): Promise<InboundOutcome> {
   const action = answer === 'declined' ? 'cancel' : 'undo'
   if (answer === 'tentative' || (action === 'cancel') === (status === 'cancelled')) return 'noted'
-  const done = await limitConcurrency(() => (action === 'cancel' ? cancelRsvpByLink(link) : undoCancelByLink(link)))
+  const done = await limitConcurrentTransactions(() =>
+    action === 'cancel' ? cancelRsvpByLink(link) : undoCancelByLink(link),
+  )
   if (!done.ok) return 'ignored'
   return action === 'cancel' ? 'canceled' : 'restored'
 }

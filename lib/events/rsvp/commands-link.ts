@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
-import { limitConcurrency } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import { mayLinkActForGuest } from '#lib/events/rules'
 import type { RsvpAction } from '#lib/events/schema'
 import { limitRsvpLinkActions } from '#lib/http/limits'
@@ -36,7 +36,7 @@ export function runRsvpLinkAction(
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
   if (input.action === 'confirm') return confirmRsvp(actor, token, input, visit)
-  return limitConcurrency(() => runUnbatchedAction(actor, token, input, visit))
+  return limitConcurrentTransactions(() => runUnbatchedAction(actor, token, input, visit))
 }
 
 async function runUnbatchedAction(

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { limitConcurrency } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
 import {
@@ -84,7 +84,7 @@ export async function rsvpAsMember(
   input: OwnSeatChoices = {},
 ): Promise<Result<'going' | 'waitlisted'>> {
   if (actor.kind !== 'member') return signInFirst()
-  return limitConcurrency(() =>
+  return limitConcurrentTransactions(() =>
     transaction(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
       const seats = await store.lockSeats(tx, eventId)
@@ -102,7 +102,7 @@ export async function rsvpAsMember(
 
 export async function cancelRsvpAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
-  return limitConcurrency(() =>
+  return limitConcurrentTransactions(() =>
     transaction(async (tx) => {
       await lockPerson(tx, actor.id)
       const seats = await store.lockSeats(tx, eventId)
@@ -190,7 +190,7 @@ export async function undoCancelByLink(text: string): Promise<Result<null>> {
 /** Restores the signed-in member's own canceled RSVP. Idempotent. */
 export async function undoCancelAsMember(actor: Actor, eventId: string): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
-  return limitConcurrency(() =>
+  return limitConcurrentTransactions(() =>
     transaction(async (tx) => {
       if ((await lockPerson(tx, actor.id))?.removedAt !== null) return personBlockedError()
       const seats = await store.lockSeats(tx, eventId)

@@ -1,4 +1,4 @@
-import { limitConcurrency } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import { isProblem } from '#tests/support/roles/ask'
 import { draftRows, pageRows } from '#tests/support/roles/pages'
 import type { Cells, Role } from '#tests/support/roles/roles'
@@ -25,7 +25,7 @@ export function answersFrom(site: Site, world: World, role: Role, among: Iterabl
   // A few at a time: loading the code of all routes at once blocks a busy machine for longer than a connection may take.
   return Promise.all(
     [...among].map((address) =>
-      limitConcurrency(async () => {
+      limitConcurrentTransactions(async () => {
         const answer = await fetch(site.base + address, { redirect: 'manual', headers })
         const text = await answer.text()
         return { address, outcome: isProblem(answer) ? JSON.parse(text).code : String(answer.status), text }
