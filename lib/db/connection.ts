@@ -76,7 +76,7 @@ export function newClient(url: string, name: string): pg.Client {
 }
 
 /** The time zone that the server gives a connection that doesn't request one. */
-export async function defaultTimeZone(url: string): Promise<string> {
+export async function readServerDefaultTimeZone(url: string): Promise<string> {
   const client = new pg.Client(connectionOptions(url, 'quorum-migrate')).on('error', logLostConnection)
   await client.connect()
   try {

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { Logger, runMigrations } from 'graphile-worker'
 import type { Client } from 'pg'
-import { defaultTimeZone, newClient, newPool } from '#lib/db/connection'
+import { newClient, newPool, readServerDefaultTimeZone } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { migrationNames, readMigrationSql } from './migrations.ts'
 import { assertNoTransactionPooler, assertPrivileges, warnOfPublicTables } from './preconditions.ts'
@@ -29,7 +29,7 @@ export async function migrate(
     if (!isNew && pending.includes(utcMigration)) {
       // Import this module only when it is needed, because its time zone data is large.
       const { correctShiftedTimes } = await import('./shifted-times.ts')
-      await correctShiftedTimes(client, await defaultTimeZone(databaseUrl))
+      await correctShiftedTimes(client, await readServerDefaultTimeZone(databaseUrl))
     }
     const applied = pending.length > 0 ? await applyMigrations(databaseUrl) : []
     await explainPermissionErrors(client, () => migrateJobQueueTables(databaseUrl))

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { boardDb, db } from '#lib/db/client'
-import { defaultTimeZone, newClient, newPool, UtcClient } from '#lib/db/connection'
+import { newClient, newPool, readServerDefaultTimeZone, UtcClient } from '#lib/db/connection'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { correctShiftedTimes } from '#lib/db/migrate/shifted-times'
@@ -26,7 +26,7 @@ async function connect(url: string, name: string) {
 }
 
 it('runs the integration tests on a server outside UTC', async () => {
-  expect(await defaultTimeZone(databaseUrl)).toBe('America/Los_Angeles')
+  expect(await readServerDefaultTimeZone(databaseUrl)).toBe('America/Los_Angeles')
 })
 
 it.each([
