@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { vi } from 'vitest'
 import { newClient } from '#lib/db/connection'
-import { serviceUser } from '#lib/db/embedded/account'
+import { findAccountForPostgres } from '#lib/db/embedded/account'
 import { choosePort } from '#lib/db/embedded/port'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
 
@@ -38,7 +38,7 @@ export async function startPgBouncer(
   const file = join(folder, 'pgbouncer.ini')
   writeFileSync(file, settings(new URL(databaseUrl), port, mode), { mode: 0o600 })
   // PgBouncer refuses to run as root.
-  const account = process.getuid?.() === 0 ? serviceUser() : undefined
+  const account = process.getuid?.() === 0 ? findAccountForPostgres() : undefined
   if (account) for (const path of [folder, file]) chownSync(path, account.uid, account.gid)
   const url = Object.assign(new URL(databaseUrl), { port: String(port) }).href
   const start = async () => {

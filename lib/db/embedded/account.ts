@@ -5,7 +5,7 @@ import { EmbeddedError } from './error.ts'
 export type Owner = { uid: number; gid: number }
 
 /** The account that runs PostgreSQL if we are root. It must exist on the system, or PostgreSQL refuses to start. */
-export function serviceUser(): Owner {
+export function findAccountForPostgres(): Owner {
   const accounts = readFileSync('/etc/passwd', 'utf8').split('\n')
   for (const name of ['postgres', 'nobody']) {
     const [, , uid, gid] = accounts.find((line) => line.startsWith(`${name}:`))?.split(':') ?? []

@@ -2,7 +2,7 @@ import { type ChildProcess, type IOType, spawn, spawnSync } from 'node:child_pro
 import { closeSync, existsSync, openSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { findProgram } from '../../programs/install.mjs'
-import { canEnterFolder, type Owner, serviceUser } from './account.ts'
+import { canEnterFolder, findAccountForPostgres, type Owner } from './account.ts'
 import { type Binaries, findBinaries, postgresVersionOf } from './binaries.ts'
 import { copyPostgresBinaries } from './copy-binaries.ts'
 import { EmbeddedError } from './error.ts'
@@ -37,7 +37,7 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
   const direct = { binaries, prefix: [], files: undefined, runAs: undefined, home, byPgCtl }
   if (process.getuid?.() !== 0) return direct
   if (process.platform !== 'linux') throw new EmbeddedError('PostgreSQL does not run as root. Start without sudo.')
-  const account = serviceUser()
+  const account = findAccountForPostgres()
   const asAccount = { ...direct, files: account, runAs: account }
   const reachesPrograms = canEnterFolder(dirname(binaries.postgres), account)
   if (reachesPrograms && canEnterFolder(home, account)) return asAccount
