@@ -26,7 +26,7 @@ export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Pro
   let failure = ''
   if (major === undefined || major === postgresMajor) {
     try {
-      return binariesIn(dirname(await ensureProgram('postgresql')))
+      return postgresBinariesInFolder(dirname(await ensureProgram('postgresql')))
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error
       failure = `${error.message}\n\n`
@@ -42,7 +42,7 @@ export async function findBinaries(major?: number, folders = USUAL_FOLDERS): Pro
   throw new EmbeddedError(failure + advice)
 }
 
-export function binariesIn(folder: string): Binaries {
+export function postgresBinariesInFolder(folder: string): Binaries {
   const path = (name: string) => join(folder, process.platform === 'win32' ? `${name}.exe` : name)
   return { initdb: path('initdb'), postgres: path('postgres'), pgCtl: path('pg_ctl') }
 }
@@ -55,9 +55,9 @@ export function postgresVersionOf({ postgres }: Binaries): string {
 /** The PostgreSQL versions that are installed on this machine, newest first. */
 function listInstalledPostgres(folders: string[]): { binaries: Binaries; major: number }[] {
   return [...(process.env.PATH ?? '').split(delimiter), ...globSync(folders)]
-    .map(binariesIn)
+    .map(postgresBinariesInFolder)
     .filter(({ postgres }) => existsSync(postgres))
-    .map(({ postgres }) => binariesIn(dirname(realpathSync(postgres))))
+    .map(({ postgres }) => postgresBinariesInFolder(dirname(realpathSync(postgres))))
     .filter(({ initdb }) => existsSync(initdb))
     .map((binaries) => ({ binaries, major: Math.trunc(Number(postgresVersionOf(binaries))) }))
     .sort((left, right) => right.major - left.major)

@@ -2,14 +2,14 @@ import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { cp, mkdtemp, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { type Binaries, binariesIn } from './binaries.ts'
+import { type Binaries, postgresBinariesInFolder } from './binaries.ts'
 
 /** C headers, manuals and terminal data are not copied: they are most of the files, and PostgreSQL never reads them. */
 const unusedFolders = new Set(['conda-meta', 'doc', 'gtk-doc', 'include', 'man', 'pgxs', 'pkgconfig', 'terminfo'])
 
 /** Copies conda-forge's PostgreSQL to the folder `to`, readable by every account, unless it is already there. */
 export async function copyPostgresBinaries(binaries: Binaries, to: string): Promise<Binaries> {
-  const copied = binariesIn(join(to, 'bin'))
+  const copied = postgresBinariesInFolder(join(to, 'bin'))
   if (existsSync(to)) return copied
   const from = dirname(dirname(await realpath(binaries.postgres)))
   const draft = await mkdtemp(`${to}.new-`)
@@ -19,7 +19,8 @@ export async function copyPostgresBinaries(binaries: Binaries, to: string): Prom
       verbatimSymlinks: true,
       filter: (file) => !unusedFolders.has(basename(file)),
     })
-    for (const program of Object.values(binariesIn(join(draft, 'bin')))) await rewriteInstallPath(program, from, to)
+    for (const program of Object.values(postgresBinariesInFolder(join(draft, 'bin'))))
+      await rewriteInstallPath(program, from, to)
     spawnSync('chmod', ['-R', 'go+rX', draft])
     await rename(draft, to)
   } catch (error) {
