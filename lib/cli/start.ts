@@ -6,7 +6,7 @@ import { findRunningSite, pidOf } from '#lib/cli/serve/running'
 import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
-import { binariesFor } from '#lib/db/embedded/launch'
+import { findBinariesForDataFolder } from '#lib/db/embedded/launch'
 import { isSignatureAlive } from '#lib/db/embedded/processes'
 import { checkMigratable } from '#lib/db/migrate/migrate'
 import { dataFolder, isNewDataFolder } from './data-folder.ts'
@@ -30,7 +30,7 @@ await runCommand(async (lifecycle) => {
   if (!after && !upgrades) await checkPort(given)
   if (given.databaseUrl) await checkMigratable(given.directUrl)
   // Downloads PostgreSQL during the build. A failure is reported when the database opens.
-  else binariesFor(dataFolder(given.mode)).catch(() => {})
+  else findBinariesForDataFolder(dataFolder(given.mode)).catch(() => {})
   await lifecycle.open(ensurePrismaClient)
   const build = await lifecycle.open(ensureBuild)
   if (upgrades) return upgradeRunningSite(lifecycle, given, site, build)

@@ -31,7 +31,7 @@ const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
  * descriptor (see `spawnPostgresProgram`).
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
-  const binaries = await binariesFor(dataDir)
+  const binaries = await findBinariesForDataFolder(dataDir)
   const home = databaseHomeOf(dataDir)
   const byPgCtl = process.platform === 'win32'
   const direct = { binaries, prefix: [], files: undefined, runAs: undefined, home, byPgCtl }
@@ -47,7 +47,7 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
 }
 
 /** The programs that can open this data folder's database, or create it. */
-export async function binariesFor(dataDir: string): Promise<Binaries> {
+export async function findBinariesForDataFolder(dataDir: string): Promise<Binaries> {
   const version = join(databaseHomeOf(dataDir), 'postgres', 'PG_VERSION')
   return findBinaries(existsSync(version) ? Number(readFileSync(version, 'utf8')) : undefined)
 }
