@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { chown, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EmbeddedError } from './error.ts'
-import { type LaunchConfig, setOwner, spawnPostgresProgram } from './launch.ts'
+import { type LaunchConfig, setFolderOwner, spawnPostgresProgram } from './launch.ts'
 
 /** PostgreSQL's own data folder. */
 export function clusterFolderOf(launchConfig: LaunchConfig): string {
@@ -28,7 +28,7 @@ export async function ensureDatabasePassword(dataDir: string): Promise<string> {
 /** Creates PostgreSQL's data files if there are none. Replaces incomplete ones left by a killed process. */
 export async function ensureCluster(launchConfig: LaunchConfig, password: string): Promise<void> {
   const cluster = clusterFolderOf(launchConfig)
-  setOwner(launchConfig, cluster)
+  setFolderOwner(launchConfig, cluster)
   if (existsSync(join(cluster, 'PG_VERSION'))) return
   const draft = `${cluster}.new`
   const passwordFile = `${cluster}.pw`
@@ -39,7 +39,7 @@ export async function ensureCluster(launchConfig: LaunchConfig, password: string
   await rm(passwordFile, { force: true })
   await writeFile(passwordFile, password, { mode: 0o600 })
   try {
-    setOwner(launchConfig, draft)
+    setFolderOwner(launchConfig, draft)
     if (launchConfig.files) await chown(passwordFile, launchConfig.files.uid, launchConfig.files.gid)
     await initdb(launchConfig, draft, passwordFile)
     await rename(draft, cluster)

@@ -81,7 +81,7 @@ function canUseUserNamespaces(binaries: Binaries): boolean {
 }
 
 /** Changes the owner of a folder and its files. The previous start may have used another account. */
-export function setOwner(launchConfig: LaunchConfig, folder: string): void {
+export function setFolderOwner(launchConfig: LaunchConfig, folder: string): void {
   if (!launchConfig.files || !existsSync(folder) || statSync(folder).uid === launchConfig.files.uid) return
   spawnSync('chown', ['-R', `${launchConfig.files.uid}:${launchConfig.files.gid}`, folder])
 }
