@@ -79,7 +79,7 @@ export async function stopPostmaster(pid: number, launchConfig?: LaunchConfig): 
 }
 
 /** Whether a running database answers within `BUSY_MS`. It may be busy, or recovering. */
-export async function acceptsConnectionsSoon({ pid, port }: Postmaster, password: string): Promise<boolean> {
+export async function waitUntilPostgresAnswers({ pid, port }: Postmaster, password: string): Promise<boolean> {
   for (const end = Date.now() + BUSY_MS; isProcessAlive(pid) && Date.now() < end; await wait(100))
     if (await acceptsConnections(port, password)) return true
   return false

@@ -8,11 +8,11 @@ import { EmbeddedError } from './error.ts'
 import { chooseLaunchConfig, type LaunchConfig } from './launch.ts'
 import { withLock } from './lock.ts'
 import {
-  acceptsConnectionsSoon,
   findPostmaster,
   type Postmaster,
   startPostmaster,
   stopPostmaster,
+  waitUntilPostgresAnswers,
 } from './postmaster.ts'
 import { registerProcess, unregisterProcess } from './process-markers.ts'
 import { findPostmastersByDataFolder } from './processes.ts'
@@ -87,7 +87,7 @@ function assertNoOrphanedServer(launchConfig: LaunchConfig): void {
 async function findReusablePostmaster(launchConfig: LaunchConfig, password: string): Promise<Postmaster | undefined> {
   const found = await findPostmaster(launchConfig)
   if (!found) return undefined
-  if (!isLegacyNpmPostgres(launchConfig) && (await acceptsConnectionsSoon(found, password))) return found
+  if (!isLegacyNpmPostgres(launchConfig) && (await waitUntilPostgresAnswers(found, password))) return found
   await stopPostmaster(found.pid, launchConfig)
   return undefined
 }
