@@ -7,7 +7,7 @@ import { currentVersionFolder, serve } from '#lib/cli/serve/serve'
 import { checkEnvironment, checkPort, connectAndMigrateDatabase } from '#lib/cli/serve/site'
 import { upgradeRunningSite } from '#lib/cli/serve/upgrade'
 import { findBinariesForDataFolder } from '#lib/db/embedded/launch'
-import { isSignatureAlive } from '#lib/db/embedded/processes'
+import { isProcessWithSignatureAlive } from '#lib/db/embedded/processes'
 import { checkMigratable } from '#lib/db/migrate/migrate'
 import { dataFolder, isNewDataFolder } from './data-folder.ts'
 import { runCommand } from './steps.ts'
@@ -26,7 +26,7 @@ await runCommand(async (lifecycle) => {
     site !== null &&
     after === null &&
     site.keeper !== null &&
-    isSignatureAlive(site.keeper)
+    isProcessWithSignatureAlive(site.keeper)
   if (!after && !upgrades) await checkPort(given)
   if (given.databaseUrl) await checkMigratable(given.directUrl)
   // Downloads PostgreSQL during the build. A failure is reported when the database opens.

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync,
 import { rm } from 'node:fs/promises'
 import { enableCompileCache } from 'node:module'
 import { join } from 'node:path'
-import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
+import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 
 // Each build has its own folder, named after a hash of its sources. So a running site keeps its files during the next build,
 // and returning to an earlier commit reuses its build.
@@ -53,7 +53,7 @@ export async function deleteOldBuilds(builds: string, current: string): Promise<
 
 function isBuildInUse(folder: string): boolean {
   const users = join(folder, USERS)
-  return existsSync(users) && readdirSync(users).some(isSignatureAlive)
+  return existsSync(users) && readdirSync(users).some(isProcessWithSignatureAlive)
 }
 
 /** When a build was last used. 0 if it was interrupted or never ran, because no open page needs its files then. */

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataFolder, home } from '#lib/cli/data-folder'
-import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
+import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { environmentNames, modeOf } from '#lib/env'
 
 /**
@@ -13,7 +13,7 @@ export type RunningSite = { signature: string; keeper: string | null; build: str
 export function findRunningSite(port: number): RunningSite | null {
   try {
     const site = JSON.parse(readFileSync(runningSiteFileOf(port), 'utf8')) as RunningSite
-    return isSignatureAlive(site.signature) ? site : null
+    return isProcessWithSignatureAlive(site.signature) ? site : null
   } catch {
     return null
   }

@@ -5,7 +5,7 @@ import { home } from '#lib/cli/data-folder'
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
-import { isSignatureAlive } from '#lib/db/embedded/processes'
+import { isProcessWithSignatureAlive } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
 import { siteLinks } from './banner.ts'
 import { findRunningSite, pidOf, type RunningSite } from './running.ts'
@@ -67,7 +67,7 @@ async function waitForNewVersion(
     if ((hasStarted && !isNewAlive) || Date.now() > end) break
     await wait(POLL_MS)
   }
-  const isOldAlive = isSignatureAlive(before.signature)
+  const isOldAlive = isProcessWithSignatureAlive(before.signature)
   throw new Refusal(
     `The new version did not start. The output of the running site has its error. ` +
       (isOldAlive ? 'The old version is still running.' : 'The old version has stopped, too. Start it again.'),

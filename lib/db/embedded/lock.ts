@@ -2,7 +2,7 @@ import { link, readFile, readlink, rename, rm, symlink, writeFile } from 'node:f
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDiskFull } from '#lib/db/disk'
 import { EmbeddedError } from './error.ts'
-import { isSignatureAlive, processSignature } from './processes.ts'
+import { isProcessWithSignatureAlive, processSignature } from './processes.ts'
 
 const LOCK_TIMEOUT_MS = 60_000
 
@@ -50,7 +50,7 @@ const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 
 async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)
-    if (isSignatureAlive(holder)) return
+    if (isProcessWithSignatureAlive(holder)) return
     await rename(file, aside)
     if ((await lockOwnerOf(aside)) !== holder) await link(aside, file)
   } catch {

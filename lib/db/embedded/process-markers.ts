@@ -1,6 +1,6 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { isSignatureAlive, processSignature } from './processes.ts'
+import { isProcessWithSignatureAlive, processSignature } from './processes.ts'
 
 // `npm start` and commands such as `npm run seed` share one database. Each process keeps a marker file while it uses
 // the database, and the last to leave stops it. The files of killed processes are ignored.
@@ -16,7 +16,7 @@ export async function unregisterProcess(dataDir: string, key: string): Promise<b
   await rm(join(processMarkerFolderOf(dataDir), `${processSignature(process.pid)}.${key}`), { force: true })
   let others = 0
   for (const name of await readdir(processMarkerFolderOf(dataDir))) {
-    if (isSignatureAlive(name.split('.')[0] ?? '')) others++
+    if (isProcessWithSignatureAlive(name.split('.')[0] ?? '')) others++
     else await rm(join(processMarkerFolderOf(dataDir), name), { force: true })
   }
   return others === 0

@@ -17,7 +17,7 @@ export function processSignature(pid: number): string {
   return `${pid}-${readProcessStat(pid)?.startedAt ?? 0}`
 }
 
-export function isSignatureAlive(written: string): boolean {
+export function isProcessWithSignatureAlive(written: string): boolean {
   const pid = Number.parseInt(written, 10)
   return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }

@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { isSignatureAlive, processSignature } from '#lib/db/embedded/processes'
+import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { fail, ok, type Result } from '#lib/result'
 import type { SaveFile } from './view.ts'
 
@@ -23,7 +23,7 @@ export async function saveFolder(
       return folderUnusable(`${folder} is not empty. Name a new or empty folder, so that nothing is overwritten.`)
     const stagingPath = join(folder, stagingFolder)
     const owner = await readFile(join(stagingPath, 'owner'), 'utf8').catch(() => null)
-    if (owner && isSignatureAlive(owner))
+    if (owner && isProcessWithSignatureAlive(owner))
       return folderUnusable(`Another export is writing to ${folder}. Wait for it, or name another folder.`)
     await rm(stagingPath, { recursive: true, force: true })
     await mkdir(stagingPath, { mode: 0o700 })
