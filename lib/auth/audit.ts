@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { newId } from '#lib/ids'
 import type { Actor } from './actor.ts'
 
@@ -118,5 +118,5 @@ export async function recordAuditEntry<A extends AuditAction>(
   const facts: object = entry.detail ?? {}
   const detail = actor === null ? { ...facts, by: 'command-line' } : facts
   const actorId = actor?.kind === 'member' ? actor.id : null
-  await tx.auditEntry.create({ data: { id: newId(), actorId, act, subject, subjectId, detail: json(detail) } })
+  await tx.auditEntry.create({ data: { id: newId(), actorId, act, subject, subjectId, detail: asPrismaJson(detail) } })
 }

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
 import type { Event, Person, Rsvp } from '#lib/db/generated/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import type { CoverColumns } from '#lib/events/pictures/store'
 import { type Pool, type SeatPlan, type SeatStatus, seatPoolOf } from '#lib/events/seats/rules'
 import { eventForSeatMode } from './rules.ts'
@@ -107,7 +107,7 @@ export type NewRsvp = {
 export async function createRsvps(tx: Tx, rsvps: readonly NewRsvp[]): Promise<void> {
   const data = rsvps.map(({ now, queuedAt = now, answers = [], ...row }) => ({
     ...row,
-    answers: json(answers),
+    answers: asPrismaJson(answers),
     queuedAt,
     createdAt: now,
   }))
@@ -146,7 +146,7 @@ export type CompleteEvent = NewEvent & Partial<Pick<Event, 'status' | 'revision'
 
 /** Inserts events. Returns false if a slug or id is taken. The caller must check former slugs (`FormerSlug`). */
 export async function createEvents(tx: Tx, events: readonly CompleteEvent[]): Promise<boolean> {
-  const data = events.map((event) => ({ ...event, summaryTree: json(event.summaryTree) }))
+  const data = events.map((event) => ({ ...event, summaryTree: asPrismaJson(event.summaryTree) }))
   return (await tx.event.createMany({ data, skipDuplicates: true })).count === events.length
 }
 

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import type { NotesRequest, Prisma } from '#lib/db/generated/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import type { EventMode } from '#lib/events/schema'
 import type { Rendered } from '#lib/markdown/render'
 import { areTopicsPublic, syncNotesTopics, topicRowsOf } from '#lib/notes/topics/store'
@@ -208,7 +208,7 @@ export async function readConfidentiality(
       FROM unnest(${eventIds}::uuid[]) given("id") LEFT JOIN "Event" e ON e."id" = given."id" LEFT JOIN "Board" b ON b."id" = e."id"`
 }
 
-const content = (text: Rendered) => ({ markdown: text.markdown, tree: json(text.tree) })
+const content = (text: Rendered) => ({ markdown: text.markdown, tree: asPrismaJson(text.tree) })
 
 /** Notes to create. They are a draft if `publishedAt` is null. */
 export type NewNotes = { eventId: string; text: Rendered; publishedAt: Date | null; extras?: Partial<NotesExtras> }

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import type { Rendered } from '#lib/markdown/render'
 import { numberedSlug } from '#lib/slugs'
 import { lockLibrary } from './store.ts'
@@ -74,10 +74,10 @@ export type EntryText = Pick<
 
 const toColumns = ({ text, sources, ideas, ...rest }: EntryText) => ({
   ...rest,
-  sources: json(sources),
-  ideas: json(ideas),
+  sources: asPrismaJson(sources),
+  ideas: asPrismaJson(ideas),
   markdown: text.markdown,
-  tree: json(text.tree),
+  tree: asPrismaJson(text.tree),
   words: Math.round(countWords(text.tree)),
 })
 

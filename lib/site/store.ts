@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import {
@@ -93,13 +93,13 @@ export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 
 }
 
 export async function saveSiteText(tx: Tx, key: SiteTextKey, text: SiteText): Promise<void> {
-  const data = { markdown: text.markdown, tree: json(text.tree) }
+  const data = { markdown: text.markdown, tree: asPrismaJson(text.tree) }
   await tx.siteText.upsert({ where: { key }, create: { key, ...data }, update: data })
 }
 
 /** Creates the site’s longer texts. Existing ones are not overwritten. */
 export async function createSiteTexts(tx: Tx, texts: SiteTexts): Promise<void> {
-  const data = siteTextKeys.map((key) => ({ key, markdown: texts[key].markdown, tree: json(texts[key].tree) }))
+  const data = siteTextKeys.map((key) => ({ key, markdown: texts[key].markdown, tree: asPrismaJson(texts[key].tree) }))
   await tx.siteText.createMany({ data, skipDuplicates: true })
 }
 

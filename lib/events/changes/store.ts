@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { hasAttendance } from '#lib/events/check-in/store-attendance'
 import { listRoleRecipients } from '#lib/events/roles/store'
 import { mergeEditedQuestions, questionsOf } from '#lib/events/rules-questions'
@@ -61,7 +61,7 @@ export async function saveChange(tx: Tx, { event, row }: Change, after: EventVer
   const { id, status, skippedFrom, sequence, cancelReason, cancelledAs } = after
   const fields = row && {
     ...row,
-    summaryTree: json(row.summaryTree),
+    summaryTree: asPrismaJson(row.summaryTree),
     questionList: mergeEditedQuestions(questionsOf(event), row.questions),
   }
   const statusFields = { status, skippedFrom, sequence, cancelReason, cancelledAs: cancelledAs ?? Prisma.DbNull }

@@ -1,7 +1,7 @@
 import type { Root } from 'hast'
 import { db, type Tx } from '#lib/db/client'
 import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-attendance'
 import { onWaitlistSql } from '#lib/events/guests/store-state'
 import { audienceFilterOf } from './rules.ts'
@@ -111,7 +111,7 @@ export async function saveMessage(
   text: MessageText,
   now: Date,
 ): Promise<void> {
-  const data = { ...text, tree: json(text.tree), updatedAt: now }
+  const data = { ...text, tree: asPrismaJson(text.tree), updatedAt: now }
   const update = { ...data, revision: { increment: 1 } }
   await tx.guestMessage.upsert({ where: { id }, create: { id, eventId, ...data, revision: 1 }, update })
 }

@@ -1,13 +1,13 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Person, Rsvp, RsvpRequest } from '#lib/db/generated/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import type { Answer } from '#lib/events/rules-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { SeatStatus } from '#lib/events/seats/rules'
 import { newId } from '#lib/ids'
 
 export async function saveAnswers(tx: Tx, id: string, answers: readonly Answer[]): Promise<void> {
-  await tx.rsvp.update({ where: { id }, data: { answers: json(answers) } })
+  await tx.rsvp.update({ where: { id }, data: { answers: asPrismaJson(answers) } })
 }
 
 /** Gives an existing RSVP a seat or a place on the waitlist. Pass `queuedAt` only to change its waitlist position. */

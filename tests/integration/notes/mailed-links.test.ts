@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { announcementMail } from '#lib/events/announcements/mail'
 import { renderMail } from '#lib/mail/layout'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -39,7 +39,7 @@ it('links emailed notes to what their page links to', async () => {
 it('links an invitation to what the event’s page links to, after something else has taken the name', async () => {
   const earlier = await aChat(9, '## Clocks')
   const { markdown: summary, tree } = renderMarkdownOrThrow('As we said [[Coffee chat|last time]].')
-  const event = await anEvent({ title: 'Clocks again', summary, summaryTree: json(tree) })
+  const event = await anEvent({ title: 'Clocks again', summary, summaryTree: asPrismaJson(tree) })
   await aChat(1, '## Raft')
   const { searchParams } = lastTimeIn(await announcementMail(event, null, []))
   const path = await getWikiLinkPath(visitor, searchParams.get('to') ?? '', searchParams.get('event') ?? '')

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { newId } from '#lib/ids'
 import { mustRenderArticle } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -10,7 +10,7 @@ import { runDueJobs } from '#tests/support/due-jobs'
 import { anEvent } from '#tests/support/factories'
 import { emptyDatabase, switchDatabase } from '#tests/support/other-database'
 
-const treeOf = (markdown: string) => json(renderMarkdownOrThrow(markdown).tree)
+const treeOf = (markdown: string) => asPrismaJson(renderMarkdownOrThrow(markdown).tree)
 
 it('renders all stored texts again, with the search index and the topics of notes', async () => {
   const markdown = '## List<String>\n\nDoors\nPizza'

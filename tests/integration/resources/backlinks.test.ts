@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn } from '#lib/markdown/wiki'
 import {
@@ -15,9 +15,9 @@ import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
 
 const url = 'https://example.org/tail'
-const described = (summary: string) => ({ summary, summaryTree: json(renderMarkdownOrThrow(summary).tree) })
+const described = (summary: string) => ({ summary, summaryTree: asPrismaJson(renderMarkdownOrThrow(summary).tree) })
 const about = (markdown: string) =>
-  db().siteText.create({ data: { key: 'about', markdown, tree: json(renderMarkdownOrThrow(markdown).tree) } })
+  db().siteText.create({ data: { key: 'about', markdown, tree: asPrismaJson(renderMarkdownOrThrow(markdown).tree) } })
 
 describe('the page of a resource', () => {
   it('says where and when it came up, latest first', async () => {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db, transaction } from '#lib/db/client'
-import { json } from '#lib/db/json'
+import { asPrismaJson } from '#lib/db/json'
 import { importFile } from '#lib/import/commands'
 import { textOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -47,7 +47,7 @@ const setStatus = ({ id }: Made, status: 'draft' | 'published') =>
   db().notes.update({ where: { eventId: id }, data: { status } })
 const linkedFrom = async (kind: 'page' | 'resource' | 'notes' | 'topic', { id }: { id: string }) =>
   (await getBacklinks(visitor, { kind, id })).items.map(({ slug }) => slug)
-const described = (summary: string) => ({ summary, summaryTree: json(renderMarkdownOrThrow(summary).tree) })
+const described = (summary: string) => ({ summary, summaryTree: asPrismaJson(renderMarkdownOrThrow(summary).tree) })
 const paper = (title: string, url?: string, tags = '') => resourceBody.parse({ title, url, tags, kind: 'paper' })
 
 describe('a bound link', () => {
