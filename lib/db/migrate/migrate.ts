@@ -4,7 +4,7 @@ import type { Client } from 'pg'
 import { newClient, newPool, readServerDefaultTimeZone } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
 import { migrationNames, readMigrationSql } from './migrations.ts'
-import { assertNoTransactionPooler, assertPrivileges, warnOfPublicTables } from './preconditions.ts'
+import { assertNoTransactionPooler, assertPrivileges, warnIfSupabaseExposesTables } from './preconditions.ts'
 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
 const LOCK = [0x71756f, 1]
@@ -33,7 +33,7 @@ export async function migrate(
     }
     const applied = pending.length > 0 ? await applyMigrations(databaseUrl) : []
     await explainPermissionErrors(client, () => migrateJobQueueTables(databaseUrl))
-    await warnOfPublicTables(client)
+    await warnIfSupabaseExposesTables(client)
     return applied
   })
 }

@@ -123,7 +123,7 @@ async function assertPgTrgmOnSearchPath(client: Client): Promise<void> {
 }
 
 /** Warns if the roles of Supabase's Data API can read our tables. That API serves them over HTTP. */
-export async function warnOfPublicTables(client: Client): Promise<void> {
+export async function warnIfSupabaseExposesTables(client: Client): Promise<void> {
   const { rows } = await client.query<{ roles: string | null }>(
     `SELECT string_agg(rolname, ', ' ORDER BY rolname) AS roles FROM pg_roles
       WHERE rolname IN ('anon', 'authenticated') AND has_table_privilege(oid, 'public."Person"', 'SELECT')`,
