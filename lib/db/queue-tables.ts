@@ -69,7 +69,7 @@ export async function unlockAllJobs(client: Client): Promise<void> {
 }
 
 /** A subquery for the `id` of each worker whose newest job lock is older than `seconds` (an SQL placeholder). */
-export const jobHoldersSql = (seconds: `$${number}`): string => `
+export const workersWithOldJobLocksSql = (seconds: `$${number}`): string => `
   SELECT locked_by AS id FROM graphile_worker._private_jobs
    WHERE locked_by IS NOT NULL GROUP BY locked_by
   HAVING max(locked_at) < clock_timestamp() - make_interval(secs => ${seconds})`

@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import { newClient } from '#lib/db/connection'
-import { jobHoldersSql } from '#lib/db/queue-tables'
+import { workersWithOldJobLocksSql } from '#lib/db/queue-tables'
 import { log } from '#lib/log'
 
 /** The first half of the key of a worker's advisory lock. The second half is a hash of the worker's id. */
@@ -88,7 +88,7 @@ export async function unlockJobsOfDeadWorkers(url: string): Promise<number> {
   await client.connect()
   try {
     const { rows } = await client.query<{ id: string; free: boolean }>(
-      `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free FROM (${jobHoldersSql('$2')}) AS holders`,
+      `SELECT id, pg_try_advisory_lock($1, hashtext(id)) AS free FROM (${workersWithOldJobLocksSql('$2')}) AS holders`,
       [livenessLockNamespace, graceSeconds],
     )
     const dead = rows.filter((row) => row.free).map((row) => row.id)
