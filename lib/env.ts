@@ -54,7 +54,7 @@ export type Env = {
 export type EnvDefaults = { secret: string; instance: string; databaseUrl: string | null; data?: DataFolder }
 
 /** Production if SITE_URL is set, else local mode. Decided first, because the data folder depends on it. */
-export function modeOf(source: Record<string, string | undefined>): Env['mode'] {
+export function siteModeOf(source: Record<string, string | undefined>): Env['mode'] {
   return source.SITE_URL ? 'production' : 'local'
 }
 
@@ -73,7 +73,7 @@ export function readEnv(
   return {
     ok: true,
     env: {
-      mode: modeOf(source),
+      mode: siteModeOf(source),
       siteUrl: siteUrl ? new URL(siteUrl).origin : localUrl(host, port),
       host,
       port,

@@ -1,5 +1,5 @@
 import { isDiskFull, measureDisk } from '#lib/db/disk'
-import { modeOf } from '#lib/env'
+import { siteModeOf } from '#lib/env'
 import { dataFolder, home, root } from './data-folder.ts'
 import { createShutdownHandler, type Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
@@ -37,7 +37,7 @@ export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>):
  * and PostgreSQL cannot write its log then.
  */
 async function errorMessageWithDiskHint(error: unknown): Promise<string> {
-  const disks = await Promise.all([dataFolder(modeOf(process.env)), home].map(measureDisk))
+  const disks = await Promise.all([dataFolder(siteModeOf(process.env)), home].map(measureDisk))
   const full = disks.find((disk) => disk && disk.free < FULL_BYTES)
   if (!full) return errorMessageOf(error)
   const advice = `The disk with ${full.folder} is full. Make room there, and try again.`

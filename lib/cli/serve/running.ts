@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { dataFolder, home } from '#lib/cli/data-folder'
 import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
-import { environmentNames, modeOf } from '#lib/env'
+import { environmentNames, siteModeOf } from '#lib/env'
 
 /**
  * The site that runs on a port. `signature` identifies its process by id and start time. `keeper` does the same for its
@@ -30,7 +30,7 @@ export function registerRunningSite(port: number, build: string): () => void {
     build,
   }
   const file = runningSiteFileOf(port)
-  mkdirSync(dataFolder(modeOf(process.env)), { recursive: true })
+  mkdirSync(dataFolder(siteModeOf(process.env)), { recursive: true })
   writeFileSync(`${file}.${process.pid}`, JSON.stringify(site))
   renameSync(`${file}.${process.pid}`, file)
   if (supervisor) saveSiteInfoForCli(site.signature, port)
@@ -47,7 +47,7 @@ function saveSiteInfoForCli(signature: string, port: number): void {
   const settings = environmentNames.filter((name) => process.env[name])
   const folder = join(home, '.data', 'sites')
   mkdirSync(folder, { recursive: true })
-  const note = { signature, port, data: dataFolder(modeOf(process.env)), settings }
+  const note = { signature, port, data: dataFolder(siteModeOf(process.env)), settings }
   writeFileSync(join(folder, `${port}.json`), JSON.stringify(note))
 }
 
@@ -56,5 +56,5 @@ export function pidOf(signatureText: string): number {
 }
 
 function runningSiteFileOf(port: number): string {
-  return join(dataFolder(modeOf(process.env)), `site-${port}.json`)
+  return join(dataFolder(siteModeOf(process.env)), `site-${port}.json`)
 }

@@ -8,7 +8,7 @@ import { saveBackup } from '#lib/db/backup/file'
 import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, databaseLabel } from '#lib/db/migrate/preconditions'
-import { type Env, type EnvDefaults, modeOf, readEnv, setEnv } from '#lib/env'
+import { type Env, type EnvDefaults, readEnv, setEnv, siteModeOf } from '#lib/env'
 import { formatCount } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
 
@@ -51,7 +51,7 @@ export async function checkPort(env: Env): Promise<void> {
 
 /** Starts or reuses the data folder's database, or uses the external one, and calls `setEnv`. Does not migrate. */
 export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
-  const folder = dataFolder(modeOf(process.env))
+  const folder = dataFolder(siteModeOf(process.env))
   const identity = dataFolderIdentityOf(folder)
   const embedded = process.env.DATABASE_URL
     ? null
