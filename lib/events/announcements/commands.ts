@@ -53,7 +53,7 @@ export async function announceEvent(
 
 /** Enqueues a job that queues the emails, since there may be thousands. Returns false if there are no recipients. */
 async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
-  if ((await store.countRecipients(tx, eventId)) === 0) return false
+  if ((await store.countAnnouncementRecipients(tx, eventId)) === 0) return false
   await store.createOrResetAnnouncement(tx, eventId)
   await enqueueJob(tx, 'announce-event', { eventId }, { key: `announce:${eventId}` })
   return true

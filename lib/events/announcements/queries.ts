@@ -11,7 +11,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
 import { previewAnnouncementTopics, readApprovedTopicBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
-import { countRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
+import { countAnnouncementRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
 
 export type AnnouncementState =
   /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
@@ -29,7 +29,7 @@ export async function getAnnouncementState(
   if (!mayEditEvents(actor)) return null
   const sent = await findAnnouncement(event.id)
   const possible = checkMayAnnounceEvent(event, new Date())
-  const recipients = possible.ok ? await countRecipients(db(), event.id) : 0
+  const recipients = possible.ok ? await countAnnouncementRecipients(db(), event.id) : 0
   if (sent) {
     const finished = sent.finishedAt !== null
     return { state: 'sent', at: sent.createdAt, mailed: sent.mailed, finished, late: finished ? recipients : 0 }

@@ -14,7 +14,7 @@ const recipientsOf = (eventId: string) => Prisma.sql`
 const uninvitedRecipientsOf = (eventId: string) =>
   Prisma.sql`${recipientsOf(eventId)} AND NOT ${eventId}::uuid = ANY(s."invitedTo")`
 
-export async function countRecipients(tx: Tx, eventId: string): Promise<number> {
+export async function countAnnouncementRecipients(tx: Tx, eventId: string): Promise<number> {
   const rows = await tx.$queryRaw<
     { count: number }[]
   >`SELECT count(*)::int AS count FROM ${uninvitedRecipientsOf(eventId)}`

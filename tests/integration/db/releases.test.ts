@@ -7,7 +7,7 @@ import { getBoard } from '#lib/board/queries'
 import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
-import { countRecipients } from '#lib/events/announcements/store'
+import { countAnnouncementRecipients } from '#lib/events/announcements/store'
 import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { getAllGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
@@ -224,8 +224,8 @@ it.each([
   )
 
   // Sue is the only subscriber, and has her invitation.
-  expect(await countRecipients(db(), (await eventCalled('Summer picnic')).id)).toBe(0)
-  expect(await countRecipients(db(), (await eventCalled('Thursday tea')).id)).toBe(1)
+  expect(await countAnnouncementRecipients(db(), (await eventCalled('Summer picnic')).id)).toBe(0)
+  expect(await countAnnouncementRecipients(db(), (await eventCalled('Thursday tea')).id)).toBe(1)
 
   const { id: seriesId } = await db().series.findFirstOrThrow({ where: { title: 'Thursday tea' } })
   valued(await restoreSeriesDate(organizer, seriesId, '2099-02-12'))
