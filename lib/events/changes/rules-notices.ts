@@ -40,7 +40,7 @@ export function notifiableChangesOf(before: NotifiedFields, after: NotifiedField
  * only about their own kind. A personal join link redirects to the new meeting URL, so its holder isn't told about
  * that.
  */
-export function changeNoticeFor(
+export function oldValuesToTellGuest(
   rsvp: { status: string; mode: string | null; hasJoinLink: boolean },
   before: NotifiedFields,
   after: NotifiedFields,

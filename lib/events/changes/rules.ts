@@ -9,10 +9,10 @@ import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-context.ts'
 import {
-  changeNoticeFor,
   type EventChange,
   type NotifiedFields,
   notifiableChangesOf,
+  oldValuesToTellGuest,
   valuesBeforeEdit,
 } from './rules-notices.ts'
 import { eventSpecificTextLabelsOf, isDeletion, type Removal, removalRefusalOf } from './rules-removal.ts'
@@ -233,7 +233,7 @@ function changeMailForGuest(input: NoticeInput, guest: Guest): Notice | null {
   const to = person.email
   const losesOffer = guest.status !== 'going' && seats.withdrawn.includes(rsvpId)
   const lost = seats.unseated.includes(rsvpId) ? ('seat' as const) : losesOffer ? ('offer' as const) : null
-  const news = changeNoticeFor(
+  const news = oldValuesToTellGuest(
     { ...guest, mode: seatModeAfterChange(before, after, guest.mode) },
     eventAsGuestsLastSawIt(before),
     after,
