@@ -33,7 +33,7 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
 }
 
 /** Whether the text has every typed word, ignoring accents, apostrophes, hyphens and spaces: "obrien" finds O’Brien. */
-export function matchesSearch(text: string, typed: string): boolean {
+export function containsAllSearchWords(text: string, typed: string): boolean {
   // Remove the apostrophes in names like Kaʻiulani separately, because Unicode counts them as letters.
   const wordsOf = (any: string) => normalizeSearchText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
   const letters = wordsOf(text).join('')

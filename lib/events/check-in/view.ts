@@ -1,6 +1,6 @@
 import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
 import { guestStateLabels } from '#lib/events/guests/view'
-import { matchesSearch, mayCheckIn } from './rules.ts'
+import { containsAllSearchWords, mayCheckIn } from './rules.ts'
 
 export type CheckInGuest = {
   personId: string
@@ -96,7 +96,7 @@ export function checkInStatusText({ came, online, seatOnline, state, plusOnes }:
 }
 
 export function searchCheckInList(guests: readonly CheckInGuest[], typed: string): CheckInGuest[] {
-  return guests.filter(({ name, email }) => matchesSearch(`${name} ${email ?? ''}`, typed))
+  return guests.filter(({ name, email }) => containsAllSearchWords(`${name} ${email ?? ''}`, typed))
 }
 
 /** The label of a guest's check-in button; null if the viewer may not check them in. */
