@@ -3,7 +3,11 @@ import { eventSlugOf, numberedSlug, uniqueSlugMaker } from '#lib/slugs'
 import * as store from './store-slugs.ts'
 
 /** A slug made of the date and the title. A number is appended if another event uses or once used that slug. */
-export async function unusedSlug(tx: Tx, eventId: string, event: { title: string; date: string }): Promise<string> {
+export async function findUnusedEventSlug(
+  tx: Tx,
+  eventId: string,
+  event: { title: string; date: string },
+): Promise<string> {
   await store.lockSlugs(tx)
   const wanted = eventSlugOf(event)
   for (let attempt = 1; ; attempt++) {
@@ -12,7 +16,7 @@ export async function unusedSlug(tx: Tx, eventId: string, event: { title: string
   }
 }
 
-/** Like `unusedSlug` for many new events: returns a function that makes unused slugs without further queries. */
+/** Like `findUnusedEventSlug` for many new events: returns a function that makes unused slugs without further queries. */
 export async function createSlugGenerator(tx: Tx): Promise<(event: { title: string; date: string }) => string> {
   await store.lockSlugs(tx)
   const taken = await store.readTakenSlugs(tx)

@@ -13,7 +13,7 @@ import { findChangedSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOfEvent, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { unusedSlug } from './commands-slugs.ts'
+import { findUnusedEventSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { calendarHost } from './queries-calendar.ts'
 import { noSuchEvent } from './rules.ts'
@@ -36,7 +36,7 @@ export async function createEvent(
   if (refusal) return refusal
   return runTransactionOrRollBack(async (tx) => {
     const id = newId()
-    const slug = await unusedSlug(tx, id, input)
+    const slug = await findUnusedEventSlug(tx, id, input)
     const cover = copyOf ? await findCover(tx, { of: 'event', id: copyOf }) : {}
     const privacy = copyOf ? await store.readCommonPrivacySettings(tx, { id: copyOf }) : {}
     if (!(await store.createEvent(tx, { ...row.value, ...cover, ...privacy, id, slug })))

@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
 import { clearCheckIns } from '#lib/events/check-in/store'
-import { unusedSlug } from '#lib/events/commands-slugs'
+import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/volunteer-offers'
 import { approveRsvps, fillFreeSeatsFromWaitlist, type QueueMails, sendSeatOffers } from '#lib/events/seats/commands'
@@ -93,7 +93,7 @@ async function applyConsequences(tx: Tx, plan: Consequences, now: Date, queueMai
   const { before, after, notices, seats, place, thanksAt } = plan
   const eventId = after.id
   if (before.date !== after.date || before.title !== after.title)
-    await changeSlug(tx, before, await unusedSlug(tx, eventId, after))
+    await changeSlug(tx, before, await findUnusedEventSlug(tx, eventId, after))
   if (plan.clearsAttendance) {
     await enqueueJob(tx, 'event-put-off', { eventId })
     await clearCheckIns(tx, eventId)

@@ -3,7 +3,7 @@ import { type Tx, transaction } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { unusedSlug } from '#lib/events/commands-slugs'
+import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { calendarHost } from '#lib/events/queries-calendar'
 import { eventRowOf, toEventRow } from '#lib/events/rules-row'
 import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
@@ -123,7 +123,7 @@ async function createOccurrence(
   const row = toEventRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
   if (!row.ok) throw new Error(`A series has an event that can’t be saved: ${row.failure.message}`)
   const id = newId()
-  const slug = await unusedSlug(tx, id, row.value)
+  const slug = await findUnusedEventSlug(tx, id, row.value)
   const { id: seriesId, coverId, coverAlt } = series
   if (!(await createEvent(tx, { ...row.value, ...privacy, id, slug, seriesId, seriesDate: date, coverId, coverAlt })))
     throw new Error('A free address was taken.')
