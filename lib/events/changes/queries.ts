@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { listLocalStartTimes } from '#lib/events/guests/queries-zones'
+import { describeStartsInGuestZones } from '#lib/events/guests/queries-zones'
 import { mayEditEvents } from '#lib/events/policy'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
@@ -20,7 +20,7 @@ export async function previewChanges(actor: Actor, changes: readonly Change[]) {
   )
   return {
     confirmation: describeChangesToConfirm(plans, (await getSite(actor)).hourCycle),
-    newStarts: await listLocalStartTimes(
+    newStarts: await describeStartsInGuestZones(
       actor,
       moved.map(({ after }) => after),
     ),

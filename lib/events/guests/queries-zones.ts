@@ -5,7 +5,7 @@ import { getSite } from '#lib/site/queries'
 import { describeLocalStarts, type LocalStartSummary, type ZoneCount } from './rules-zones.ts'
 
 /** Describes the new start times of these events in their guests' time zones. Empty except for organizers. */
-export async function listLocalStartTimes(
+export async function describeStartsInGuestZones(
   actor: Actor,
   events: readonly { id: string; startsAt: Date; timeZone: string }[],
 ): Promise<LocalStartSummary[]> {
