@@ -4,7 +4,7 @@ import { formatCount } from '#lib/wording'
 
 export type ZoneCount = { timeZone: string; guests: number }
 
-/** The maximum number of time zones that `describeLocalStart` lists by name. */
+/** The maximum number of time zones that `describeStartForGuests` lists by name. */
 const maxZones = 5
 
 const isNight = (time: string) => time >= '22:00' || time < '07:00'
@@ -27,7 +27,7 @@ function mergeCountsOfRenamedZones(zones: readonly ZoneCount[]): ZoneCount[] {
  * A second sentence counts the guests for whom that is at night. Null if it is daytime and every guest's local time
  * equals the event's.
  */
-export function describeLocalStart(
+export function describeStartForGuests(
   start: { startsAt: Date; timeZone: string },
   zones: readonly ZoneCount[],
   hourCycle: HourCycle,
@@ -60,7 +60,7 @@ export function describeLocalStarts(
   hourCycle: HourCycle,
 ): LocalStartSummary[] {
   const descriptions = events.flatMap((event) => {
-    const lines = describeLocalStart(event, event.zones, hourCycle)
+    const lines = describeStartForGuests(event, event.zones, hourCycle)
     return lines ? [{ startsAt: event.startsAt.toISOString(), forGuests: lines.join(' ') }] : []
   })
   return [...Map.groupBy(descriptions, ({ forGuests }) => forGuests)].map(([forGuests, same]) => ({

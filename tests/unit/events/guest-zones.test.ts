@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest'
-import { describeLocalStart, describeLocalStarts, type ZoneCount } from '#lib/events/guests/rules-zones'
+import { describeLocalStarts, describeStartForGuests, type ZoneCount } from '#lib/events/guests/rules-zones'
 
 const [berlin, tokyo, pacific] = ['Europe/Berlin', 'Asia/Tokyo', 'America/Los_Angeles']
 const noon = { startsAt: new Date('2098-01-15T20:00:00Z'), timeZone: pacific }
 const say = (zones: Record<string, number>, start = noon, hourCycle: 'h12' | 'h23' = 'h12') => {
   const counts: ZoneCount[] = Object.entries(zones).map(([timeZone, guests]) => ({ timeZone, guests }))
-  return describeLocalStart(start, counts, hourCycle)?.map((line) => line.replaceAll('\u00a0', ' ')) ?? null
+  return describeStartForGuests(start, counts, hourCycle)?.map((line) => line.replaceAll('\u00a0', ' ')) ?? null
 }
 
 it('says when an event starts for its guests, most guests first, and for whom it is at night', () => {
