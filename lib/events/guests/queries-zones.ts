@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { getSite } from '#lib/site/queries'
-import { describeLocalStarts, type LocalStartSummary, type ZoneCount } from './rules-zones.ts'
+import { describeStartsForGuests, type LocalStartSummary, type ZoneCount } from './rules-zones.ts'
 
 /** Describes the new start times of these events in their guests' time zones. Empty except for organizers. */
 export async function describeStartsInGuestZones(
@@ -11,7 +11,7 @@ export async function describeStartsInGuestZones(
 ): Promise<LocalStartSummary[]> {
   if (events.length === 0 || !mayEditEvents(actor)) return []
   const [zones, { hourCycle }] = await Promise.all([countGuestsByTimeZone(events.map(({ id }) => id)), getSite(actor)])
-  return describeLocalStarts(
+  return describeStartsForGuests(
     events.map((event) => ({ ...event, zones: zones.get(event.id) ?? [] })),
     hourCycle,
   )

@@ -55,7 +55,7 @@ export function describeStartForGuests(
 export type LocalStartSummary = { startsAt: string[]; forGuests: string }
 
 /** Describes several start times in the guests' time zones. Events with the same description share an entry. */
-export function describeLocalStarts(
+export function describeStartsForGuests(
   events: readonly { startsAt: Date; timeZone: string; zones: readonly ZoneCount[] }[],
   hourCycle: HourCycle,
 ): LocalStartSummary[] {

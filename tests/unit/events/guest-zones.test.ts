@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { describeLocalStarts, describeStartForGuests, type ZoneCount } from '#lib/events/guests/rules-zones'
+import { describeStartForGuests, describeStartsForGuests, type ZoneCount } from '#lib/events/guests/rules-zones'
 
 const [berlin, tokyo, pacific] = ['Europe/Berlin', 'Asia/Tokyo', 'America/Los_Angeles']
 const noon = { startsAt: new Date('2098-01-15T20:00:00Z'), timeZone: pacific }
@@ -54,7 +54,7 @@ it('says once what several new starts mean if it is the same for their guests', 
   // On March 13, clocks have changed in Los Angeles, but not in Berlin.
   const starts = [at('2098-01-09T20:00:00Z'), at('2098-02-13T20:00:00Z'), at('2098-03-13T19:00:00Z')]
   const quiet = { ...at('2098-04-10T19:00:00Z'), zones: [] }
-  expect(describeLocalStarts([...starts, quiet], 'h23')).toEqual([
+  expect(describeStartsForGuests([...starts, quiet], 'h23')).toEqual([
     { startsAt: ['2098-01-09T20:00:00.000Z', '2098-02-13T20:00:00.000Z'], forGuests: '21:00 in Berlin for 2 guests.' },
     { startsAt: ['2098-03-13T19:00:00.000Z'], forGuests: '20:00 in Berlin for 2 guests.' },
   ])
