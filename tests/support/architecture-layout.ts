@@ -102,7 +102,7 @@ export const exemptFiles = {
   /** These files validate or change an event's planned times, so they may compare `endsAt`. */
   plannedEnd: ['lib/events/rules-row.ts', 'lib/events/rules-status.ts', 'lib/import/content/fit-to-limits.ts'],
   guestNames: [
-    // `personJoinSql` itself, and the guests who chose to be named.
+    // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.
     'lib/events/guests/store-names.ts',
     // Only organizers see these names.
     'lib/export/community/store-private.ts',

@@ -75,7 +75,7 @@ export function comparedEnds({ path, text }: Source): string[] {
   return (found ?? []).map((what) => `${path}: ${what.trim()}`)
 }
 
-/** The names of an event's guests come from `personJoinSql`, which knows what the viewer may see. */
+/** The names of an event's guests come from `joinPersonVisibleToViewerSql`, which knows what the viewer may see. */
 export function guestNames({ path, text }: Source): string[] {
   if (!path.startsWith('lib/') || exemptFiles.guestNames.includes(path)) return []
   const joins = withoutComments(text)

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
-import { personJoinSql } from '#lib/events/guests/store-names'
+import { joinPersonVisibleToViewerSql } from '#lib/events/guests/store-names'
 import { guestStateSql } from '#lib/events/guests/store-state'
 import type { CheckInGuest } from './view.ts'
 
@@ -14,7 +14,7 @@ export async function listCheckInGuests(eventId: string, viewer: Actor): Promise
              r."cameOnline" AS "online", e."separateSeats" AND r."mode" IS NOT DISTINCT FROM 'online' AS "seatOnline",
              r."seatedFrom" IS NOT DISTINCT FROM 'none' AS "walkIn", ${guestStateSql('r')} AS "state"
         FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
-        ${personJoinSql(viewer)} WHERE r."eventId" = ${eventId}::uuid
+        ${joinPersonVisibleToViewerSql(viewer)} WHERE r."eventId" = ${eventId}::uuid
       UNION ALL
       SELECT w."id", w."name", NULL, 'going', 0, true, false, false, true, 'going'
         FROM "WalkIn" w WHERE w."eventId" = ${eventId}::uuid) g

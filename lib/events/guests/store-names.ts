@@ -45,7 +45,7 @@ export async function setAgreedToBeNamed(
  * email addresses can't read or search them, and gets the name typed at check-in instead of the account's. Otherwise
  * that viewer could type any address at check-in, and learn whose it is.
  */
-export function personJoinSql(viewer: Actor): Prisma.Sql {
+export function joinPersonVisibleToViewerSql(viewer: Actor): Prisma.Sql {
   const people = maySeeEmailAddresses(viewer)
     ? Prisma.sql`"Person"`
     : Prisma.sql`LATERAL (SELECT "id", coalesce(r."doorName", "name") AS "name", NULL::text AS "email", "nameHidden", "removedAt"
@@ -56,7 +56,7 @@ export function personJoinSql(viewer: Actor): Prisma.Sql {
 /** The names of the last eight guests with a seat, whether or not they chose to be named. */
 export async function listLatestGuestNames(viewer: Actor, eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
-    SELECT p."name" FROM "Rsvp" r ${personJoinSql(viewer)}
+    SELECT p."name" FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)}
      WHERE r."eventId" = ${eventId}::uuid AND r."status" = 'going' AND ${isNameVisible} ORDER BY r."queuedAt" DESC, r."id" LIMIT 8`
   return found.map(({ name }) => name)
 }
@@ -64,7 +64,7 @@ export async function listLatestGuestNames(viewer: Actor, eventId: string): Prom
 /** The names of guests who have a seat or were checked in: both the account names and the names typed at check-in. */
 export async function listSeatedNames(tx: Tx, viewer: Actor, eventId: string): Promise<string[]> {
   const found = await tx.$queryRaw<{ name: string }[]>`
-    SELECT n."name" FROM "Rsvp" r ${personJoinSql(viewer)}, unnest(ARRAY[p."name", r."doorName"]) n("name")
+    SELECT n."name" FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)}, unnest(ARRAY[p."name", r."doorName"]) n("name")
      WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR r."cameAt" IS NOT NULL) AND n."name" <> ''`
   return found.map(({ name }) => name)
 }

@@ -4,7 +4,7 @@ import { Prisma } from '#lib/db/generated/client'
 import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-attendance'
 import { isStillComing } from '#lib/events/reminders/store'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
-import { personJoinSql } from './store-names.ts'
+import { joinPersonVisibleToViewerSql } from './store-names.ts'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
   type GuestListFilter,
@@ -45,7 +45,7 @@ export async function listGuestsPage(
   { search, show, sort, page }: GuestListOptions,
   viewer: Actor,
 ): Promise<GuestsPage> {
-  const person = personJoinSql(viewer)
+  const person = joinPersonVisibleToViewerSql(viewer)
   const counts = await countGuests(eventId)
   const named = personMatchesSql(Prisma.sql`p`, search)
   const exact = search ? await countMatchingGuests(eventId, show, person, named) : counts[show]
@@ -95,7 +95,7 @@ export async function countUnconfirmedRsvps(eventId: string): Promise<number> {
 /** All guests of an event: those with a seat, then the waitlist in order, then cancellations. */
 export async function listAllGuests(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
   return db().$queryRaw<ManagedGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${personJoinSql(viewer)}
+    SELECT ${columns} FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid ORDER BY ${orders.order}`
 }
@@ -103,7 +103,7 @@ export async function listAllGuests(eventId: string, viewer: Actor): Promise<Man
 /** The RSVPs that wait for approval, oldest first. */
 export async function listGuestsToApprove(eventId: string, viewer: Actor): Promise<ManagedGuest[]> {
   return db().$queryRaw<ManagedGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${personJoinSql(viewer)}
+    SELECT ${columns} FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${awaitsApprovalSql('r')}
      ORDER BY r."queuedAt", r."id" LIMIT ${maxToApprove}`
@@ -112,7 +112,7 @@ export async function listGuestsToApprove(eventId: string, viewer: Actor): Promi
 /** One guest of an event, for organizers; null if that person has no RSVP. */
 export async function readGuest(eventId: string, personId: string, viewer: Actor): Promise<ManagedGuest | null> {
   const [guest = null] = await db().$queryRaw<ManagedGuest[]>`
-    SELECT ${columns} FROM "Rsvp" r ${personJoinSql(viewer)} JOIN "Event" e ON e."id" = r."eventId"
+    SELECT ${columns} FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND r."personId" = ${personId}::uuid`
   return guest
 }
