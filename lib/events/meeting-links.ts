@@ -76,7 +76,7 @@ export type JoinView = {
 }
 
 /** What the page of a personal link shows; null if the link is not valid. Changes nothing. */
-export async function getJoinLink(_actor: Actor, text: string): Promise<JoinView | null> {
+export async function getMeetingLinkPageData(_actor: Actor, text: string): Promise<JoinView | null> {
   const rsvp = await resolveJoinLink(db(), text)
   if (!rsvp) return null
   const { event, person } = rsvp

@@ -8,7 +8,7 @@ import { checkInSummary } from '#lib/events/check-in/view'
 import { cancelEvent, editEvent } from '#lib/events/commands'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { checkInByMeetingLink, getJoinLink, getMyJoinPath } from '#lib/events/meeting-links'
+import { checkInByMeetingLink, getMeetingLinkPageData, getMyJoinPath } from '#lib/events/meeting-links'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
@@ -28,7 +28,7 @@ async function linkOf(guest: Member, event: Event): Promise<string> {
   return tokenIn((await mailbox(guest.email))[0], 'j')
 }
 
-const barrierOf = async (link: string) => (await getJoinLink(visitor, link))?.barrier
+const barrierOf = async (link: string) => (await getMeetingLinkPageData(visitor, link))?.barrier
 
 it('leads to the meeting from 15 minutes before the start, and counts the guest as here', async () => {
   const [olga, ana, bo, event] = [
@@ -38,7 +38,7 @@ it('leads to the meeting from 15 minutes before the start, and counts the guest 
     await anEvent(),
   ]
   const [link, his] = [await linkOf(ana, event), await linkOf(bo, event)]
-  expect(await getJoinLink(visitor, link)).toMatchObject({
+  expect(await getMeetingLinkPageData(visitor, link)).toMatchObject({
     name: 'Ana',
     barrier: 'early',
     opensAt: new Date(event.startsAt.getTime() - 15 * minute).toISOString(),
@@ -97,7 +97,7 @@ it('says what else a guest needs, once the meeting is open', async () => {
   const [ana, event] = [await aMember('Ana'), await anEvent({ joinDetails: 'Passcode: mocha' })]
   const link = await linkOf(ana, event)
   const seen = async () => {
-    const view = await getJoinLink(visitor, link)
+    const view = await getMeetingLinkPageData(visitor, link)
     return [view?.barrier, view?.details]
   }
   expect(await seen()).toEqual(['early', ''])
@@ -128,11 +128,11 @@ it('survives a new email address and a later date, and refuses changed or foreig
   expect(await barrierOf(link)).toBe('early')
   const rsvp = tokenIn((await mailbox('ana@example.org'))[0], 'rsvp')
   for (const bad of ['', 'nonsense', link.slice(0, -9), link.replace(/^[^.]*/, event.id), rsvp]) {
-    expect(await getJoinLink(visitor, bad)).toBeNull()
+    expect(await getMeetingLinkPageData(visitor, bad)).toBeNull()
     expect(codeOf(await checkInByMeetingLink(bad))).toBe('bad-link')
   }
   await db().person.update({ where: { id: ana.id }, data: { removedAt: new Date() } })
-  expect(await getJoinLink(visitor, link)).toBeNull()
+  expect(await getMeetingLinkPageData(visitor, link)).toBeNull()
 })
 
 it('makes an email about a new address of the meeting unnecessary', async () => {

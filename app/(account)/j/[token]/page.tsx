@@ -6,7 +6,7 @@ import { JoinOnlineMeetingCard } from '#components/events/join-card.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { getJoinLink } from '#lib/events/meeting-links'
+import { getMeetingLinkPageData } from '#lib/events/meeting-links'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
 
@@ -16,7 +16,7 @@ export const metadata: Metadata = { title: 'Join online' }
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getJoinLink(await currentActor(), token)
+  const link = await getMeetingLinkPageData(await currentActor(), token)
   if (!link) return brokenLinkPage({ lead: 'Part of it may be missing. Open it from our last email about the event.' })
   const draft = await currentFormDraft('join-link', (await searchParams).draft)
   const { title, startsAt, endsAt, timeZone, readerZone, barrier } = link
