@@ -106,7 +106,7 @@ export async function findPersonalMeetingPath(eventId: string, personId: string)
 }
 
 /** The member's own link, if they have a seat online. Null for organizers and moderators, who use the meeting's URL. */
-export async function getMyJoinPath(
+export async function getMyMeetingLinkPath(
   actor: Actor,
   event: Pick<EventPageView, 'id' | 'mine' | 'moderates'>,
 ): Promise<string | null> {

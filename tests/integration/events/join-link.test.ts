@@ -8,7 +8,7 @@ import { checkInSummary } from '#lib/events/check-in/view'
 import { cancelEvent, editEvent } from '#lib/events/commands'
 import { getGuests } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { checkInByMeetingLink, getMeetingLinkPageData, getMyJoinPath } from '#lib/events/meeting-links'
+import { checkInByMeetingLink, getMeetingLinkPageData, getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent, getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
@@ -158,7 +158,7 @@ it('is shown to signed-in guests, while hosts use the meeting’s own address', 
   await db().eventModerator.create({ data: { eventId: event.id, personId: mo.id } })
   const pathFor = async (actor: Member) => {
     const seen = await getEvent(actor, event.slug)
-    return seen && getMyJoinPath(actor, seen)
+    return seen && getMyMeetingLinkPath(actor, seen)
   }
   expect(await pathFor(ana)).toBeNull()
   for (const guest of [olga, mo, ana]) valued(await rsvpAsMember(guest, event.id))

@@ -32,7 +32,7 @@ import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { placeLabelForViewer } from '#lib/events/api-venue'
-import { getMyJoinPath } from '#lib/events/meeting-links'
+import { getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
@@ -118,7 +118,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     currentFormDraft('rsvp-again', draft),
     getMyRsvpLink(actor, event),
     event.mine || event.moderates || isOrganizer(actor) ? getMeetingLinkAndDoorCode(actor, event.id) : null,
-    getMyJoinPath(actor, event),
+    getMyMeetingLinkPath(actor, event),
     over ? '' : getDirections(actor, withViewerAttendanceMode(event)),
     over ? null : getVenuePhoto(actor, withViewerAttendanceMode(event)),
     getEventRoles(actor, event.id),

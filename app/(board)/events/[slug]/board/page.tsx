@@ -13,7 +13,7 @@ import { getBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
-import { getMyJoinPath } from '#lib/events/meeting-links'
+import { getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getEvent, getMeetingUrl } from '#lib/events/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
@@ -71,7 +71,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     view.proposing ? getFrequentTopics(actor, event.id) : [],
     currentSite(),
     getMeetingUrl(actor, event.id),
-    getMyJoinPath(actor, event),
+    getMyMeetingLinkPath(actor, event),
     getNextEventSlugAndTime(actor, event.id),
     currentFormDraft('notes-request', draft),
     view.stage === 'closed' ? [] : getActionsForBoard(actor, event),
