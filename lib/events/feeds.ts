@@ -8,7 +8,7 @@ import { guestState, type RsvpState } from '#lib/events/guests/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/calendar'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
-import { joinUrlOf } from './meeting-links.ts'
+import { personalMeetingUrlOf } from './meeting-links.ts'
 import { calendarDescriptionOf, calendarEvent, calendarOrganizerOf, eventUrl } from './queries-calendar.ts'
 import { eventForSeatMode, joinDetailsOf, joinLink } from './rules.ts'
 import type { EventMode } from './schema.ts'
@@ -69,7 +69,8 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
       title: `${waits.label}: ${event.title}`,
       first: [waits.text],
     })
-  const joinUrl = event.status !== 'published' ? null : rsvp ? joinUrlOf({ ...rsvp, event }) : joinLink(event)
+  const joinUrl =
+    event.status !== 'published' ? null : rsvp ? personalMeetingUrlOf({ ...rsvp, event }) : joinLink(event)
   const details = event.status === 'published' ? joinDetailsOf(event) : ''
   const intro = [
     ...(rsvp ? [] : ['You moderate this event.']),

@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
 import { directionsAndQrCodeBlocks } from './mail-venue.ts'
-import { joinUrlOf } from './meeting-links.ts'
+import { personalMeetingUrlOf } from './meeting-links.ts'
 import {
   addToCalendarLinksOf,
   calendarHost,
@@ -143,7 +143,7 @@ export async function calendarInvitationMail(
   if (isOver(event)) return null
   const site = await getSite(visitor)
   const link = manageRsvpUrl(rsvp)
-  const joinUrl = joinUrlOf(rsvp)
+  const joinUrl = personalMeetingUrlOf(rsvp)
   const add = addToCalendarLinksOf(rsvp, site.name)
   const mail = renderMail(
     eventMailSubjectOf(subject, event),

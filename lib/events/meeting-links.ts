@@ -126,7 +126,7 @@ function personalMeetingPathOf({ id, generation, event }: JoinLinkFields): strin
 }
 
 /** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */
-export function joinUrlOf(rsvp: JoinLinkFields): string | null {
+export function personalMeetingUrlOf(rsvp: JoinLinkFields): string | null {
   const path = personalMeetingPathOf(rsvp)
   return path && env().siteUrl + path
 }

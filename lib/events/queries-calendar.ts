@@ -12,7 +12,7 @@ import { isolateBidi, mailSafeUrl } from '#lib/mail/layout'
 import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
-import { joinUrlOf } from './meeting-links.ts'
+import { personalMeetingUrlOf } from './meeting-links.ts'
 import { joinDetailsOf, rsvpLinkExpiry, rsvpTokenScope } from './rules.ts'
 
 type CalendarFields = Pick<
@@ -101,7 +101,7 @@ export function addToCalendarLinksOf(
   community: string,
 ): AddToCalendarLinks {
   const { event, sequence } = rsvp
-  const entry = { ...calendarEvent(event, sequence, community, joinUrlOf(rsvp)), title: event.title }
+  const entry = { ...calendarEvent(event, sequence, community, personalMeetingUrlOf(rsvp)), title: event.title }
   const file = `${paths.eventCalendar(event.slug)}?rsvp=${rsvpToken(rsvp)}`
   return { google: googleCalendarUrl(entry), ...outlookEventLinks(entry), file }
 }
@@ -112,7 +112,7 @@ export async function invitationIcsOf(
   community: string,
 ): Promise<string> {
   const { event, person, sequence } = rsvp
-  const joinUrl = joinUrlOf(rsvp)
+  const joinUrl = personalMeetingUrlOf(rsvp)
   const details = joinDetailsOf(event)
   const replies = await receivesCalendarReplies(db())
   const description = [

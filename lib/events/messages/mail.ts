@@ -13,7 +13,7 @@ import {
   rsvpFooterReason,
   subscriberFooter,
 } from '#lib/events/mail-parts'
-import { joinUrlOf } from '#lib/events/meeting-links'
+import { personalMeetingUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkEventAcceptsRsvps, checkRsvpDeadline } from '#lib/events/rules'
 import { findEvent } from '#lib/events/store'
@@ -54,7 +54,7 @@ async function readPersonalizedMailParts(
     const recipient = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
     if (rsvp.event.status === 'cancelled') return published ? null : recipient
     const link = { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) }
-    const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? joinUrlOf(rsvp) : null
+    const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? personalMeetingUrlOf(rsvp) : null
     return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: 'Can’t make it?', links: [link] }] }
   }
   if (subscriptionId) {

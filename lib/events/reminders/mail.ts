@@ -10,7 +10,7 @@ import {
   type TopicTeaser,
 } from '#lib/events/mail-parts'
 import { directionsAndQrCodeBlocks } from '#lib/events/mail-venue'
-import { joinUrlOf } from '#lib/events/meeting-links'
+import { personalMeetingUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { rolesOf } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
@@ -32,7 +32,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
       return null
     }
     const site = await getSite(visitor)
-    const joinUrl = joinUrlOf(rsvp)
+    const joinUrl = personalMeetingUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
     const roles = await rolesOf(event.id, rsvp.personId)
     const roleNote = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
