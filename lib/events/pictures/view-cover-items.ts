@@ -309,7 +309,7 @@ const digits = [
   'M5 56C22 67 36 54 36 26C36 8 29 0 18 0S0 8 0 18S7 36 17 36S35 30 36 22',
 ]
 
-export function eventNumberCoverItem(number: string, { ink: color }: CoverColors): CoverItem {
+export function drawEventNumber(number: string, { ink: color }: CoverColors): CoverItem {
   const width = 52 + number.length * 55 - 19
   const scale = Math.min(1.05, 230 / width)
   const signs = repeat(number.length, (at) =>

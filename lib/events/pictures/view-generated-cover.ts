@@ -3,7 +3,7 @@ import { type CoverColors, coverColors } from './view-colors.ts'
 import {
   type CoverItem,
   cup,
-  eventNumberCoverItem,
+  drawEventNumber,
   largeItems,
   mug,
   type SeededRandom,
@@ -100,7 +100,7 @@ export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): P
 
   const [side, level] = [pick([-1, 1]), pick([-1, 1])]
   if (number) {
-    const coverItem = eventNumberCoverItem(number, colors)
+    const coverItem = drawEventNumber(number, colors)
     placed.push(
       placeItem(
         coverItem,
