@@ -37,7 +37,7 @@ export function calendarHost(): string {
   return new URL(env().siteUrl).hostname
 }
 
-export function uidOf(event: { id: string; uid?: string | null }): string {
+export function calendarUidOf(event: { id: string; uid?: string | null }): string {
   return event.uid ?? `${event.id}@${calendarHost()}`
 }
 
@@ -58,7 +58,7 @@ export function calendarEvent(
   joinUrl: string | null,
 ): Omit<CalendarEvent, 'description'> {
   return {
-    uid: uidOf(event),
+    uid: calendarUidOf(event),
     // The sequence is -1 until a guest's first invitation, but they can download the calendar entry before that.
     sequence: Math.max(0, sequence),
     title: `${isolateBidi(event.title)}, ${community}`,

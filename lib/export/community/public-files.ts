@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type FeedEvent, toCalendarFeed } from '#lib/calendar/ics'
 import type { Tx } from '#lib/db/client'
 import { attendanceCount } from '#lib/events/check-in/store-attendance'
-import { uidOf } from '#lib/events/queries-calendar'
+import { calendarUidOf } from '#lib/events/queries-calendar'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { findLinkTargets, resolveTreeLinks } from '#lib/resources/mentions/store'
@@ -139,7 +139,7 @@ function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<
 
 function feedEventOf(event: EventItem): FeedEvent {
   return {
-    uid: uidOf(event),
+    uid: calendarUidOf(event),
     sequence: event.sequence,
     title: event.title,
     description: '',

@@ -1,7 +1,7 @@
 import { localDateOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
-import { uidOf } from '#lib/events/queries-calendar'
+import { calendarUidOf } from '#lib/events/queries-calendar'
 import { mergeSettings, toEventRow } from '#lib/events/rules-row'
 import { recurrenceRuleOf } from '#lib/events/series/rules'
 import { createSeries, setSkippedDates } from '#lib/events/series/store'
@@ -191,7 +191,7 @@ function eventAndNotesRowsOf(
       : !isDraft && ({ status: 'published', revision: 1, updatedAt: at } as const)
   const publishedAt = isDraft || event.notesHeld || date > localDateOf(now, timeZone) ? null : at
   return {
-    event: { ...row, id, uid: uidOf({ id }), ...inSeries, ...state },
+    event: { ...row, id, uid: calendarUidOf({ id }), ...inSeries, ...state },
     notes: notes ? { eventId: id, text: unwrapOrAbort(event, renderMarkdown(notes)), publishedAt } : null,
   }
 }
