@@ -9,7 +9,7 @@ import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/calendar'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 import { personalMeetingUrlOf } from './meeting-links.ts'
-import { calendarDescriptionOf, calendarEvent, calendarOrganizerOf, eventUrl } from './queries-calendar.ts'
+import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries-calendar.ts'
 import { eventForSeatMode, joinDetailsOf, joinLink } from './rules.ts'
 import type { EventMode } from './schema.ts'
 import { placeLabel } from './view.ts'
@@ -48,7 +48,7 @@ type EntryOverrides = {
 function feedEntryOf(event: PublicEvent, community: string, overrides: EntryOverrides): FeedEvent {
   const { sequence, joinUrl = null, tentative = false, title = event.title, first: intro = [] } = overrides
   const description = [...intro, ...calendarDescriptionOf(event)].join('\n\n')
-  const entry = calendarEvent(event, sequence, community, joinUrl)
+  const entry = toCalendarEntry(event, sequence, community, joinUrl)
   return { ...entry, title, description, tentative, stampedAt: event.updatedAt }
 }
 

@@ -51,7 +51,7 @@ export function eventUrl(event: Pick<Event, 'slug'>): string {
 }
 
 /** The fields of an event's calendar entry. Pass `joinUrl` only if the recipient may have that link. */
-export function calendarEvent(
+export function toCalendarEntry(
   event: Omit<CalendarFields, 'joinUrl' | 'joinDetails'>,
   sequence: number,
   community: string,
@@ -101,7 +101,7 @@ export function addToCalendarLinksOf(
   community: string,
 ): AddToCalendarLinks {
   const { event, sequence } = rsvp
-  const entry = { ...calendarEvent(event, sequence, community, personalMeetingUrlOf(rsvp)), title: event.title }
+  const entry = { ...toCalendarEntry(event, sequence, community, personalMeetingUrlOf(rsvp)), title: event.title }
   const file = `${paths.eventCalendar(event.slug)}?rsvp=${rsvpToken(rsvp)}`
   return { google: googleCalendarUrl(entry), ...outlookEventLinks(entry), file }
 }
@@ -122,7 +122,7 @@ export async function invitationIcsOf(
     `Can’t make it? ${replies ? 'Answer “No”, or cancel here' : 'A “No” in your calendar doesn’t reach us. Cancel here'}: ${manageRsvpUrl(rsvp)}`,
   ].join('\n\n')
   const attendee = { name: person.name || person.email, email: person.email }
-  const entry = { ...calendarEvent(event, sequence, community, joinUrl), description }
+  const entry = { ...toCalendarEntry(event, sequence, community, joinUrl), description }
   return toICalendar({ method: 'REQUEST', attendee, replies }, entry, calendarOrganizerOf(community))
 }
 
@@ -134,7 +134,7 @@ export function cancellationIcsOf(
 ): string {
   const { event, person } = rsvp
   const attendee = { name: person.name || person.email, email: person.email }
-  const entry = { ...calendarEvent(event, sequence, community, null), description: eventUrl(event) }
+  const entry = { ...toCalendarEntry(event, sequence, community, null), description: eventUrl(event) }
   return toICalendar({ method: 'CANCEL', attendee }, entry, calendarOrganizerOf(community))
 }
 
@@ -147,6 +147,6 @@ export function publicIcsOf(event: Event, community: string): string {
   const description = calendarDescriptionOf({ ...event, summaryTree: event.summaryTree as unknown as Root }).join(
     '\n\n',
   )
-  const entry = { ...calendarEvent(event, event.sequence, community, null), title: event.title, description }
+  const entry = { ...toCalendarEntry(event, event.sequence, community, null), title: event.title, description }
   return toICalendar({ method: 'PUBLISH' }, entry, calendarOrganizerOf(community))
 }
