@@ -65,7 +65,7 @@ export async function getMeetingUrl(actor: Actor, eventId: string): Promise<stri
  * An event's iCalendar file. A guest with a seat who is signed in or has an RSVP link gets their own invitation, with
  * the link to join. Everyone else gets the public entry.
  */
-export async function getEventCalendar(
+export async function getEventIcsFile(
   actor: Actor,
   slug: string,
   token?: string,

@@ -3,7 +3,7 @@ import { afterEach, expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
-import { getAddToCalendarLinks, getEventCalendar, getRsvpLinkPageData } from '#lib/events/queries'
+import { getAddToCalendarLinks, getEventIcsFile, getRsvpLinkPageData } from '#lib/events/queries'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
@@ -17,7 +17,7 @@ const room = 'https://example.org/room'
 
 /** An event's calendar file for this actor, parsed. */
 async function fileOf(event: Event, actor: Actor, token?: string) {
-  const { method, text } = (await getEventCalendar(actor, event.slug, token)) ?? { method: null, text: '' }
+  const { method, text } = (await getEventIcsFile(actor, event.slug, token)) ?? { method: null, text: '' }
   const calendar = new ICAL.Component(ICAL.parse(text))
   const entry = calendar.getFirstSubcomponent('vevent')
   expect(calendar.getFirstPropertyValue('method')).toBe(method)

@@ -5,7 +5,7 @@ import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { cancelEvent, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
-import { getEvent, getEventCalendar, getMyRsvps, getNextEvent } from '#lib/events/queries'
+import { getEvent, getEventIcsFile, getMyRsvps, getNextEvent } from '#lib/events/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { cancelBody } from '#lib/events/schema'
 import { newId } from '#lib/ids'
@@ -55,7 +55,7 @@ it("shows on the event's page, the calendar, home, My RSVPs and the board", asyn
   const { event, olga, ana } = await aFullEvent()
   valued(await cancelEvent(olga, event.id, reason))
   expect(await getEvent(ana, event.slug)).toMatchObject({ status: 'cancelled', cancelReason: reason, sequence: 4 })
-  const file = await getEventCalendar(ana, event.slug)
+  const file = await getEventIcsFile(ana, event.slug)
   expect(file?.text).toContain('STATUS:CANCELLED')
   expect(file?.text).toContain('SEQUENCE:4')
   expect(await getNextEvent(ana)).toBeNull()

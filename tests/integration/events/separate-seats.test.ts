@@ -6,7 +6,7 @@ import { editEvent } from '#lib/events/commands'
 import { getPersonalCalendarFeed } from '#lib/events/feeds'
 import {
   getEvent,
-  getEventCalendar,
+  getEventIcsFile,
   getEventWithGuestCounts,
   getMeetingUrl,
   getRsvpLinkPageData,
@@ -110,9 +110,9 @@ it('tells the place to guests in person, and a personal link to those online', a
   expect([await getMeetingUrl(mia, event.id), await getMeetingUrl(max, event.id)]).toEqual([null, joinUrl])
   const own = async (member: typeof mia) => getPersonalCalendarFeed(visitor, (await getCalendarToken(member)) ?? '')
   expect(await own(mia)).toContain('Back room')
-  for (const calendar of [await own(mia), (await getEventCalendar(mia, event.slug))?.text])
+  for (const calendar of [await own(mia), (await getEventIcsFile(mia, event.slug))?.text])
     for (const link of [joinUrl, '/j/']) expect(calendar).not.toContain(link)
-  for (const calendar of [await own(max), (await getEventCalendar(max, event.slug))?.text]) {
+  for (const calendar of [await own(max), (await getEventIcsFile(max, event.slug))?.text]) {
     expect(calendar).toContain('/j/')
     expect(calendar).not.toContain(joinUrl)
   }

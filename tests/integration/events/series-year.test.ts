@@ -4,7 +4,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { formatTimeInput } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import { getPersonalCalendarFeed, getPublicCalendar } from '#lib/events/feeds'
-import { getEventCalendar } from '#lib/events/queries'
+import { getEventIcsFile } from '#lib/events/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { getCalendarToken } from '#lib/people/calendar'
@@ -47,7 +47,7 @@ it.each([
   const calendars = async () => {
     await deliver()
     const files = async (reader: Actor) =>
-      (await Promise.all(made.map(({ slug }) => getEventCalendar(reader, slug)))).flatMap((file) =>
+      (await Promise.all(made.map(({ slug }) => getEventIcsFile(reader, slug)))).flatMap((file) =>
         entriesOf(file?.text),
       )
     const mailed = (await mailbox(ana.email)).flatMap(({ attachments }) => attachments)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
-import { getEvent, getEventCalendar } from '#lib/events/queries'
+import { getEvent, getEventIcsFile } from '#lib/events/queries'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { mergeSettings } from '#lib/events/rules-row'
 import { eventBody } from '#lib/events/schema'
@@ -42,7 +42,7 @@ it('gives a moved event a new URL and keeps the old one working', async () => {
   expect(await save({ date: '2099-08-13', title: 'Über Chat' })).toBe('2099-08-13-uber-chat')
   for (const old of [slug, '2099-08-13-chat']) {
     expect(await getEvent(visitor, old)).toMatchObject({ id, slug: '2099-08-13-uber-chat' })
-    expect((await getEventCalendar(visitor, old))?.text).toContain('/events/2099-08-13-uber-chat')
+    expect((await getEventIcsFile(visitor, old))?.text).toContain('/events/2099-08-13-uber-chat')
     expect(await getNotes(visitor, old)).toMatchObject({ event: { slug: '2099-08-13-uber-chat' } })
     valued(await requestRsvp(old, { name: 'Ana', email: 'ana@example.org' }))
   }

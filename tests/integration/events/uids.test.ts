@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { createEvent } from '#lib/events/commands'
-import { getEventCalendar } from '#lib/events/queries'
+import { getEventIcsFile } from '#lib/events/queries'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
 import { storeAllEventUids } from '#lib/events/uids'
@@ -29,7 +29,7 @@ it("keeps an event's UID when the site moves to another domain", async () => {
     { method: 'REQUEST', uid },
     { method: 'CANCEL', uid },
   ])
-  expect((await getEventCalendar(ana, event.slug))?.text).toContain(`UID:${uid}\r\n`)
+  expect((await getEventIcsFile(ana, event.slug))?.text).toContain(`UID:${uid}\r\n`)
 })
 
 it('stores the UIDs that an earlier version sent, at the first start', async () => {

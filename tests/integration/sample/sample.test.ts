@@ -5,7 +5,7 @@ import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { getPublicCalendar } from '#lib/events/feeds'
-import { getEventCalendar } from '#lib/events/queries'
+import { getEventIcsFile } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getNotes, getPublishedNotesList } from '#lib/notes/queries'
@@ -151,7 +151,7 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
   expect(unmarked.map(({ title }) => title).sort()).toEqual(events.map(({ title }) => title))
   expect(await getPublicCalendar(visitor)).toContain('X-WR-CALNAME:Distributed Systems Coffee Chat (sample)')
   const [next] = await monthly()
-  const entry = await getEventCalendar(visitor, next?.slug ?? '')
+  const entry = await getEventIcsFile(visitor, next?.slug ?? '')
   expect(entry?.text.replaceAll('\r\n ', '')).toContain(sampleEventNotice)
 
   const startsAt = new Date(Date.now() + 5 * 86_400_000)

@@ -1,5 +1,5 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
-import { getEventCalendar } from '#lib/events/queries'
+import { getEventIcsFile } from '#lib/events/queries'
 import { outageResponse, plainTextResponse } from '#lib/http/feed'
 import { slugParams } from '#lib/slugs'
 
@@ -18,7 +18,7 @@ async function calendarResponse(request: Request, { params }: Context): Promise<
   const parsed = slugParams.safeParse(await params)
   const actor = await actorOfCookieHeader(request.headers.get('cookie'))
   const token = new URL(request.url).searchParams.get('rsvp') ?? undefined
-  const file = parsed.success ? await getEventCalendar(actor, parsed.data.slug, token) : null
+  const file = parsed.success ? await getEventIcsFile(actor, parsed.data.slug, token) : null
   if (!file) return plainTextResponse(404, 'We can’t find that event.')
   return new Response(file.text, {
     headers: {
