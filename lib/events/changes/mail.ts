@@ -15,7 +15,7 @@ import {
 } from '#lib/events/mail-parts'
 import { directionsBlocks } from '#lib/events/mail-venue'
 import { eventUrl, manageRsvpUrl } from '#lib/events/queries-calendar'
-import { findRoleHolder } from '#lib/events/reminders/store-role-holders'
+import { findRoleHolderWithoutSeat } from '#lib/events/reminders/store-role-holders'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { joinLink } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
@@ -118,7 +118,7 @@ export const changeMails: Pick<
       roleFooterReason,
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
-    const found = await findRoleHolder(eventId, to)
+    const found = await findRoleHolderWithoutSeat(eventId, to)
     if (!found || isOver(found.event) || (found.event.status === 'published') === (news === 'cancelled')) return null
     const { event, roles, invited } = found
     const site = await getSite(visitor)

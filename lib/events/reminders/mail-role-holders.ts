@@ -9,12 +9,12 @@ import { type MailBlock, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
-import { findRoleHolder } from './store-role-holders.ts'
+import { findRoleHolderWithoutSeat } from './store-role-holders.ts'
 
 /** Reminders for people with a role but no seat. Skipped if the event has since been moved or canceled. */
 export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
   'role-reminder': async ({ eventId, reminder }, to) => {
-    const found = await findRoleHolder(eventId, to)
+    const found = await findRoleHolderWithoutSeat(eventId, to)
     if (found?.event.status !== 'published' || !isReminderDue(reminder, found.event.startsAt, new Date())) return null
     const { event, roles, invited } = found
     const site = await getSite(visitor)

@@ -39,7 +39,7 @@ export async function findRoleHoldersToRemind(
 }
 
 /** Null if the person has no role at the event, or has a seat and therefore gets the emails for guests. */
-export async function findRoleHolder(
+export async function findRoleHolderWithoutSeat(
   eventId: string,
   email: string,
 ): Promise<{ event: Event; roles: EventRole[]; invited: boolean } | null> {
