@@ -76,7 +76,7 @@ export async function giveRole(
   role: EventRole,
 ): Promise<void> {
   const eventId = seats.event.id
-  if (!(await store.acceptRoleHolder(tx, { eventId, personId, role }))) return
+  if (!(await store.addAcceptedRoleHolder(tx, { eventId, personId, role }))) return
   // No email is sent for a draft event: the person gets it when the event is published.
   if (!isOwnEmail(actor, email) && isUpcoming(seats))
     await enqueueMail(tx, { kind: 'event-role-assigned', to: email, payload: { eventId, role } })

@@ -3,7 +3,7 @@ import type { Event, Rsvp } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { listOrganizerEmails } from '#lib/people/store-organizers'
 import type { EventRole } from './rules.ts'
-import { acceptRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
+import { addAcceptedRoleHolder, addRoleHolder, type HeldRole, removeRolesOf, rolesToRestore } from './store.ts'
 
 /**
  * Emails the organizers, except the address `by`, that someone claimed or gave up roles. Each organizer gets at most
@@ -43,6 +43,6 @@ export async function restoreRoles(tx: Tx, event: Event, canceled: Rsvp, email: 
   if (roles.length === 0) return
   const { eventId, personId, assignedRoles } = canceled
   for (const role of roles)
-    await (assignedRoles.includes(role) ? acceptRoleHolder : addRoleHolder)(tx, { eventId, personId, role })
+    await (assignedRoles.includes(role) ? addAcceptedRoleHolder : addRoleHolder)(tx, { eventId, personId, role })
   await notifyOrganizersOfRoles(tx, { eventId, roles, change: 'claimed' }, email)
 }

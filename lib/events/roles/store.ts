@@ -71,7 +71,7 @@ export async function addRoleHolder(tx: Tx, key: Key): Promise<boolean> {
 }
 
 /** Gives someone a role on behalf of an organizer, or accepts a host. Returns false if they already had it. */
-export async function acceptRoleHolder(tx: Tx, key: Key): Promise<boolean> {
+export async function addAcceptedRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   const isNew = await addRoleHolder(tx, key)
   const { count } = await tx.eventRole.updateMany({ where: { ...key, accepted: false }, data: { accepted: true } })
   return isNew || (key.role === 'host' && count === 1)
