@@ -12,7 +12,7 @@ import {
 import { directionsAndQrCodeBlocks } from '#lib/events/mail-venue'
 import { personalMeetingUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
-import { rolesOf } from '#lib/events/roles/store'
+import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, renderMail } from '#lib/mail/layout'
@@ -34,7 +34,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const site = await getSite(visitor)
     const joinUrl = personalMeetingUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
-    const roles = await rolesOf(event.id, rsvp.personId)
+    const roles = await listRolesOfPersonAtEvent(event.id, rsvp.personId)
     const roleNote = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')
       return renderMail(

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import type { EventRole } from '#lib/events/roles/rules'
-import { rolesOf } from '#lib/events/roles/store'
+import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
 import { isReminderDueSql, sqlInterval } from './store.ts'
 
@@ -48,7 +48,7 @@ export async function findRoleHolderWithoutSeat(
   const seat = { where: { eventId, status: 'going' as const }, select: { id: true } }
   const person = await db().person.findUnique({ where: { email }, select: { id: true, removedAt: true, rsvps: seat } })
   if (person?.removedAt || (person?.rsvps.length ?? 0) > 0) return null
-  const roles = person ? await rolesOf(eventId, person.id) : []
+  const roles = person ? await listRolesOfPersonAtEvent(eventId, person.id) : []
   const invited = event.invited.length > 0
   if (roles.length > 0) return { event, roles, invited: false }
   return invited ? { event, roles: ['moderator'], invited } : null

@@ -146,7 +146,7 @@ export async function listRolesLostOnCancel(eventId: string, personId: string): 
 }
 
 /** The roles of a person at an event; a moderator who waits to be accepted has none yet. */
-export async function rolesOf(eventId: string, personId: string): Promise<EventRole[]> {
+export async function listRolesOfPersonAtEvent(eventId: string, personId: string): Promise<EventRole[]> {
   const others = await listRolesLostOnCancel(eventId, personId)
   const moderates = (await db().eventModerator.count({ where: { eventId, personId } })) > 0
   return moderates ? ['moderator', ...others] : others
