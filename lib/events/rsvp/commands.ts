@@ -31,9 +31,9 @@ import {
   cancelRsvpRow,
   createRsvpRequest,
   findRsvpLink,
+  queuedAtForFrontOfWaitlist,
   type RsvpLink,
   setRsvpStatus,
-  waitlistFrontTime,
 } from './store.ts'
 
 /** Stores an RSVP and emails a link to confirm it. All addresses are treated alike, to hide who has an account. */
@@ -219,7 +219,7 @@ async function undoLockedCancellation(
   const status = statusAfterUndo(seats, rsvp)
   const sequence = status === 'going' ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const atHead = status === 'waitlisted' && rsvp.cancelledFrom !== 'waitlisted'
-  const queuedAt = atHead ? { queuedAt: await waitlistFrontTime(tx, seats.event.id, seats.now) } : {}
+  const queuedAt = atHead ? { queuedAt: await queuedAtForFrontOfWaitlist(tx, seats.event.id, seats.now) } : {}
   await setRsvpStatus(tx, rsvp.id, status, { sequence, ...queuedAt })
   await enqueueMail(tx, rsvpStatusMail(email, rsvp.id, status, sequence))
   // A guest who had a seat and is now only waitlisted might not attend, so their roles are not restored.

@@ -70,7 +70,7 @@ export async function cancelRsvpRow(
 }
 
 /** A `queuedAt` time that puts an RSVP at the front of the waitlist. */
-export async function waitlistFrontTime(tx: Tx, eventId: string, now: Date): Promise<Date> {
+export async function queuedAtForFrontOfWaitlist(tx: Tx, eventId: string, now: Date): Promise<Date> {
   const first = await tx.rsvp.findFirst({
     where: { eventId, OR: [{ status: 'waitlisted' }, { wantedMode: { not: null } }] },
     select: { queuedAt: true },
