@@ -23,7 +23,7 @@ import {
   type RsvpActionResult,
   saveGuestNameAndTopic,
 } from './commands-link-holder.ts'
-import { confirmRequests, findRsvpRequests, hasPrivilegedRole } from './store.ts'
+import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
 type ConfirmInput = GuestProfileInput &
   OwnSeatChoices & { subscribe?: boolean | undefined; asPlusOne?: boolean | undefined }
@@ -94,7 +94,7 @@ async function confirmRsvpBatch(
   const admitted = await seatOrWaitlistGuests(tx, seats, guests)
   if (!admitted.ok) return admitted
   const { now } = seats
-  await confirmRequests(
+  await markRsvpRequestsConfirmed(
     tx,
     admitted.value.map(({ request, rsvpId }) => ({ requestId: request.id, rsvpId })),
     now,

@@ -95,7 +95,7 @@ export async function findRsvpRequests(tx: Tx, ids: string[]): Promise<RsvpReque
   return tx.rsvpRequest.findMany({ where: { id: { in: ids } } })
 }
 
-export async function confirmRequests(
+export async function markRsvpRequestsConfirmed(
   tx: Tx,
   confirmed: readonly { requestId: string; rsvpId: string }[],
   now: Date,
