@@ -124,13 +124,13 @@ function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   return !isYesOrNo && old.choices.toSorted().join('|') === line.choices.toSorted().join('|')
 }
 
-export function hasWording({ text, formerTexts }: Question, wording: string | undefined): boolean {
+export function hasCurrentOrFormerText({ text, formerTexts }: Question, wording: string | undefined): boolean {
   return [text, ...formerTexts].some((one) => one === wording)
 }
 
 /** A guest's latest answer to a question, in any of its wordings. */
 export function answerTo(question: Question, answers: readonly Answer[]): Answer | undefined {
-  return answers.findLast((answer) => hasWording(question, answer.question))
+  return answers.findLast((answer) => hasCurrentOrFormerText(question, answer.question))
 }
 
 /**
@@ -152,11 +152,11 @@ export function checkRsvpAnswers(
     const read = given[`question${slot}`] || (byPosition || answer ? asked[slot - 1]?.text : undefined)
     // An answer is required only if the form showed the question. Guests added by an organizer and regulars see no
     // form.
-    const shown = asked.find((one) => hasWording(one, given[`question${slot}`]))
+    const shown = asked.find((one) => hasCurrentOrFormerText(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))
       return invalidAnswer(slot, 'Please answer this question.')
     if (!read || (!answer && blank === 'keeps')) continue
-    const question = questions.find((one) => hasWording(one, read))
+    const question = questions.find((one) => hasCurrentOrFormerText(one, read))
     if (!question) return invalidAnswer(slot, 'This event doesn’t ask that question.')
     const before = answerTo(question, answers)
     if (answer === before?.answer) continue
@@ -164,7 +164,7 @@ export function checkRsvpAnswers(
       return invalidAnswer(slot, 'Choose one of the answers.')
     answers = [...answers.filter((one) => one !== before), ...(answer ? [{ question: read, answer }] : [])]
   }
-  const position = (answer: Answer) => asked.findIndex((question) => hasWording(question, answer.question))
+  const position = (answer: Answer) => asked.findIndex((question) => hasCurrentOrFormerText(question, answer.question))
   return ok(answers.toSorted((one, other) => position(one) - position(other)))
 }
 

@@ -1,6 +1,6 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import type { ManagedGuest } from '#lib/events/guests/view'
-import { type Answer, answerTo, hasWording, type Question } from '#lib/events/rules-questions'
+import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#lib/events/rules-questions'
 import { spreadsheetTime } from './rules-csv.ts'
 
 export const rsvpStateLabels: Record<RsvpState, string> = {
@@ -40,11 +40,11 @@ export type GuestList = {
 /** One column for each current question of the event, then one for each withdrawn question that has an answer. */
 function questionColumns({ questions, guests }: GuestList): Map<string, Question> {
   const read = [...new Set(guests.flatMap(({ answers }) => answers.map(({ question }) => question)))]
-  const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasWording(one, text)))
+  const known = questions.filter((one) => !one.withdrawn || read.some((text) => hasCurrentOrFormerText(one, text)))
   // Rebuild missing questions from their answers: earlier releases kept a withdrawn question's answers, but not the
   // question itself.
   const forgotten = read
-    .filter((text) => !known.some((one) => hasWording(one, text)))
+    .filter((text) => !known.some((one) => hasCurrentOrFormerText(one, text)))
     .map((text) => ({ text, choices: [], formerTexts: [], withdrawn: true }))
   const columns = new Map<string, Question>()
   for (const question of [...known, ...forgotten]) {

@@ -1,6 +1,12 @@
 import type { ReactNode } from 'react'
 import { Select, TextInput } from '#components/ui/field.tsx'
-import { type Answer, answerTo, hasWording, type Question, questionSlots } from '#lib/events/rules-questions'
+import {
+  type Answer,
+  answerTo,
+  hasCurrentOrFormerText,
+  type Question,
+  questionSlots,
+} from '#lib/events/rules-questions'
 import type { Draft } from '#lib/http/handler/form-drafts'
 
 type QuestionFieldsProps = {
@@ -11,7 +17,9 @@ type QuestionFieldsProps = {
 }
 
 export function QuestionFields({ questions, answers = [], scope, draft = null }: QuestionFieldsProps): ReactNode {
-  const earlier = answers.filter((answer) => !questions.some((question) => hasWording(question, answer.question)))
+  const earlier = answers.filter(
+    (answer) => !questions.some((question) => hasCurrentOrFormerText(question, answer.question)),
+  )
   return (
     <>
       {questions.map((question, at) => (
@@ -44,7 +52,7 @@ type QuestionFieldProps = {
 function QuestionField({ question, slot, saved, scope, draft }: QuestionFieldProps): ReactNode {
   const { text, choices, required = false } = question
   // The organizer may have reordered the questions since the form was rejected, so find this one by its wording.
-  const submittedSlot = questionSlots.find((each) => hasWording(question, draft?.values[`question${each}`]))
+  const submittedSlot = questionSlots.find((each) => hasCurrentOrFormerText(question, draft?.values[`question${each}`]))
   const field = {
     ...{ scope, name: `answer${slot}`, label: <bdi>{text}</bdi>, optional: !required, required },
     hint: saved && saved.question !== text ? `When you answered, this read “${saved.question}”` : undefined,

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import {
   checkRsvpAnswers,
-  hasWording,
+  hasCurrentOrFormerText,
   mergeEditedQuestions,
   parseQuestions,
   type Question,
@@ -73,7 +73,7 @@ it('files an answer under the question that the guest read, whatever is edited w
     fc.property(text, fc.array(text, { maxLength: 5 }), (read, edits) => {
       const now = after(...[read, ...edits].map((each) => each.join('\n')))
       for (const question of read) {
-        expect(now.filter((one) => hasWording(one, question))).toHaveLength(1)
+        expect(now.filter((one) => hasCurrentOrFormerText(one, question))).toHaveLength(1)
         expect(checkRsvpAnswers(now, { question1: question, answer1: 'Yes' })).toEqual({
           ok: true,
           value: [{ question, answer: 'Yes' }],
