@@ -17,7 +17,7 @@ import { findUnusedEventSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { calendarHost } from './queries-calendar.ts'
 import { noSuchEvent } from './rules.ts'
-import { checkDaylightSavingTimes, checkHasTimeAndPlace, toEventRow } from './rules-row.ts'
+import { checkDaylightSavingTimes, checkHasTimeAndPlace, eventRowFromInput } from './rules-row.ts'
 import type { AnyEventInput, EventInput } from './schema.ts'
 import * as store from './store.ts'
 import { storeEventUids } from './uids.ts'
@@ -30,7 +30,7 @@ export async function createEvent(
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
-  const row = toEventRow(input)
+  const row = eventRowFromInput(input)
   if (!row.ok) return row
   const refusal = checkDaylightSavingTimes(input) ?? checkHasTimeAndPlace(row.value, new Date())
   if (refusal) return refusal

@@ -69,7 +69,7 @@ function resolveOnlineSeatSettings({ mode, separateSeats, onlineSeats = null }: 
 }
 
 /** The database row for a form's input: the start and end as instants, and the summary as a sanitized syntax tree. */
-export function toEventRow(
+export function eventRowFromInput(
   input: SentSettings & LocalTimes & Pick<EventRow, 'title' | 'summary' | 'links'>,
 ): Result<EventRow> {
   const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input

@@ -4,8 +4,8 @@ import { noSuchEvent } from '#lib/events/rules'
 import {
   checkDaylightSavingTimes,
   checkHasTimeAndPlace,
+  eventRowFromInput,
   mergeSettings,
-  toEventRow,
   wrongField,
 } from '#lib/events/rules-row'
 import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-status'
@@ -55,7 +55,7 @@ async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
 }
 
 function changeForEdit({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {
-  const row = toEventRow(input)
+  const row = eventRowFromInput(input)
   if (!row.ok) return row
   if (event.revision !== revision) return editConflict('saved this event')
   if (event.startTime && !input.startTime) return wrongField('startTime', 'The time is missing.')

@@ -4,7 +4,7 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { checkDaylightSavingTimes, mergeSettings, toEventRow, wrongField } from '#lib/events/rules-row'
+import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings, wrongField } from '#lib/events/rules-row'
 import { ok, type Result } from '#lib/result'
 import { computeSeriesTitleNumbers, datesWithoutEvent, listTitlesWithSamePrefix } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
@@ -40,7 +40,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
     const refusal = checkDaylightSavingTimes({ ...fields, date })
     if (refusal) return refusal
   }
-  const event = toEventRow({ ...fields, date: firstDate, links: [] })
+  const event = eventRowFromInput({ ...fields, date: firstDate, links: [] })
   if (!event.ok) return event
   const { inviteDays = saved?.inviteDays ?? null } = input
   return ok({ ...fields, inviteDays, summary: event.value.summary, ...schedule })

@@ -5,7 +5,7 @@ import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { calendarHost } from '#lib/events/queries-calendar'
-import { eventRowOf, toEventRow } from '#lib/events/rules-row'
+import { eventRowFromInput, eventRowOf } from '#lib/events/rules-row'
 import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, readCommonPrivacySettings } from '#lib/events/store'
@@ -120,7 +120,7 @@ async function createOccurrence(
   { date, title, ...privacy }: { date: string; title: string; chathamHouse: boolean; notesHidden: boolean },
   now: Date,
 ): Promise<string> {
-  const row = toEventRow({ ...series, mode: series.mode as EventMode, title, date, links: [] })
+  const row = eventRowFromInput({ ...series, mode: series.mode as EventMode, title, date, links: [] })
   if (!row.ok) throw new Error(`A series has an event that can’t be saved: ${row.failure.message}`)
   const id = newId()
   const slug = await findUnusedEventSlug(tx, id, row.value)

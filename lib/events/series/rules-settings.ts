@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { eventRowOf, startAndEndInstantsOf, toEventRow } from '#lib/events/rules-row'
+import { eventRowFromInput, eventRowOf, startAndEndInstantsOf } from '#lib/events/rules-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
@@ -99,5 +99,5 @@ export function applySeriesSettings(
   const next = merged()
   const place = settingAppliesToMode('place', next.mode) ? next.place : null
   const joinUrl = settingAppliesToMode('joinUrl', next.mode) ? next.joinUrl : null
-  return { row: toEventRow({ ...next, place, joinUrl }), keeps: ownSettingNames.filter((name) => own.has(name)) }
+  return { row: eventRowFromInput({ ...next, place, joinUrl }), keeps: ownSettingNames.filter((name) => own.has(name)) }
 }

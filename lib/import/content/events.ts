@@ -2,7 +2,7 @@ import { localDateOf } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
 import { createSlugGenerator } from '#lib/events/commands-slugs'
 import { calendarUidOf } from '#lib/events/queries-calendar'
-import { mergeSettings, toEventRow } from '#lib/events/rules-row'
+import { eventRowFromInput, mergeSettings } from '#lib/events/rules-row'
 import { recurrenceRuleOf } from '#lib/events/series/rules'
 import { createSeries, setSkippedDates } from '#lib/events/series/store'
 import { type CompleteEvent, createEvents } from '#lib/events/store'
@@ -179,7 +179,7 @@ function eventAndNotesRowsOf(
 ): { event: Omit<CompleteEvent, 'slug'>; notes: NewNotes | null } {
   const isDraft = draft || event.status === 'draft'
   const { mode = 'in-person', date, timeZone, notes } = event
-  const row = unwrapOrAbort(event, toEventRow({ ...event, mode }))
+  const row = unwrapOrAbort(event, eventRowFromInput({ ...event, mode }))
   // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
