@@ -88,7 +88,7 @@ export function eventRowFromInput(
 
 const timeColumns = ['date', 'startTime', 'endTime', 'timeZone', 'startsAt', 'endsAt'] as const
 
-export function eventRowOf(event: Event): EventRow {
+export function editableColumnsOf(event: Event): EventRow {
   const row = pick(event, ['title', 'summary', 'summaryTree', 'mode', 'links', ...timeColumns, ...settingNames])
   // The cast is needed because Prisma doesn't know the exact types of the JSON columns and of `mode`.
   return row satisfies Record<keyof EventRow, unknown> as unknown as EventRow

@@ -5,7 +5,7 @@ import { applyChanges } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
 import { calendarHost } from '#lib/events/queries-calendar'
-import { eventRowFromInput, eventRowOf } from '#lib/events/rules-row'
+import { editableColumnsOf, eventRowFromInput } from '#lib/events/rules-row'
 import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, readCommonPrivacySettings } from '#lib/events/store'
@@ -77,7 +77,7 @@ export async function computeSeriesTitleNumbers(
   const existing = events
     .filter(({ id }) => !removed.includes(id))
     .map((event) => {
-      const row = byEvent.get(event.id)?.row ?? eventRowOf(event)
+      const row = byEvent.get(event.id)?.row ?? editableColumnsOf(event)
       return {
         date: row.date,
         title: row.title,

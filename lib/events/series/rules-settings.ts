@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { eventRowFromInput, eventRowOf, startAndEndInstantsOf } from '#lib/events/rules-row'
+import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#lib/events/rules-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
@@ -84,7 +84,7 @@ export function applySeriesSettings(
   // An event with its own place stays in person when the series moves online.
   if (own.has('place') && series.mode === 'online') own.add('mode')
   const values = { ...series, date: day ?? event.date, title: numberedEventTitleOf(series.title, event.title, titles) }
-  const saved = eventRowOf(event)
+  const saved = editableColumnsOf(event)
   const merged = (): typeof saved => {
     const followed = ownSettingNames.filter((name) => !own.has(name) && settingAppliesToMode(name, series.mode))
     return {

@@ -5,7 +5,7 @@ import type { Meeting } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
 import { applyChanges } from '#lib/events/changes/commands'
-import { eventRowOf } from '#lib/events/rules-row'
+import { editableColumnsOf } from '#lib/events/rules-row'
 import { savePerson } from '#lib/people/store'
 import { aBoard, accepted, aMember, run, stranger, watch } from '#tests/support/board'
 import { aHub } from '#tests/support/hub'
@@ -20,7 +20,7 @@ it("tells open boards immediately when the event's end or title changes", async 
   expect(first.data).toMatchObject({ meeting: { title } })
   const later = new Date(endsAt.getTime() + 600_000)
   await transaction((tx) =>
-    applyChanges(tx, null, [{ event, row: { ...eventRowOf(event), title: 'Later', endsAt: later } }]),
+    applyChanges(tx, null, [{ event, row: { ...editableColumnsOf(event), title: 'Later', endsAt: later } }]),
   )
   const meetingIn = ({ data }: { data: object }) => ('meeting' in data ? (data.meeting as Meeting) : null)
   const told = await watching.until((frame) => meetingIn(frame)?.title === 'Later')
