@@ -3,7 +3,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
 import { operation } from '#lib/http/handler/operation'
 import { linkToken } from '#lib/text'
-import { eventForSeatMode, joinLink } from './rules.ts'
+import { eventForSeatMode, meetingUrlOf } from './rules.ts'
 
 /** In ms: how long before the start of an event its meeting opens. */
 const opensEarlyMs = 15 * 60_000
@@ -55,7 +55,7 @@ export function meetingUrlOrRefusalOf(
   if (state !== 'going') return { barrier: state === 'to-approve' ? 'unapproved' : 'waitlisted' }
   if (event.mode === 'in-person') return { barrier: 'in-person' }
   if (now < meetingOpensAt(event)) return { barrier: 'early' }
-  const to = joinLink(event)
+  const to = meetingUrlOf(event)
   return to === null ? { barrier: 'no-address' } : { to }
 }
 

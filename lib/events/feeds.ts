@@ -10,7 +10,7 @@ import { findCalendarOwner } from '#lib/people/calendar'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 import { personalMeetingUrlOf } from './meeting-links.ts'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries-calendar.ts'
-import { eventForSeatMode, joinDetailsOf, joinLink } from './rules.ts'
+import { eventForSeatMode, joinDetailsOf, meetingUrlOf } from './rules.ts'
 import type { EventMode } from './schema.ts'
 import { placeLabel } from './view.ts'
 
@@ -70,7 +70,7 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
       first: [waits.text],
     })
   const joinUrl =
-    event.status !== 'published' ? null : rsvp ? personalMeetingUrlOf({ ...rsvp, event }) : joinLink(event)
+    event.status !== 'published' ? null : rsvp ? personalMeetingUrlOf({ ...rsvp, event }) : meetingUrlOf(event)
   const details = event.status === 'published' ? joinDetailsOf(event) : ''
   const intro = [
     ...(rsvp ? [] : ['You moderate this event.']),

@@ -15,7 +15,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { eventCard, eventMailSubjectOf, isOver } from './mail-parts.ts'
 import { mayEditEvents } from './policy.ts'
-import { joinLink, noSuchEvent } from './rules.ts'
+import { meetingUrlOf, noSuchEvent } from './rules.ts'
 import { wrongField } from './rules-row.ts'
 import { addModerator, findEvent, lockSeats, removeModerator } from './store.ts'
 
@@ -146,7 +146,7 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
       site,
       [
         { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
-        await eventCard(event, site, joinLink(event)),
+        await eventCard(event, site, meetingUrlOf(event)),
         ...moderatorInstructionBlocks(event),
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],

@@ -31,8 +31,8 @@ import {
   differsFromAccountName,
   eventForSeatMode,
   isLinkValid,
-  joinLink,
   mayLinkActForGuest,
+  meetingUrlOf,
   noSuchEvent,
   rsvpTokenScope,
   shouldSignInOnRsvpConfirm,
@@ -58,7 +58,7 @@ export async function getEvent(actor: Actor, slug: string): Promise<EventPageVie
 export async function getMeetingUrl(actor: Actor, eventId: string): Promise<string | null> {
   if (actor.kind !== 'member') return null
   const event = await rows.readMeetingLink(eventId, isOrganizer(actor) ? null : actor.id)
-  return event && joinLink(event)
+  return event && meetingUrlOf(event)
 }
 
 /**

@@ -55,7 +55,7 @@ export function checkMayRsvpAgain(cancellations: number): Result<null> {
   return fail('limited', 'too-many-changes', message, { retryAfter: 3_600 })
 }
 
-export function joinLink(event: { mode: string; joinUrl: string | null }): string | null {
+export function meetingUrlOf(event: { mode: string; joinUrl: string | null }): string | null {
   return event.mode === 'in-person' ? null : event.joinUrl
 }
 

@@ -17,7 +17,7 @@ import { directionsBlocks } from '#lib/events/mail-venue'
 import { eventUrl, manageRsvpUrl } from '#lib/events/queries-calendar'
 import { findRoleHolderWithoutSeat } from '#lib/events/reminders/store-role-holders'
 import { rolesPhrase } from '#lib/events/roles/view'
-import { joinLink } from '#lib/events/rules'
+import { meetingUrlOf } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
 import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
@@ -153,7 +153,7 @@ export const changeMails: Pick<
         },
         ...paragraphs(note),
         { text: `You’re ${rolesPhrase(roles)} at this event.` },
-        await eventCard(event, site, moderates && joinLink(event)),
+        await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...(moderates ? await directionsBlocks(event) : []),
         { link: { label: 'Event details', url: eventUrl(event) } },
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },

@@ -1,5 +1,5 @@
 import { formatEventTime, type HourCycle } from '#lib/date-format'
-import { eventForSeatMode, joinDetailsOf, joinLink } from '#lib/events/rules'
+import { eventForSeatMode, joinDetailsOf, meetingUrlOf } from '#lib/events/rules'
 import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/kinds'
@@ -28,7 +28,7 @@ export function notifiableChangesOf(before: NotifiedFields, after: NotifiedField
     time: before.startsAt.getTime() !== after.startsAt.getTime() || before.endsAt.getTime() !== after.endsAt.getTime(),
     place: before.place !== after.place,
     mode: before.mode !== after.mode,
-    link: joinLink(before) !== joinLink(after),
+    link: meetingUrlOf(before) !== meetingUrlOf(after),
     details: joinDetailsOf(after) !== '' && joinDetailsOf(before) !== joinDetailsOf(after),
   }
   return (Object.keys(changed) as EventChange[]).filter((what) => changed[what])
@@ -65,7 +65,7 @@ export function valuesBeforeEdit(event: NotifiedFields, after: NotifiedFields): 
   const changes = notifiableChangesOf(event, after)
   const online = {
     link: changes.includes('link'),
-    hadLink: joinLink(event) !== null,
+    hadLink: meetingUrlOf(event) !== null,
     details: changes.includes('details'),
   }
   return { title, mode, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString(), timeZone, place, ...online }
@@ -88,7 +88,7 @@ function modeChangeText(before: string, current: CurrentEvent): string {
 }
 
 function linkChangeText(before: EventBefore, current: CurrentEvent): string {
-  if (joinLink(current) === null) return 'There’s no link to join anymore.'
+  if (meetingUrlOf(current) === null) return 'There’s no link to join anymore.'
   return before.hadLink === false ? 'There’s a link to join now.' : 'The link to join is a new one.'
 }
 

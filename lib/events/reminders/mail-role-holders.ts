@@ -3,7 +3,7 @@ import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf } from '#lib/events/mail-parts'
 import { directionsBlocks } from '#lib/events/mail-venue'
 import { rolesPhrase } from '#lib/events/roles/view'
-import { joinLink } from '#lib/events/rules'
+import { meetingUrlOf } from '#lib/events/rules'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -37,7 +37,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       site,
       [
         { text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` },
-        await eventCard(event, site, moderates && joinLink(event)),
+        await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...next,
         { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
       ],
