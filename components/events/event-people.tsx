@@ -5,7 +5,7 @@ import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { peopleText, rsvpCountText } from '#lib/events/seats/view'
+import { peopleCountText, rsvpCountText } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
@@ -39,7 +39,7 @@ export function EventPeople({ event, site, gathering: { names, showsAvatars }, p
 
 /** Returns "12 came", "12 RSVPs" (attendance wasn't counted) or "12 going". Never "0 going", which puts people off. */
 function attendanceText({ came, going }: EventView, past: boolean): string {
-  if (past && came !== null) return `${peopleText(came)} came`
+  if (past && came !== null) return `${peopleCountText(came)} came`
   if (going === 0) return ''
   return past ? rsvpCountText(going) : `${going.toLocaleString('en-US')} going`
 }

@@ -1,6 +1,6 @@
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
-import { isFull, peopleText, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
+import { isFull, peopleCountText, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent'
 import type { SiteView } from '#lib/site/view'
@@ -22,7 +22,7 @@ const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
 /** The dots that show taken seats in a link preview. Without a seat limit, there is one per guest, and at least 7. */
 function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
-  if (past && came !== null) return { count: `${peopleText(came)} came`, total: Math.max(came, 7), filled: came }
+  if (past && came !== null) return { count: `${peopleCountText(came)} came`, total: Math.max(came, 7), filled: came }
   if (past) return { count: going > 0 ? rsvpCountText(going) : '', total: Math.max(going, 7), filled: going }
   // Don't say "full": other sites cache a preview forever, but seats can open up again.
   const count = isFull(event) ? '' : seatsLeftLabelOrEmpty(event)

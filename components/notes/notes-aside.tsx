@@ -8,7 +8,7 @@ import { DateTile } from '#components/ui/tile.tsx'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 import type { Privacy } from '#lib/board/model/state'
 import { formatUpcomingDay } from '#lib/date-format'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -63,7 +63,7 @@ export function NotesAside({ event, extras, when, discussedTopics: hour, privacy
         items={[
           { label: 'When', value: when },
           { label: 'Where', value: <span dir="auto">{placeLabel(event, true)}</span> },
-          ...(came ? [{ label: 'Who', value: `${peopleText(came)} came` }] : []),
+          ...(came ? [{ label: 'Who', value: `${peopleCountText(came)} came` }] : []),
           ...privacySummaryRowsOf(privacy),
           {
             label: 'Event',

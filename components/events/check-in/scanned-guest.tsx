@@ -7,7 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type CheckInGuest, checkInButtonLabel } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 
 const rsvpStateTexts: Record<RsvpState, string> = {
   going: 'Has a seat.',
@@ -39,7 +39,7 @@ export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): Re
       </h2>
       <p>
         {rsvpStateTexts[state]}
-        {plusOnes > 0 ? ` Brings ${peopleText(plusOnes)}.` : null}
+        {plusOnes > 0 ? ` Brings ${peopleCountText(plusOnes)}.` : null}
       </p>
       {came ? <Notice tone="success" title="Checked in." /> : null}
       {label ? (

@@ -5,7 +5,7 @@ import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 
 /** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */
 export function ConfirmChange({
@@ -68,7 +68,7 @@ export function ConfirmChange({
             hint={
               invited.count === 1
                 ? '1 person was invited and hasn’t answered.'
-                : `${peopleText(invited.count)} were invited and haven’t answered.`
+                : `${peopleCountText(invited.count)} were invited and haven’t answered.`
             }
           />
           <InvitedNames {...invited} />

@@ -7,7 +7,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { guestDisplayName, type ManagedGuest } from '#lib/events/guests/view'
 import type { ManagedEvent } from '#lib/events/queries'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
@@ -23,7 +23,7 @@ type Props = {
 export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props): ReactNode {
   if (guests.length === 0) return null
   return (
-    <Section title={`${peopleText(total)} to approve`}>
+    <Section title={`${peopleCountText(total)} to approve`}>
       {approve && guests.length > 1 ? (
         <ActionForm
           action={approve}
@@ -47,7 +47,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
                 {guestDisplayName(who)}
               </span>
               <span className="block text-fine text-muted wrap-anywhere">
-                {[who.email, mode && modeLabel(mode), plusOnes > 0 && `brings ${peopleText(plusOnes)}`]
+                {[who.email, mode && modeLabel(mode), plusOnes > 0 && `brings ${peopleCountText(plusOnes)}`]
                   .filter(Boolean)
                   .join(', ')}
               </span>

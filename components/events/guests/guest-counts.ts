@@ -1,5 +1,5 @@
 import type { RsvpState } from '#lib/events/guests/rules'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { joinWithAnd } from '#lib/wording'
 
 /** Counts of the guests who get an email if the event is moved or canceled. */
@@ -26,6 +26,6 @@ export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): 
   const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
     ([, count]) => count > 0,
   )
-  const words = groups.map(([what, count], at) => `${at === 0 ? peopleText(count) : count} ${what}`)
+  const words = groups.map(([what, count], at) => `${at === 0 ? peopleCountText(count) : count} ${what}`)
   return joinWithAnd(words) || null
 }

@@ -16,7 +16,7 @@ import {
   guestStateLabels,
   type ManagedGuest,
 } from '#lib/events/guests/view'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
@@ -81,7 +81,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
                 </span>,
               ]
             : []),
-          ...(hasPlusOnes ? [guest.plusOnes === 0 ? '' : peopleText(guest.plusOnes)] : []),
+          ...(hasPlusOnes ? [guest.plusOnes === 0 ? '' : peopleCountText(guest.plusOnes)] : []),
           <Timestamp key="asked" at={guest.askedAt} zone={zone} />,
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">

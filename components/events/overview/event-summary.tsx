@@ -8,7 +8,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { isolateBidi } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
@@ -49,8 +49,8 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
         <LabeledDetailsList
           items={[
             ...(names.length > 0 ? [{ label: 'Guests', value: guests }] : []),
-            ...(plusOnes > 0 && !past ? [{ label: 'They bring', value: peopleText(plusOnes) }] : []),
-            ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: peopleText(unconfirmed) }] : []),
+            ...(plusOnes > 0 && !past ? [{ label: 'They bring', value: peopleCountText(plusOnes) }] : []),
+            ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: peopleCountText(unconfirmed) }] : []),
             {
               label: 'Moderators',
               value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || 'No one yet'}</span>,

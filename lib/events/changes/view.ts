@@ -1,5 +1,5 @@
 import type { HourCycle } from '#lib/date-format'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { isolateBidi } from '#lib/mail/layout'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
@@ -32,7 +32,7 @@ function recipientsSummaryOf(notices: readonly Notice[]): string | null {
     const earlier = seen.size
     for (const notice of notices) if (notice.group === group) seen.add(notice.mail.to)
     const count = seen.size - earlier
-    return count === 0 ? [] : [`${earlier === 0 ? peopleText(count) : count} ${words}`]
+    return count === 0 ? [] : [`${earlier === 0 ? peopleCountText(count) : count} ${words}`]
   })
   return groups.length > 0 ? joinWithAnd(groups) : null
 }

@@ -16,7 +16,7 @@ type Seats = { going: number; capacity: number | null; offered?: number; pools?:
 /** An event's seat counts as a list: one each for in person and online if it has separate seats, otherwise just one. */
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
-export function peopleText(count: number): string {
+export function peopleCountText(count: number): string {
   return formatCount(count, 'person', 'people')
 }
 
@@ -67,7 +67,9 @@ export function seatAvailabilityText(event: Seats & { mine: { state: RsvpState }
   if (isFull(event)) return 'Full for now, but seats do open up.'
   const free = freeSeatCount(event)
   if (capacity !== null && free !== null) return `${free} of ${seats(capacity)} left. One could be yours.`
-  return going === 0 ? 'No one has a seat yet. Be the first.' : `${peopleText(going)} going. There’s room for more.`
+  return going === 0
+    ? 'No one has a seat yet. Be the first.'
+    : `${peopleCountText(going)} going. There’s room for more.`
 }
 
 export const waitlistExplanation =

@@ -18,7 +18,7 @@ import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
-import { peopleText } from '#lib/events/seats/view'
+import { peopleCountText } from '#lib/events/seats/view'
 import { paths } from '#lib/paths'
 import { add, approve, decline, remove, seat } from './actions.ts'
 
@@ -114,7 +114,7 @@ export default async function GuestsPage({
       )}
       {guests.unconfirmed > 0 && !past ? (
         <p className="mt-6 text-muted">
-          Unconfirmed: {peopleText(guests.unconfirmed)} filled in the form, but didn’t confirm by email yet.
+          Unconfirmed: {peopleCountText(guests.unconfirmed)} filled in the form, but didn’t confirm by email yet.
         </p>
       ) : null}
       {walkIns.length > 0 ? (
