@@ -18,7 +18,13 @@ import { assignModerator, unassignModerator, withdrawModeratorInvitation } from 
 import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { type EventInput, eventBody } from '#lib/events/schema'
-import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
+import {
+  createSeries,
+  editSeries,
+  publishSeriesDrafts,
+  restoreSeriesDate,
+  skipSeriesDate,
+} from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
 import {
@@ -209,7 +215,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   publishDrafts: async () => {
     const { id: seriesId } = await aSeries()
     const { id } = await anEvent({ status: 'draft', seriesId, seriesDate: '2098-01-01' })
-    return { run: (actor) => publishDrafts(actor, seriesId), act: 'event-published', subjectId: id, again: 'ok' }
+    return { run: (actor) => publishSeriesDrafts(actor, seriesId), act: 'event-published', subjectId: id, again: 'ok' }
   },
   skipSeriesDate: async () => {
     const { id } = await aSeries()

@@ -129,7 +129,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
 }
 
 /** Publishes the upcoming drafts of a series. Idempotent. */
-export async function publishDrafts(actor: Actor, id: string): Promise<Result<null>> {
+export async function publishSeriesDrafts(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)

@@ -12,7 +12,7 @@ import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
 import { remindGuests } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, requestRsvp } from '#lib/events/rsvp/commands'
-import { createSeries, editSeries, publishDrafts } from '#lib/events/series/commands'
+import { createSeries, editSeries, publishSeriesDrafts } from '#lib/events/series/commands'
 import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { newId } from '#lib/ids'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -205,7 +205,7 @@ describe('a series', () => {
     await aSubscriber('ana')
     const { id } = valued(await createSeries(olga, weekly({ inviteDays: '7', publishes: 'false' })))
     expect(await invited()).toEqual([])
-    valued(await publishDrafts(olga, id))
+    valued(await publishSeriesDrafts(olga, id))
     expect(await invited()).toEqual(['ana'])
   })
 })

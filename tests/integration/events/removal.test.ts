@@ -8,7 +8,7 @@ import { previewDeleteOrUnpublish } from '#lib/events/changes/queries'
 import { cancelEvent, deleteDraft, publishEvent, unpublishEvent } from '#lib/events/commands'
 import { getEvent } from '#lib/events/queries'
 import { getEventsJson, getEventsPage } from '#lib/events/queries-lists'
-import { publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
+import { publishSeriesDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
@@ -39,7 +39,7 @@ describe('a skipped date', () => {
     const { slug } = await read(second)
     valued(await skipSeriesDate(olga, id, february))
     await editAll({ capacity: '7', publishes: String(publishes === 'false') })
-    valued(await publishDrafts(olga, id))
+    valued(await publishSeriesDrafts(olga, id))
     await createMissingEventsOfAllSeries()
     expect(await getEvent(visitor, slug)).toBeNull()
     valued(await restoreSeriesDate(olga, id, february))

@@ -7,7 +7,13 @@ import { listAllSeries, readSeries } from '#lib/events/api'
 import { cancelEvent, deleteDraft, editEvent, restoreEvent } from '#lib/events/commands'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventBody } from '#lib/events/schema'
-import { createSeries, editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
+import {
+  createSeries,
+  editSeries,
+  publishSeriesDrafts,
+  restoreSeriesDate,
+  skipSeriesDate,
+} from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
@@ -230,10 +236,10 @@ it('publishes all drafts of a series at once', async () => {
     where: { id: past?.id ?? '' },
     data: { startsAt, endsAt: new Date(Date.now() - 3600_000) },
   })
-  valued(await publishDrafts(olga, id))
+  valued(await publishSeriesDrafts(olga, id))
   expect((await eventsOf(id)).map(({ status }) => status)).toEqual(['draft', 'published', 'published'])
-  expect(codeOf(await publishDrafts(olga, newId()))).toBe('no-such-series')
-  expect(codeOf(await publishDrafts(visitor, id))).toBe('organizers-only')
+  expect(codeOf(await publishSeriesDrafts(olga, newId()))).toBe('no-such-series')
+  expect(codeOf(await publishSeriesDrafts(visitor, id))).toBe('organizers-only')
 })
 
 it('skips a date, makes up for it, and restores it', async () => {

@@ -14,7 +14,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { choicesBody } from '#lib/events/changes/schema'
 import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { readEventForm } from '#lib/events/form/submit'
-import { editSeries, publishDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
+import { editSeries, publishSeriesDrafts, restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { getSeriesForOrganizer, previewSeriesEdit, previewSeriesEnd } from '#lib/events/series/queries'
 import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/schema'
@@ -74,7 +74,7 @@ const redirectToSeries = (id: string, done = 'series-saved') =>
 /** Publishes the upcoming drafts of a series. */
 export async function publish(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, seriesIdForm, {
-    command: (actor, { id }) => publishDrafts(actor, id),
+    command: (actor, { id }) => publishSeriesDrafts(actor, id),
     done: ({ id }) => redirectWithConfirmation(paths.organizeSeries(id), 'published'),
   })
 }
