@@ -53,7 +53,7 @@ export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<R
   const now = new Date()
   const events = (await store.listOccurrences(db(), id)).filter(({ overAt }) => overAt > now)
   const ids = events.map((event) => event.id)
-  const [ties, going] = await Promise.all([readDependentRecordKinds(db(), ids), store.countGoing(ids)])
+  const [ties, going] = await Promise.all([readDependentRecordKinds(db(), ids), store.countSeatedPeopleByEvent(ids)])
   const unannounced = new Map(
     (await listUnannouncedEvents(db(), { seriesId: id })).map((each) => [each.id, each.sendsAt]),
   )

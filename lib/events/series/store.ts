@@ -112,7 +112,7 @@ export async function markSettingsOverridden(tx: Tx, eventId: string, parts: rea
 }
 
 /** The number of people with a seat at each of these events. */
-export async function countGoing(eventIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
+export async function countSeatedPeopleByEvent(eventIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
   const where = { eventId: { in: [...eventIds] }, status: 'going' as const }
   const rows = await db().rsvp.groupBy({ by: ['eventId'], where, _count: true, _sum: { plusOnes: true } })
   return new Map(rows.map(({ eventId, _count, _sum }) => [eventId, _count + (_sum.plusOnes ?? 0)]))
