@@ -63,7 +63,7 @@ export async function markGuestUnthanked(tx: Tx, rsvpId: string): Promise<void> 
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }
 
-export async function findGuest(tx: Tx, rsvpId: string) {
+export async function findGuestForFeedback(tx: Tx, rsvpId: string) {
   return tx.rsvp.findUnique({ where: { id: rsvpId }, include: { person: true, event: true } })
 }
 

@@ -7,7 +7,13 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { type Feedback, feedbackTokenScope } from '#lib/events/schema-feedback'
-import { findGuest, findNextPublishedEvent, listComments, saveComment, saveRating } from '#lib/events/store-feedback'
+import {
+  findGuestForFeedback,
+  findNextPublishedEvent,
+  listComments,
+  saveComment,
+  saveRating,
+} from '#lib/events/store-feedback'
 import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
@@ -26,11 +32,11 @@ export type FeedbackLink = {
   next: { slug: string; when: string } | null
 }
 
-type Guest = NonNullable<Awaited<ReturnType<typeof findGuest>>>
+type Guest = NonNullable<Awaited<ReturnType<typeof findGuestForFeedback>>>
 
 export async function findRsvpByFeedbackToken(tx: Tx, text: string, now: Date): Promise<Guest | null> {
   const token = readToken(text)
-  const rsvp = token && (await findGuest(tx, token.id))
+  const rsvp = token && (await findGuestForFeedback(tx, token.id))
   if (!rsvp) return null
   const scope = feedbackTokenScope({ eventId: rsvp.eventId, email: rsvp.person.email })
   return checkToken(token, scope, now) === 'good' ? rsvp : null

@@ -8,7 +8,7 @@ import { env } from '#lib/env'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-attendance'
 import { readEventCard } from '#lib/events/mail-parts'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
-import { findGuest, findNextPublishedEvent, markGuestUnthanked } from '#lib/events/store-feedback'
+import { findGuestForFeedback, findNextPublishedEvent, markGuestUnthanked } from '#lib/events/store-feedback'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { textOf } from '#lib/markdown/excerpt'
@@ -70,7 +70,7 @@ export async function notesMailBlocks(
 /** The email that thanks a guest, with the notes. Not sent if the notes were unpublished meanwhile. */
 export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
   'event-thanks': async ({ rsvpId }, to) => {
-    const rsvp = await findGuest(db(), rsvpId)
+    const rsvp = await findGuestForFeedback(db(), rsvpId)
     if (!rsvp || rsvp.person.email !== to) return null
     const { event, thankedAt } = rsvp
     const came = await hasAttended(db(), rsvpId)
