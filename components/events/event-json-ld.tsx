@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { JsonLd } from '#components/ui/json-ld.tsx'
 import { formatWithOffset, localDateOf } from '#lib/dates'
-import { describeEvent, type EventPageView } from '#lib/events/view'
+import { type EventPageView, eventDescriptionExcerptOf } from '#lib/events/view'
 import { paths } from '#lib/paths'
 
 const attendanceModes = {
@@ -28,7 +28,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
     '@context': 'https://schema.org',
     '@type': 'Event',
     name: event.title,
-    description: describeEvent(event, 300),
+    description: eventDescriptionExcerptOf(event, 300),
     image: event.cover ? [new URL(event.cover.url, url).href, picture] : picture,
     // An event without a time gets its date in its own time zone, since the UTC date can be a day earlier.
     startDate: event.hasTime

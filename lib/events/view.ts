@@ -70,7 +70,7 @@ export function modeLabel(mode: EventMode): string {
 export const modeNames: Readonly<Record<SeatMode, string>> = { 'in-person': 'In person', online: 'Online' }
 
 /** The start of an event's description as plain text, for search engines and link previews. */
-export function describeEvent(event: EventPageView, length: number): string {
+export function eventDescriptionExcerptOf(event: EventPageView, length: number): string {
   return excerptOf(event.summaryTree, length) || `${event.title}, ${modeLabel(event.mode)}`
 }
 

@@ -38,7 +38,7 @@ import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/qu
 import { getEventRoles, getTalks } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
-import { describeEvent, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
+import { eventDescriptionExcerptOf, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
 import { withCurrentQueryString } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getLeftoversAndLastHighlights } from '#lib/notes/queries-warm-up'
@@ -58,7 +58,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   if (!event) return { title: 'Not found' }
   return {
     title: escapeTitle(event.title),
-    description: describeEvent(event, 160),
+    description: eventDescriptionExcerptOf(event, 160),
     alternates: { canonical: paths.event(event.slug) },
     ...(event.status === 'draft'
       ? { robots: { index: false } }
