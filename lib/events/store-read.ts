@@ -19,7 +19,7 @@ import {
 import { type Answer, questionsOf } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
-import { type EventCursor, type EventPageView, type EventView, formatCursor } from './view.ts'
+import { type EventCursor, type EventPageView, type EventView, formatEventListCursor } from './view.ts'
 
 type ViewRow = Omit<EventView, 'startsAt' | 'endsAt' | 'overAt' | 'hasTime' | 'rsvpsUntil'> & {
   startsAt: Date
@@ -235,7 +235,7 @@ export async function readEventsJson(filter: {
      ORDER BY e."startsAt" DESC, e."id" LIMIT ${limit + 1}`
   const shown = found.slice(0, limit)
   const last = shown.at(-1)
-  const next = found.length > limit && last ? `,"next":${JSON.stringify(formatCursor(last))}` : ''
+  const next = found.length > limit && last ? `,"next":${JSON.stringify(formatEventListCursor(last))}` : ''
   return `{"events":[${shown.map(({ json }) => json).join(',')}]${next}}`
 }
 

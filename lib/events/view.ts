@@ -20,7 +20,7 @@ export type EventsPage = { events: EventView[]; page: number; pages: number; tot
 /** The position of an event in the API’s list, after which the next page starts. */
 export type EventCursor = { startsAt: string; id: string }
 
-export function formatCursor({ startsAt, id }: { startsAt: Date; id: string }): string {
+export function formatEventListCursor({ startsAt, id }: { startsAt: Date; id: string }): string {
   return `${startsAt.toISOString()}_${id}`
 }
 
