@@ -7,7 +7,7 @@ import { type ListName, listNames, manifest, manifestFile, picturePathOf } from 
 import { readPicture } from './store.ts'
 import * as store from './store-private.ts'
 import { listEvents, listPages } from './store-public.ts'
-import { type ExportFile, logoFileNameOf, streamBatches } from './view.ts'
+import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view.ts'
 import { markdownOf } from './view-markdown.ts'
 import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
@@ -21,12 +21,12 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFileNameOf(logo.type) }) }
   if (logo) yield { path: logoFileNameOf(logo.type), content: logo.bytes }
   yield* recordFiles(tx)
-  yield { path: 'people.csv', content: streamBatches(store.listPeople(tx), peopleCsv) }
+  yield { path: 'people.csv', content: streamFileFromBatches(store.listPeople(tx), peopleCsv) }
   yield {
     path: 'subscribers.csv',
-    content: streamBatches(store.readTableInBatches(tx, 'subscribers'), subscriptionsCsv),
+    content: streamFileFromBatches(store.readTableInBatches(tx, 'subscribers'), subscriptionsCsv),
   }
-  yield { path: 'rsvps.csv', content: streamBatches(store.listRsvps(tx), rsvpsCsv) }
+  yield { path: 'rsvps.csv', content: streamFileFromBatches(store.listRsvps(tx), rsvpsCsv) }
   for await (const batch of listEvents(tx, 'drafts', attendanceCount))
     yield* batch.map((event) =>
       exportFileOfDraft(`event-${fileNameOf(event)}`, staticEventPage(event, site?.hourCycle ?? 'h12')),

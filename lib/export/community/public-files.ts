@@ -11,7 +11,7 @@ import { defaultSite } from '#lib/site/view'
 import { picturePathOf } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public.ts'
-import { type ExportFile, logoFileNameOf, streamBatches } from './view.ts'
+import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view.ts'
 import { internalPathOf, type PageLayout, picturesOf, renderPageHtml } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {
@@ -134,7 +134,11 @@ function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
-  return streamBatches(batches(), (some) => toCalendarFeed(name, some.map(feedEventOf), null), 'END:VCALENDAR\r\n')
+  return streamFileFromBatches(
+    batches(),
+    (some) => toCalendarFeed(name, some.map(feedEventOf), null),
+    'END:VCALENDAR\r\n',
+  )
 }
 
 function feedEventOf(event: EventItem): FeedEvent {

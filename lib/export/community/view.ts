@@ -25,7 +25,7 @@ export function logoFileNameOf(type: string): string {
  * Streams one file from batches of rows. `write` renders each batch as a whole file, so its header and its footer
  * (`end`) are cut from every batch and sent only once.
  */
-export async function* streamBatches<Row>(
+export async function* streamFileFromBatches<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
   write: (rows: Row[]) => string,
   end = '',
