@@ -10,7 +10,7 @@ import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { exportedBoardOf, toCsv, toMarkdown } from './rules-board.ts'
+import { boardToCsv, exportedBoardOf, toMarkdown } from './rules-board.ts'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import { type GuestColumns, type GuestList, guestTable } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
@@ -35,7 +35,7 @@ export async function getBoardExportFile(
     case 'md':
       return ok({ name, type: 'text/markdown; charset=utf-8', text: toMarkdown(copy) })
     case 'csv':
-      return ok({ name, type: 'text/csv; charset=utf-8', text: toCsv(copy) })
+      return ok({ name, type: 'text/csv; charset=utf-8', text: boardToCsv(copy) })
     case 'json':
       return ok({ name, type: 'application/json', text: `${JSON.stringify(copy, null, 2)}\n` })
   }

@@ -84,7 +84,7 @@ const columnByLineKind = {
 } as const
 
 /** A board as CSV, with one row per topic. The takeaways of the closing round go in an extra last row. */
-export function toCsv({ topics, closing }: BoardCopy): string {
+export function boardToCsv({ topics, closing }: BoardCopy): string {
   const rows = topics.map((topic) => {
     const of = Object.entries(columnByLineKind).map(([kind, column]) => {
       const texts = topic.lines.filter((line) => line.kind === kind).map(formatNoteWithOwnerAndDate)

@@ -5,7 +5,7 @@ import { CLOSING_ROUND_MS } from '#lib/board/rules/after-meeting'
 import { diffViews } from '#lib/board/view/patch'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { exportedBoardOf, toCsv, toMarkdown } from '#lib/export/rules-board'
+import { boardToCsv, exportedBoardOf, toMarkdown } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { newId } from '#lib/ids'
 import { aBoard, act, answer, by, discussingTea, noon, site, withTopics } from './boards.ts'
@@ -140,7 +140,7 @@ describe('a board’s export', () => {
       { text: 'Hidden by a moderator', by: 'Bo' },
     ])
     expect(toMarkdown(file)).toMatch(/## Takeaways\n\n- \\?=Brew \\\*it\\\*\n- Hidden by a moderator\n\n## Not reached/)
-    expect(toCsv(file)).toMatch(/\r\n,Closing round,,,,,,,,"'=Brew \*it\*\nHidden by a moderator",,,,,/)
+    expect(boardToCsv(file)).toMatch(/\r\n,Closing round,,,,,,,,"'=Brew \*it\*\nHidden by a moderator",,,,,/)
     expect(copy(closed())).not.toHaveProperty('closing')
   })
 

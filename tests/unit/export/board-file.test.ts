@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { exportedBoardOf, toCsv, toMarkdown } from '#lib/export/rules-board'
+import { boardToCsv, exportedBoardOf, toMarkdown } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 
@@ -13,7 +13,7 @@ const copy = (board: Board, who: 'ana' | 'bo' | 'mo' | null) => {
     exportedBoardOf({ ...viewBoard(board, kind), me: who && privateView(board, who, who === 'mo') }, event),
   )
 }
-const csv = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana') => toCsv(copy(board, who))
+const csv = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana') => boardToCsv(copy(board, who))
 const propose = (board: Board, title: string, details = '', id = 'new') =>
   act(board, by('ana'), { type: 'propose', id, title, details })
 
