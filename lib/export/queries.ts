@@ -10,7 +10,7 @@ import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { boardToCsv, exportedBoardOf, toMarkdown } from './rules-board.ts'
+import { boardToCsv, boardToMarkdown, exportedBoardOf } from './rules-board.ts'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import { type GuestColumns, type GuestList, guestTable } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
@@ -33,7 +33,7 @@ export async function getBoardExportFile(
   const name = `${slug}-board.${format}`
   switch (format) {
     case 'md':
-      return ok({ name, type: 'text/markdown; charset=utf-8', text: toMarkdown(copy) })
+      return ok({ name, type: 'text/markdown; charset=utf-8', text: boardToMarkdown(copy) })
     case 'csv':
       return ok({ name, type: 'text/csv; charset=utf-8', text: boardToCsv(copy) })
     case 'json':

@@ -120,7 +120,7 @@ function formatNoteWithOwnerAndDate({ text, owner, due }: TopicCopy['lines'][num
 }
 
 /** A board as Markdown under the event's title, in the format of the meeting notes that are drafted from a board. */
-export function toMarkdown({ event, phase, topics, closing = [] }: BoardCopy): string {
+export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCopy): string {
   const drafts: DraftTopic[] = []
   for (const topic of topics) {
     const last = drafts.at(-1)

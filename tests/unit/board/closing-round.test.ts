@@ -5,7 +5,7 @@ import { CLOSING_ROUND_MS } from '#lib/board/rules/after-meeting'
 import { diffViews } from '#lib/board/view/patch'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { boardToCsv, exportedBoardOf, toMarkdown } from '#lib/export/rules-board'
+import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { newId } from '#lib/ids'
 import { aBoard, act, answer, by, discussingTea, noon, site, withTopics } from './boards.ts'
@@ -139,12 +139,14 @@ describe('a board’s export', () => {
       { text: '=Brew *it*', by: 'Ana' },
       { text: 'Hidden by a moderator', by: 'Bo' },
     ])
-    expect(toMarkdown(file)).toMatch(/## Takeaways\n\n- \\?=Brew \\\*it\\\*\n- Hidden by a moderator\n\n## Not reached/)
+    expect(boardToMarkdown(file)).toMatch(
+      /## Takeaways\n\n- \\?=Brew \\\*it\\\*\n- Hidden by a moderator\n\n## Not reached/,
+    )
     expect(boardToCsv(file)).toMatch(/\r\n,Closing round,,,,,,,,"'=Brew \*it\*\nHidden by a moderator",,,,,/)
     expect(copy(closed())).not.toHaveProperty('closing')
   })
 
   it('has the details of topics in Markdown', () => {
-    expect(toMarkdown(copy(closed()))).toContain('- Naps (0 votes)\n  > Short ones')
+    expect(boardToMarkdown(copy(closed()))).toContain('- Naps (0 votes)\n  > Short ones')
   })
 })

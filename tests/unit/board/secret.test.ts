@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { boardToCsv, exportedBoardOf, toMarkdown } from '#lib/export/rules-board'
+import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const others = ['public', 'participant'] as const
@@ -61,7 +61,7 @@ describe('topics that are hidden while people write', () => {
       const moderator = who === 'mo'
       const seen = viewBoard(board, moderator ? 'moderator' : 'participant')
       const copy = exportedBoardOf({ ...seen, me: privateView(board, who, moderator) }, event)
-      return [JSON.stringify(copy), boardToCsv(copy), toMarkdown(copy)]
+      return [JSON.stringify(copy), boardToCsv(copy), boardToMarkdown(copy)]
     }
     for (const file of files('ana')) expect(file).toContain('Tea')
     for (const file of [...files('ana'), ...files('mo')]) expect(file).not.toMatch(/Naps|Hidden until/)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { privateView, viewBoard } from '#lib/board/view/view'
-import { boardToCsv, exportedBoardOf, toMarkdown } from '#lib/export/rules-board'
+import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
 
@@ -57,7 +57,7 @@ it("contains no votes while they are hidden, except for one's own", () => {
   const board = act(voting, by('bo'), { type: 'vote', topicId: 'tea' })
   for (const who of ['ana', 'mo', null] as const) {
     expect(copy(board, who).topics.every(({ votes, yourVotes }) => votes === null && yourVotes === 0)).toBe(true)
-    expect(toMarkdown(copy(board, who))).not.toMatch(/vote/)
+    expect(boardToMarkdown(copy(board, who))).not.toMatch(/vote/)
   }
   expect(copy(board, 'bo').topics.map(({ title, yourVotes }) => [title, yourVotes])).toContainEqual(['Tea', 1])
 })
@@ -78,7 +78,7 @@ it('leaves out content that a moderator hid, also for the moderator', () => {
   const board = act(withTopics(aBoard()), by('mo'), { type: 'hide', what: 'topic', targetId: 'tea' })
   const named = act(board, by('mo'), { type: 'hide', what: 'person', targetId: 'bo' })
   for (const who of ['ana', 'mo', null] as const) {
-    for (const text of [csv(named, who), toMarkdown(copy(named, who)), JSON.stringify(copy(named, who))]) {
+    for (const text of [csv(named, who), boardToMarkdown(copy(named, who)), JSON.stringify(copy(named, who))]) {
       expect(text).not.toMatch(/\bTea\b/)
       expect(text).not.toMatch(/\bBo\b/)
       expect(text).toContain('Hidden by a moderator')
@@ -96,13 +96,13 @@ it('lists merged topics under their target, and actions with their owner', () =>
   const at = rows.findIndex(([title]) => title === 'Tea')
   expect(rows[at]?.[11]).toBe('Brew (Ana, 2026-12-01)')
   expect([rows[at + 1]?.[0], rows[at + 1]?.[4], rows[at + 1]?.[13]]).toEqual(['Naps', 'merged', 'Tea'])
-  expect(toMarkdown(copy(board, 'ana'))).toContain('Together with: Naps')
+  expect(boardToMarkdown(copy(board, 'ana'))).toContain('Together with: Naps')
 })
 
 it("writes Markdown like the draft of the notes, under the event's title", () => {
-  const text = toMarkdown(copy(withTopics(aBoard()), 'ana'))
+  const text = boardToMarkdown(copy(withTopics(aBoard()), 'ana'))
   expect(text).toMatch(
     /^# Coffee \\\*Chat\\\*\n\n2026-12-10, <https:\/\/example\.org\/events\/december>\n\n## Not discussed yet\n\n- /,
   )
-  expect(toMarkdown(copy(aBoard(), 'ana'))).toMatch(/december>\n$/)
+  expect(boardToMarkdown(copy(aBoard(), 'ana'))).toMatch(/december>\n$/)
 })
