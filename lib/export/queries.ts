@@ -12,7 +12,7 @@ import { getAllSubscribers } from '#lib/people/subscriptions/queries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from './rules-board.ts'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
-import { type GuestColumns, type GuestList, guestTable } from './rules-guests.ts'
+import { type GuestColumns, type GuestList, guestListRowsAndColumns } from './rules-guests.ts'
 import { subscribersCsv } from './rules-subscribers.ts'
 import type { ExportFormat } from './schema.ts'
 
@@ -49,7 +49,10 @@ export async function getGuestListCsv(
 ): Promise<Result<{ name: string; text: string }>> {
   const list = await getGuestListWithWalkIns(actor, eventId)
   return list.ok
-    ? ok({ name: `guests-${list.value.slug}.csv`, text: toSpreadsheetSafeCsv(...guestTable(list.value, columns)) })
+    ? ok({
+        name: `guests-${list.value.slug}.csv`,
+        text: toSpreadsheetSafeCsv(...guestListRowsAndColumns(list.value, columns)),
+      })
     : list
 }
 
@@ -63,7 +66,7 @@ export async function getGuestsWorkbook(
   if (!list.ok) return list
   return ok({
     name: `guests-${list.value.slug}.xlsx`,
-    bytes: await toExcel(...guestTable(list.value, columns), 'Guests'),
+    bytes: await toExcel(...guestListRowsAndColumns(list.value, columns), 'Guests'),
   })
 }
 

@@ -94,7 +94,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
 /** Which columns to export. `short` omits redundant ones, for human readers; other programs rely on `all`. */
 export type GuestColumns = 'all' | 'short'
 
-export function guestTable(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
+export function guestListRowsAndColumns(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
   const rows = guestRows(list)
   const questions = [...questionColumns(list).keys()]
   if (which === 'all') return [rows, [...fixedColumns, ...questions]]
