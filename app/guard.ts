@@ -5,7 +5,7 @@ import { ForbiddenView } from '#components/layout/forbidden-view.tsx'
 import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import type { Member } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
-import { setStatus } from '#lib/http/context'
+import { setResponseStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 
@@ -20,7 +20,7 @@ export async function requireMember(returnTo: string): Promise<Member> {
 
 /** The 404 or "forbidden" page for a failed query, with the matching HTTP status. */
 export function refusedPage({ kind, message }: Pick<Failure, 'kind' | 'message'>): ReactNode {
-  setStatus(statusOfKind[kind])
+  setResponseStatus(statusOfKind[kind])
   return createElement(kind === 'not-found' ? NotFoundView : ForbiddenView, null, message)
 }
 
@@ -29,11 +29,11 @@ export function forbiddenPage(message: string): ReactNode {
 }
 
 export function notFoundPage(explanation?: ReactNode): ReactNode {
-  setStatus(404)
+  setResponseStatus(404)
   return createElement(NotFoundView, null, explanation)
 }
 
 export function brokenLinkPage(props: ComponentProps<typeof BrokenLink>, status = 404): ReactNode {
-  setStatus(status)
+  setResponseStatus(status)
   return createElement(BrokenLink, props)
 }

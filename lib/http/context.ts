@@ -48,7 +48,7 @@ export function findRequestContext(): RequestContext | undefined {
 }
 
 /** Sets the status of the page being rendered, such as a 404 with a body. Call it before anything is sent. */
-export function setStatus(code: number): void {
+export function setResponseStatus(code: number): void {
   const { response } = requireRequestContext()
   if (!response.headersSent) response.statusCode = code
 }

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
-import { setStatus } from '#lib/http/context'
+import { setResponseStatus } from '#lib/http/context'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 
 /** A page with only the site's layout. `npm run bench` measures it as a baseline for real pages. */
 export default function EmptyPage(): ReactNode {
-  if (!requireLocalRequest().ok) setStatus(404)
+  if (!requireLocalRequest().ok) setResponseStatus(404)
   return <p>Empty.</p>
 }

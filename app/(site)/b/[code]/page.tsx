@@ -5,7 +5,7 @@ import { FindBoardForm } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getSlugByJoinCode } from '#lib/board/queries'
-import { setStatus } from '#lib/http/context'
+import { setResponseStatus } from '#lib/http/context'
 import { withCurrentQueryString } from '#lib/http/keep-query'
 import { paths } from '#lib/paths'
 
@@ -16,7 +16,7 @@ export default async function JoinByCodePage({ params, searchParams }: PageProps
   const { code } = await params
   const slug = await getSlugByJoinCode(await currentActor(), code)
   if (slug) redirect(withCurrentQueryString(paths.board(slug), { table: (await searchParams).table }))
-  setStatus(404)
+  setResponseStatus(404)
   return (
     <Page width="text">
       <PageHeader title="Join a board" />
