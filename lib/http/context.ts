@@ -32,7 +32,7 @@ if (!shared.__quorumRequests) {
 }
 const requests = shared.__quorumRequests
 
-export function withContext<T>(context: RequestContext, work: () => T): T {
+export function withRequestContext<T>(context: RequestContext, work: () => T): T {
   return requests.run(context, work)
 }
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
-import { type RequestContext, withContext } from '#lib/http/context'
+import { type RequestContext, withRequestContext } from '#lib/http/context'
 import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
 import { internalClientAddress, markInternal, thisMachine } from '#lib/http/internal-request'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
@@ -73,7 +73,8 @@ export function makeRequestHandler(
       response.setHeader('Content-Security-Policy', embedPolicy)
       response.removeHeader('X-Frame-Options')
     }
-    const begin = () => withContext(context, () => handler(request, response).catch(() => void response.destroy()))
+    const begin = () =>
+      withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
     // Only page requests wait in the render queue. An internal request belongs to a page that already has a slot.
     if (!page || isApiUrl(url) || internalAddress !== null) return void begin()
     const render = () => renderQueue.enqueue({ request, response, begin })

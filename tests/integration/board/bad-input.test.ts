@@ -6,7 +6,7 @@ import type { BoardCommandInput } from '#lib/board/model/schema'
 import { getBoard } from '#lib/board/queries'
 import { admissionCode } from '#lib/board/write/admission'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { aBoard, accepted, aDiscussion, aGuest, aMember, aTopic, run } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
@@ -23,7 +23,7 @@ async function post(route: typeof postCommand, boardId: string, body: object, co
     body: JSON.stringify(body),
   })
   const context = { response: {} as ServerResponse, address, loopback: true, nonce: '' }
-  const response = await withContext(context, () => route(request, { params: Promise.resolve({ boardId }) }))
+  const response = await withRequestContext(context, () => route(request, { params: Promise.resolve({ boardId }) }))
   const { code } = (await response.json()) as { code?: string }
   const retryAfter = Number(response.headers.get('retry-after'))
   return { status: response.status, code: code ?? 'accepted', ...(retryAfter && { retryAfter }) }

@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest'
 import { sessionCookie } from '#lib/auth/session'
 import { liveBoardHub } from '#lib/board/live/hub'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { aBoard, aMember } from '#tests/support/board'
 import { POST as postCommand } from '../../../app/api/boards/[boardId]/commands/route.ts'
@@ -22,7 +22,7 @@ async function call(
 ): Promise<Answer> {
   const request = new Request(`http://127.0.0.1:3000/api/boards/${boardId}${query}`, init)
   const context = { response: {} as ServerResponse, address, loopback: true, nonce: '' }
-  const response = await withContext(context, () => route(request, { params: Promise.resolve({ boardId }) }))
+  const response = await withRequestContext(context, () => route(request, { params: Promise.resolve({ boardId }) }))
   const cookies = response.headers.getSetCookie().map((line) => line.split(';')[0])
   const isJson = response.headers.get('content-type')?.includes('json') ?? false
   const body = isJson ? ((await response.clone().json()) as Record<string, unknown>) : {}

@@ -7,7 +7,7 @@ import { db } from '#lib/db/client'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import type { EditableEvent } from '#lib/events/view-api'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import type { Handler } from '#lib/http/handler/operation'
 import { newId } from '#lib/ids'
 import { aMember, anEvent, valued } from '#tests/support/factories'
@@ -52,7 +52,7 @@ async function ask(
   const sent = body && { method: 'POST', body: JSON.stringify(body) }
   const request = new Request('http://127.0.0.1:3000/api', { headers, ...sent })
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-  const answer = await withContext(context, () => route(request, { params: Promise.resolve(params) }))
+  const answer = await withRequestContext(context, () => route(request, { params: Promise.resolve(params) }))
   const said = await answer.json()
   return answer.ok ? said : said.code
 }

@@ -11,7 +11,7 @@ import {
   withdrawModeratorInvitation,
 } from '#lib/events/moderators'
 import { getEvent } from '#lib/events/queries'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { requestSignIn } from '#lib/people/commands'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/email-change'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'
@@ -100,7 +100,7 @@ it('is accepted by signing in with a link from an email', async () => {
     body: JSON.stringify({ token, name: 'Nora' }),
   })
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-  const answer = await withContext(context, () => signInWithLink(request, { params: Promise.resolve({}) }))
+  const answer = await withRequestContext(context, () => signInWithLink(request, { params: Promise.resolve({}) }))
   expect(answer.status).toBe(200)
   const moderators = await db().eventModerator.findMany({ include: { person: true } })
   expect(moderators).toMatchObject([{ eventId: event.id, person: { email, name: 'Nora' } }])

@@ -9,7 +9,7 @@ import { cancelEvent } from '#lib/events/commands'
 import { cancelRsvpByLink } from '#lib/events/rsvp/commands'
 import type { RsvpAction } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { aMember, anEvent, aPerson, aRequest, codeOf, hour, rsvpsOf, valued } from '#tests/support/factories'
@@ -47,7 +47,7 @@ type Choices = Omit<Extract<RsvpAction, { action: 'confirm' }>, 'action'>
 async function confirms(event: Event, name: string, choices: Choices = {}, address = '192.0.2.1') {
   const { link } = await aRequest(event, `${name}@example.org`)
   const context = { response: {} as ServerResponse, address, loopback: false, nonce: '' }
-  return () => withContext(context, () => actByRsvpLink(visitor, link, { action: 'confirm', ...choices }, name))
+  return () => withRequestContext(context, () => actByRsvpLink(visitor, link, { action: 'confirm', ...choices }, name))
 }
 
 async function inOrder(event: Event): Promise<string[]> {

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { aBoard, aGuest, aTopic } from '#tests/support/board'
 import { GET } from '../../../app/api/boards/[boardId]/export/route.ts'
@@ -9,7 +9,7 @@ import { GET } from '../../../app/api/boards/[boardId]/export/route.ts'
 async function ask(boardId: string, query = '') {
   const request = new Request(`http://127.0.0.1:3000/api/boards/${boardId}/export${query}`)
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-  const answer = await withContext(context, () => GET(request, { params: Promise.resolve({ boardId }) }))
+  const answer = await withRequestContext(context, () => GET(request, { params: Promise.resolve({ boardId }) }))
   return { status: answer.status, headers: answer.headers, text: await answer.text() }
 }
 

@@ -5,7 +5,7 @@ import { sessionCookie } from '#lib/auth/session'
 import { db, disconnect, transaction } from '#lib/db/client'
 import { renderMetrics } from '#lib/health/prometheus-metrics'
 import { runHealthChecks } from '#lib/health/queries'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { markStopping } from '#lib/http/server/stopping'
 import { newId } from '#lib/ids'
 import { livenessLockNamespace } from '#lib/jobs/liveness'
@@ -38,7 +38,7 @@ beforeAll(() => db().$queryRaw`SELECT 1`)
 async function ask(loopback: boolean, cookie = '') {
   const request = new Request('http://127.0.0.1:3000/api/health', { headers: { cookie } })
   const context = { response: {} as ServerResponse, address: '203.0.113.9', loopback, nonce: '' }
-  const response = await withContext(context, () => GET(request, { params: Promise.resolve({}) }))
+  const response = await withRequestContext(context, () => GET(request, { params: Promise.resolve({}) }))
   const said = (await response.json()) as object
   return { status: response.status, retryAfter: response.headers.get('retry-after'), said }
 }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { db } from '#lib/db/client'
 import { browserHashOf } from '#lib/http/browser-identity'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { readCookielessDraft, readDraft, saveRejectedForm } from '#lib/http/handler/form-drafts'
 import { handle } from '#lib/http/handler/handle'
 import { type FormResult, handleForm } from '#lib/http/handler/handle-form'
@@ -40,7 +40,7 @@ async function call(
   })
   const response = new ServerResponse({ method: 'POST' } as never)
   const context = { response, address: '127.0.0.1', loopback: true, nonce: '' }
-  return withContext(context, () => route(request, { params: Promise.resolve({}) }))
+  return withRequestContext(context, () => route(request, { params: Promise.resolve({}) }))
 }
 
 const done = form(async () => ok({ to: '/done', json: { said: 'yes' }, status: 202, cookies: ['a=b'] }))

@@ -3,7 +3,7 @@ import { afterAll, beforeEach, expect, it, vi } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { closeRateLimiters } from '#lib/http/limits'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -121,7 +121,7 @@ it("answers 429 with Retry-After to too many exports of one's own data", async (
     const response = new ServerResponse({ method: 'GET' } as never)
     const request = new Request('http://127.0.0.1:3000/api/own-data', { headers: asking })
     const context = { response, address: '127.0.0.1', loopback: true, nonce: '' }
-    return withContext(context, () => ownData(request, { params: Promise.resolve({}) }))
+    return withRequestContext(context, () => ownData(request, { params: Promise.resolve({}) }))
   }
   expect((await ask()).status).toBe(200)
   await spend('copy')

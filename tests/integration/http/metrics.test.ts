@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { measureRequests } from '#lib/metrics/requests'
@@ -18,7 +18,7 @@ import { GET } from '../../../app/api/metrics/route.ts'
 function ask(loopback: boolean, authorization = ''): Promise<Response> {
   const request = new Request('http://127.0.0.1:3000/api/metrics', { headers: { authorization } })
   const context = { response: {} as ServerResponse, address: '203.0.113.9', loopback, nonce: '' }
-  return withContext(context, () => GET(request, { params: Promise.resolve({}) }))
+  return withRequestContext(context, () => GET(request, { params: Promise.resolve({}) }))
 }
 
 /** Each sample's value by its name with labels. */

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { boardDb, db, type Tx, transaction } from '#lib/db/client'
-import { type RequestContext, withContext } from '#lib/http/context'
+import { type RequestContext, withRequestContext } from '#lib/http/context'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 import { outagePage } from '#lib/http/server/outage-page'
@@ -14,7 +14,7 @@ allowOutageLog()
 /** Whether a failed request is recorded as an outage. */
 async function outageOf(work: () => Promise<unknown>): Promise<boolean> {
   const context: RequestContext = { response: {} as ServerResponse, address: '', loopback: false, nonce: '' }
-  await withContext(context, () => expect(work()).rejects.toThrow())
+  await withRequestContext(context, () => expect(work()).rejects.toThrow())
   return context.outage === true
 }
 
@@ -31,7 +31,7 @@ it('says that the disk is full: in a form, in the API, and on a page', async () 
     transaction((tx) => tx.$queryRaw<never>`DO 'BEGIN RAISE EXCEPTION USING ERRCODE = ''53100''; END'`)
   const context: RequestContext = { response: {} as ServerResponse, address: '', loopback: false, nonce: '' }
   const said = { code: 'unavailable', message: expect.stringContaining('disk is full') }
-  expect(await withContext(context, () => runActionAs(visitor, write))).toMatchObject({ failure: said })
+  expect(await withRequestContext(context, () => runActionAs(visitor, write))).toMatchObject({ failure: said })
   const answer = await write().catch(unexpectedErrorResponse)
   expect([answer.status, await answer.json()]).toMatchObject([503, { code: said.code, detail: said.message }])
   expect(outagePage('', context.diskFull)).toContain('disk is full')

@@ -4,7 +4,7 @@ import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { cancelRsvpByLink, rsvpAsMember, undoCancelByLink } from '#lib/events/rsvp/commands'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { log } from '#lib/log'
 import { unblockEmailAddress } from '#lib/mail/commands'
@@ -30,7 +30,7 @@ function post({ body, type }: Post, authorization = `Bearer ${secret}`): Promise
   const headers = { authorization, 'content-type': type }
   const request = new Request('http://127.0.0.1/api/mail/inbound', { method: 'POST', headers, body })
   const context = { response: new ServerResponse(request as never), address: '127.0.0.1', loopback: true, nonce: '' }
-  return withContext(context, () => POST(request, { params: Promise.resolve({}) }))
+  return withRequestContext(context, () => POST(request, { params: Promise.resolve({}) }))
 }
 
 /** Posts a raw message or a provider's request. Returns what the site did, or the code of its refusal. */

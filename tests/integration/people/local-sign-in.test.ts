@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { aMember } from '#tests/support/factories'
 import SignInPage from '../../../app/local/sign-in/[role]/page.tsx'
 
@@ -10,7 +10,7 @@ import SignInPage from '../../../app/local/sign-in/[role]/page.tsx'
 function open(role: string): Promise<{ status: number; html: string }> {
   const response = { statusCode: 200, setHeader: () => response } as unknown as ServerResponse
   const context = { response, address: '127.0.0.1', loopback: true, nonce: '' }
-  return withContext(context, async () => {
+  return withRequestContext(context, async () => {
     const props = { params: Promise.resolve({ role }), searchParams: Promise.resolve({}) }
     const html = renderToStaticMarkup(await SignInPage(props))
     return { status: response.statusCode, html }

@@ -6,7 +6,7 @@ import { actorOfCookieHeader } from '#lib/auth/session'
 import { db } from '#lib/db/client'
 import { env, type SignInProvider, setEnv } from '#lib/env'
 import { browserHashOf } from '#lib/http/browser-identity'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/form-drafts'
 import { log } from '#lib/log'
 import { signInByLink } from '#lib/people/commands'
@@ -59,7 +59,7 @@ class Browser {
     })
     const context = { response: new ServerResponse(request as never), address: '127.0.0.1', loopback: true, nonce: '' }
     const params = Promise.resolve({ provider: url.pathname.split('/').at(-1) ?? '' })
-    const answer = await withContext(context, () => route(request, { params }))
+    const answer = await withRequestContext(context, () => route(request, { params }))
     for (const line of answer.headers.getSetCookie()) {
       const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(line) ?? []
       if (/Max-Age=0/.test(line)) this.#cookies.delete(name)

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import { afterAll, beforeEach, expect, it } from 'vitest'
 import { newAccessToken } from '#lib/auth/access-token'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import type { Handler } from '#lib/http/handler/operation'
 import { closeRateLimiters } from '#lib/http/limits'
 import { newId } from '#lib/ids'
@@ -34,7 +34,7 @@ async function ask(route: Handler, { resourceId = '', query = '', body }: Partia
     body && { method: 'POST', headers, body: JSON.stringify(body) },
   )
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-  const answer = await withContext(context, () => route(request, { params: Promise.resolve({ resourceId }) }))
+  const answer = await withRequestContext(context, () => route(request, { params: Promise.resolve({ resourceId }) }))
   const said = await answer.json()
   return answer.ok ? said : said.code
 }

@@ -5,7 +5,7 @@ import { visitor } from '#lib/auth/actor'
 import { sessionCookie } from '#lib/auth/session'
 import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove'
 import { db } from '#lib/db/client'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getFrequentTopics, getSimilarTopics } from '#lib/notes/queries-similar'
@@ -159,7 +159,7 @@ it('suggests topics that at least two events discussed', async () => {
 async function ask(boardId: string, query: string, cookie = '') {
   const request = new Request(`http://127.0.0.1:3000/api/boards/${boardId}/similar${query}`, { headers: { cookie } })
   const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
-  return withContext(context, () => GET(request, { params: Promise.resolve({ boardId }) }))
+  return withRequestContext(context, () => GET(request, { params: Promise.resolve({ boardId }) }))
 }
 
 it('accepts any input', async () => {

@@ -4,7 +4,7 @@ import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { isOperation, makeOpenApiDocument } from '#lib/http/handler/openapi'
@@ -15,7 +15,7 @@ import { GET } from '../../../app/api/openapi.json/route.ts'
 const load = async (file: string) => (await import(pathToFileURL(resolve(file)).href)) as Record<string, Handler>
 const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
 const asked = new Request('http://127.0.0.1/api/openapi.json')
-const answer = await withContext(context, () => GET(asked, { params: Promise.resolve({}) }))
+const answer = await withRequestContext(context, () => GET(asked, { params: Promise.resolve({}) }))
 const document = (await answer.json()) as { paths: Record<string, Record<string, unknown>> }
 
 const routes = globSync('app/api/**/route.ts').filter((file) => !file.includes('[[...'))

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { describe, expect, it } from 'vitest'
-import { withContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/context'
 import { type Document, operationsOf, type Schema } from '#tests/support/openapi/document'
 import { GET } from '../../../app/api/openapi.json/route.ts'
 
@@ -56,7 +56,7 @@ const actions = globSync([
 
 const context = { response: {} as ServerResponse, address: '127.0.0.1', loopback: true, nonce: '' }
 const asked = new Request('http://127.0.0.1/api/openapi.json')
-const answer = await withContext(context, () => GET(asked, { params: Promise.resolve({}) }))
+const answer = await withRequestContext(context, () => GET(asked, { params: Promise.resolve({}) }))
 const operations = operationsOf((await answer.json()) as Document)
 
 /** The values of `action` that a body can have. */
