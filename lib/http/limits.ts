@@ -137,7 +137,7 @@ export function limitProviderSignIns(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('provider', address)
 }
 
-export function limitFormDrafts(address: string): Promise<Result<null>> {
+export function limitRejectedFormSaves(address: string): Promise<Result<null>> {
   return consumeRateLimitByIp('draft', address)
 }
 

@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { type Browser, identifyBrowser } from '#lib/http/browser-identity'
 import { requireRequestContext } from '#lib/http/context'
-import { limitFormDrafts } from '#lib/http/limits'
+import { limitRejectedFormSaves } from '#lib/http/limits'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/plain-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import { bodyKind, readBody } from './body.ts'
@@ -85,7 +85,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   )
   const url = new URL(spec.back(params, short), 'http://here')
   const back = () => `${url.pathname}${url.search}${url.hash}`
-  const limited = await limitFormDrafts(requireRequestContext().address)
+  const limited = await limitRejectedFormSaves(requireRequestContext().address)
   if (!limited.ok) return rateLimitPage(limited.failure, back(), null)
   const draftValues = Object.fromEntries(
     Object.entries(values)

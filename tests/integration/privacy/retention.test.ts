@@ -7,7 +7,7 @@ import {
   limitBoardJoins,
   limitConductReports,
   limitEmailRequests,
-  limitFormDrafts,
+  limitRejectedFormSaves,
 } from '#lib/http/limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
@@ -190,7 +190,7 @@ describe('the table matches the code', () => {
   })
 
   it('for reports: their keys match no other form of the same client', async () => {
-    for (const limit of [limitConductReports, limitBoardJoins, limitEmailRequests, limitFormDrafts])
+    for (const limit of [limitConductReports, limitBoardJoins, limitEmailRequests, limitRejectedFormSaves])
       await limit('203.0.113.7')
     const marks = (await db().rateLimit.findMany()).map(({ key }) => key.split(':').at(-1))
     expect(new Set(marks).size).toBe(4)
