@@ -21,7 +21,7 @@ export function internalClientAddress(request: IncomingMessage): string | null {
 }
 
 /** Adds the secret header to a request, replacing any value that the client sent. */
-export function markInternal(request: IncomingMessage, address: string): void {
+export function addInternalRequestHeader(request: IncomingMessage, address: string): void {
   Object.assign(request.headers, internalHeaders(address))
 }
 

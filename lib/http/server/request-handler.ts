@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
 import { type RequestContext, withRequestContext } from '#lib/http/context'
 import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
-import { internalClientAddress, markInternal, thisMachine } from '#lib/http/internal-request'
+import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
 import { correctNextErrorStatuses } from '#lib/http/status'
@@ -109,7 +109,7 @@ function normalizeHeaders(request: IncomingMessage, site: RequestCheckSettings, 
   if (site.mode === 'production') headers.host = new URL(site.siteUrl).host
   if (headers.origin !== undefined && !isApiUrl(request.url ?? '/'))
     headers.origin = site.mode === 'production' ? site.siteUrl : `http://${headers.host}`
-  markInternal(request, address)
+  addInternalRequestHeader(request, address)
 }
 
 function sendRefusalOrRedirect(

@@ -1,13 +1,13 @@
 import type { IncomingMessage } from 'node:http'
 import { expect, it } from 'vitest'
-import { internalClientAddress, markInternal } from '#lib/http/internal-request'
+import { addInternalRequestHeader, internalClientAddress } from '#lib/http/internal-request'
 
 const asked = (headers: Record<string, string>) => ({ headers }) as unknown as IncomingMessage
 
 it('recognizes only requests that this process sent to itself', () => {
   const request = asked({ 'x-quorum-inside': 'guessed' })
   expect(internalClientAddress(request)).toBeNull()
-  markInternal(request, '9.9.9.9')
+  addInternalRequestHeader(request, '9.9.9.9')
   expect(internalClientAddress(request)).toBe('9.9.9.9')
   const mark = String(request.headers['x-quorum-inside'])
   expect(internalClientAddress(asked({}))).toBeNull()
