@@ -29,7 +29,7 @@ export const isPrivateName = (name: string): boolean => /^(?:private?|confidenti
  * Returns why a file's front matter or first lines mark it as private; null if it is public. An unknown value of a
  * visibility key counts as private. Deletes the visibility keys from `data`.
  */
-export function extractReasonFileIsPrivate(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
+export function extractPrivacyReason(data: FrontMatter, firstLines: readonly string[], now: Date): string | null {
   const findEntry = (test: (key: string, value: string) => boolean) =>
     [...data].find(([key, { values }]) => values.some((value) => test(key, value)))
   const isPublished = findEntry((key, value) => publicKey.test(key) && trueValue.test(value))

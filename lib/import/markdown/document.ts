@@ -1,5 +1,5 @@
 import type { Heading, RootContent } from 'mdast'
-import { extractReasonFileIsPrivate } from '#lib/import/content/drafts'
+import { extractPrivacyReason } from '#lib/import/content/drafts'
 import { findDate, findMonth } from '#lib/import/dates'
 import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
@@ -70,7 +70,7 @@ export async function parseDocument(
         .split('\n', 15)
         .filter((line, at) => at < 3 || /^\w+: /.test(line)),
     )
-  const reason = extractReasonFileIsPrivate(
+  const reason = extractPrivacyReason(
     data,
     [baseNameOf(reading.file), ...top.filter((line) => line.length <= 100)],
     reading.now,
