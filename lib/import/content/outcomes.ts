@@ -6,7 +6,7 @@ import { yieldIfBusy } from '#lib/import/yielding'
 import { unpublishPrivateItems } from './drafts.ts'
 import { fitToSiteLimits } from './fit-to-limits.ts'
 import { checkOldServiceLinks } from './old-links.ts'
-import { assignSameKeyToSameMeetings, mergeDuplicateEventFields } from './same-meeting.ts'
+import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
@@ -35,7 +35,7 @@ export async function decideItemsToImport(
   await extractCallDetails(wanted, { now, mode: options.mode }, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   assignUniqueTitles(all.filter((item) => item.kind === 'entry'))
-  assignSameKeyToSameMeetings(all.filter((item) => item.kind === 'event'))
+  unifyKeysOfSameMeetings(all.filter((item) => item.kind === 'event'))
   await resolveFileLinks(
     all,
     (item) =>

@@ -22,7 +22,7 @@ function mayBeSameMeeting(one: PlannedEvent, other: PlannedEvent): boolean {
 const maxEventsPerDay = 20
 
 /** Gives events about the same meeting the same key, so that they are merged. Ambiguous matches keep their own key. */
-export function assignSameKeyToSameMeetings(events: readonly PlannedEvent[]): void {
+export function unifyKeysOfSameMeetings(events: readonly PlannedEvent[]): void {
   const texts = events.filter(({ fromCalendar }) => !fromCalendar)
   for (const ofDay of Map.groupBy(texts, ({ date }) => date).values()) {
     if (ofDay.length > maxEventsPerDay) continue
