@@ -210,7 +210,7 @@ const abbreviations: readonly [RegExp, string][] = [
 ]
 
 /** The zones that a text declares, as in "time zone: Europe/Berlin" or "PST/PDT timezone". */
-export function zonesIn(text: string): string[] {
+export function timeZonesDeclaredIn(text: string): string[] {
   const lines = text
     .matchAll(/time[ _-]?zone|times are in/gi)
     .take(20)

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { detectDayMonthOrders, zonesIn } from '#lib/import/dates'
+import { detectDayMonthOrders, timeZonesDeclaredIn } from '#lib/import/dates'
 import { makeLinkedFileResolver } from '#lib/import/files/linked-file-resolver'
 import { UnreadableError } from '#lib/import/files/refusal'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
@@ -138,7 +138,7 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
     texts.push({ file, text: stripVTControlCharacters(text) })
     if (textFile.test(file) || source.name === null)
       for (const order of detectDayMonthOrders(`${file} ${text.replace(/https?:\S+/g, '')}`)) orders.add(order)
-    for (const zone of zonesIn(text)) zones.add(zone)
+    for (const zone of timeZonesDeclaredIn(text)) zones.add(zone)
   }
   return { texts, orders, zones }
 }
