@@ -2,7 +2,7 @@ import { planImportOfExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
-import { catchUnreadable, refuseImportAt } from '#lib/import/files/refusal'
+import { catchUnreadable, refuseImportOfFile } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
 import { isLinkTable } from '#lib/import/formats/link-table'
 import { findExportRootFolder } from '#lib/import/formats/quorum-export'
@@ -40,7 +40,7 @@ export function readFilesIntoPlan(
       return read.ok ? ok({ ...blank, ...read.value }) : read
     }
     if (source.files.some(({ path }) => officeMarkerFile.test(path)))
-      return refuseImportAt({ file: source.name ?? '', line: null, message: unsupportedFormatMessage })
+      return refuseImportOfFile({ file: source.name ?? '', line: null, message: unsupportedFormatMessage })
     const [only] = source.files.length === 1 ? source.files : []
     if (only && (await isPeopleList(only, source, options))) {
       const read = await readPeople(await only.read(), options)
@@ -55,7 +55,7 @@ export function readFilesIntoPlan(
       onProgress,
     )
     if (items.length === 0)
-      return refuseImportAt(
+      return refuseImportOfFile(
         problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
       )
     blank.source = { ...source, files: [...source.files, ...pictures.values()] }

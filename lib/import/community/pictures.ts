@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { refuseImportAt } from '#lib/import/files/refusal'
+import { refuseImportOfFile } from '#lib/import/files/refusal'
 import type { SourceFile } from '#lib/import/model'
 import { ok, type Result } from '#lib/result'
 import { type Bytes, convertPicture } from '#lib/site/pictures/queries'
@@ -15,7 +15,7 @@ async function readExportedPicture(file: SourceFile, only?: PictureType): Promis
   const type = pictureTypeOf(bytes)
   const opened = await convertPicture(bytes, 'picture', ({ upright }) => upright().resize(8).raw().toBuffer())
   if (opened.ok && type && type === (only ?? type)) return ok({ bytes, type })
-  return refuseImportAt({
+  return refuseImportOfFile({
     file: file.path,
     line: null,
     message: 'This picture is damaged. Export the community again.',

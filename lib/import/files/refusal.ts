@@ -4,7 +4,7 @@ import { type Failure, fail, type Result } from '#lib/result'
 
 export type LocatedFailure = Failure & { problem?: Problem }
 
-export function refuseImportAt(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
+export function refuseImportOfFile(problem: Problem, code = 'unreadable-file'): { ok: false; failure: LocatedFailure } {
   const message = problem.file ? `${formatFileAndLine(problem)}: ${problem.message}` : problem.message
   const { failure } = fail(code === 'import-too-large' ? 'too-large' : 'invalid', code, message)
   return { ok: false, failure: { ...failure, problem } }
@@ -12,10 +12,10 @@ export function refuseImportAt(problem: Problem, code = 'unreadable-file'): { ok
 
 /** Aborts an import from nested code that can't return a `Result`, such as while unpacking a damaged archive. */
 export class UnreadableError extends Error {
-  readonly refusal: ReturnType<typeof refuseImportAt>
+  readonly refusal: ReturnType<typeof refuseImportOfFile>
   constructor(file: string, message: string, code?: 'import-too-large') {
     super(message)
-    this.refusal = refuseImportAt({ file, line: null, message }, code)
+    this.refusal = refuseImportOfFile({ file, line: null, message }, code)
   }
 }
 

@@ -13,7 +13,7 @@ import {
 } from '#lib/export/community/schema'
 import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/community/rules'
 import type { CommunityPlan } from '#lib/import/community/view'
-import { refuseImportAt } from '#lib/import/files/refusal'
+import { refuseImportOfFile } from '#lib/import/files/refusal'
 import type { Origin, SourceFile } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { ok, type Result } from '#lib/result'
@@ -50,7 +50,7 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
     })
   } catch (error) {
     if (error instanceof DamagedExportError)
-      return refuseImportAt({ ...error.origin, message: `${error.message} Export the community again.` })
+      return refuseImportOfFile({ ...error.origin, message: `${error.message} Export the community again.` })
     throw error
   }
 }
@@ -67,7 +67,7 @@ async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Re
     z.object({ format: z.literal(manifest.format), version: z.int() }),
   )
   if (version > manifest.version)
-    return refuseImportAt({
+    return refuseImportOfFile({
       file: fileOf(manifestFile).path,
       line: null,
       message: 'This export is from a newer version of Quorum. Upgrade this site, then import it.',
