@@ -4,7 +4,7 @@ import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open'
-import { catchUnreadable } from '#lib/import/files/refusal'
+import { catchUnreadableError } from '#lib/import/files/refusal'
 import { importPeople } from '#lib/import/people/commands'
 import { checkConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
@@ -60,7 +60,7 @@ export async function importSource(
     if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
     return ok(report)
   }
-  return catchUnreadable(() => runTransactionOrRollBack(work, { timeout }))
+  return catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))
 }
 
 function checkQuestionsAnswered({ questions }: Plan): Result<null> {

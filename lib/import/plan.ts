@@ -2,7 +2,7 @@ import { planImportOfExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
 import { readContent, type SiteContext } from '#lib/import/content/read'
-import { catchUnreadable, refuseImportOfFile } from '#lib/import/files/refusal'
+import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
 import { isLinkTable } from '#lib/import/formats/link-table'
 import { findExportRootFolder } from '#lib/import/formats/quorum-export'
@@ -33,7 +33,7 @@ export function readFilesIntoPlan(
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
   const blank: Plan = { source, people: null, verdicts: [], problems: [], questions: [], files: [] }
-  return catchUnreadable<Plan>(async () => {
+  return catchUnreadableError<Plan>(async () => {
     const root = findExportRootFolder(source.files.map(({ path }) => path))
     if (root !== null) {
       const read = await planImportOfExport(source, root, options)

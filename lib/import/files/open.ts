@@ -4,7 +4,7 @@ import type { Source } from '#lib/import/model'
 import { maxBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { FileListing } from './listing.ts'
-import { catchUnreadable, UnreadableError } from './refusal.ts'
+import { catchUnreadableError, UnreadableError } from './refusal.ts'
 import { openZip } from './zip.ts'
 
 const isArchive = (name: string, start: Buffer) =>
@@ -17,7 +17,7 @@ function openSingleFile(path: string, size: number, read: () => Promise<Buffer>)
 
 /** Opens an uploaded file or archive. Pasted text has an empty name. */
 export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>> {
-  return catchUnreadable(async () => {
+  return catchUnreadableError(async () => {
     const archive = isArchive(name, bytes) && (await openZip(name, bytes))
     return archive ? ok(archive) : openSingleFile(name, bytes.length, async () => bytes)
   })
@@ -26,7 +26,7 @@ export function openUpload(name: string, bytes: Buffer): Promise<Result<Source>>
 /** Opens a file, folder or archive on this machine for importing. */
 export function openPath(path: string): Promise<Result<Source>> {
   const name = basename(path)
-  return catchUnreadable(async () => {
+  return catchUnreadableError(async () => {
     const stats = await stat(path).catch(throwUnreadable(path))
     if (stats.isDirectory()) {
       const listing = new FileListing(name)

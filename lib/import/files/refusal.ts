@@ -19,7 +19,7 @@ export class UnreadableError extends Error {
   }
 }
 
-export async function catchUnreadable<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
+export async function catchUnreadableError<T>(work: () => Promise<Result<T>>): Promise<Result<T>> {
   try {
     return await work()
   } catch (error) {
