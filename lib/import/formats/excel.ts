@@ -2,7 +2,7 @@ import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { listTooLongFailure, maxRowsRead, type Row, unreadableFile } from './rules.ts'
+import { listTooLongFailure, maxRowsRead, type Row, unreadableFileFailure } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 
@@ -16,7 +16,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(asRow) })))
   } catch {
-    return unreadableFile(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
+    return unreadableFileFailure(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
   }
 }
 

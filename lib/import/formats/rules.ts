@@ -13,7 +13,7 @@ export function listTooLongFailure(): ReturnType<typeof fail> {
   return fail('too-large', 'list-too-large', tooManyRows)
 }
 
-export function unreadableFile(message: string): ReturnType<typeof fail> {
+export function unreadableFileFailure(message: string): ReturnType<typeof fail> {
   return fail('invalid', 'unreadable-file', message)
 }
 
