@@ -3,7 +3,7 @@ import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
-import { baseNameOf, htmlFile, parseField } from './document.ts'
+import { baseNameOf, htmlFile, parseEmbeddedText } from './document.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './nodes.ts'
 import { blockToMarkdown } from './write.ts'
 
@@ -54,7 +54,7 @@ export function toSiteMarkdown(
 export function fieldToSiteMarkdown(text: string, line: number | null, outer: ReaderContext): string {
   if (/^\p{L}[\p{L}\p{N} ,.!?'’]*$/u.test(text)) return text.trim()
   const reading: ReaderContext = { ...outer, find: () => null, warn: (_, message) => outer.warn(line, message) }
-  return toSiteMarkdown(parseField(text, reading), { reading }, 'field')
+  return toSiteMarkdown(parseEmbeddedText(text, reading), { reading }, 'field')
 }
 
 function rewriteNode(node: RootContent, context: Context, outerLine: number): RootContent[] {

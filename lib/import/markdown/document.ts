@@ -80,7 +80,7 @@ export async function parseDocument(
 }
 
 /** Parses a short text embedded in another file, such as a description in a calendar. */
-export function parseField(text: string, reading: ReaderContext): RootContent[] {
+export function parseEmbeddedText(text: string, reading: ReaderContext): RootContent[] {
   const urls = new Map<string, string>()
   const body = extractLinkDefinitions(stripHiddenComments(text, reading, false), urls)
   return parseMarkdown({ text: body, line: 1 }, { urls, warn: reading.warn })
