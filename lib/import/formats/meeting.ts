@@ -24,7 +24,7 @@ import {
   type Section,
   textOf,
 } from '#lib/import/markdown/document'
-import { popFrontMatterField, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
+import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { limits } from '#lib/import/view'
@@ -137,7 +137,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   for (const [key, { name, values }] of links)
     if (data.delete(key)) event.links.push({ label: linkLabelOf(name), url: values.join('') })
   const lead = popFrontMatterField(data, 'description', 'summary')?.text
-  const extra = unusedFrontMatterList(data)
+  const extra = formatUnusedFrontMatter(data)
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {
     ...event,

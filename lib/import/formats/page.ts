@@ -3,7 +3,7 @@ import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/imp
 import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
-import { type FrontMatter, popFrontMatterField, unusedFrontMatterList } from '#lib/import/markdown/front-matter'
+import { type FrontMatter, formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
@@ -45,7 +45,11 @@ export function readPage(document: Document): Item[] {
     tags: [...tagsIn(data, inVault), ...(inVault ? hashtagsIn(blocks) : [])],
     ideas: isNote ? questionsIn(blocks) : [],
   }
-  entry.markdown = [coverOf(document), unusedFrontMatterList(data), withoutLeadingDescription(text, entry.description)]
+  entry.markdown = [
+    coverOf(document),
+    formatUnusedFrontMatter(data),
+    withoutLeadingDescription(text, entry.description),
+  ]
     .filter(Boolean)
     .join('\n\n')
   const lines = isNote && !inVault ? blocks.flatMap((block) => linesIn(block, document)) : []

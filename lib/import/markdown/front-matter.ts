@@ -74,7 +74,7 @@ export function popFrontMatterField(
 const technicalKey =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/
 
-export function unusedFrontMatterList(data: FrontMatter): string {
+export function formatUnusedFrontMatter(data: FrontMatter): string {
   return [...data]
     .filter(([key]) => !technicalKey.test(key))
     .map(([, { name, values }]) => `- **${name.replaceAll('_', ' ')}:** ${values.join(', ').replace(/\s+/g, ' ')}`)
