@@ -6,7 +6,7 @@ import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './list.ts'
 import { undecidedStatusWarning } from './rules.ts'
-import { findHeader, isTable } from './rules-columns.ts'
+import { findHeader, isHeaderlessTable } from './rules-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
 type PeopleFile = { people: PeopleList; warnings: string[] }
@@ -50,7 +50,7 @@ async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Resu
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
-  const hasColumns = (header?.cells.length ?? 0) > 1 || isTable(rows.value)
+  const hasColumns = (header?.cells.length ?? 0) > 1 || isHeaderlessTable(rows.value)
   const belowHeader = () =>
     text
       .split('\n')

@@ -55,7 +55,7 @@ export function findHeader(rows: readonly Row[]): Row | undefined {
 }
 
 /** Whether rows without a header are a table, with the addresses in one column and something else beside them. */
-export function isTable(rows: readonly Row[]): boolean {
+export function isHeaderlessTable(rows: readonly Row[]): boolean {
   const data = rows.filter(hasAddress)
   const places = new Set(data.map(({ cells }) => cells.findIndex(looksLikeEmail)))
   const cells = data.flatMap((row) => row.cells.filter(Boolean))
