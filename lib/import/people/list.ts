@@ -10,7 +10,12 @@ import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-columns.ts'
 import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-status-keywords.ts'
-import { type ColumnStatuses, isHigherPriorityStatus, normalizeCellValue, readStatuses } from './rules-statuses.ts'
+import {
+  type ColumnStatuses,
+  isHigherPriorityStatus,
+  normalizeCellValue,
+  readColumnStatuses,
+} from './rules-statuses.ts'
 import type { StatusColumn } from './view.ts'
 
 /** The people in a file, before they are compared with the site. */
@@ -83,7 +88,7 @@ async function readStatusColumns(
     await pause()
     const reading = (isChosen ? statusColumnRulesOf : columnRulesOf)(title, Boolean(eventId))
     const cells = rows.map((row) => row.cells[at] ?? '')
-    const read = readStatuses(cells, reading, decisions, Boolean(eventId))
+    const read = readColumnStatuses(cells, reading, decisions, Boolean(eventId))
     if (!read) continue
     const listed = new Set(read.values.map(({ value }) => normalizeCellValue(value)))
     const stray = decisions.find(({ value }) => value !== undefined && !listed.has(normalizeCellValue(value)))

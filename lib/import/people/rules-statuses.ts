@@ -100,7 +100,7 @@ export type ColumnStatuses = { values: StatusValue[]; statuses: Map<string, Stat
  * Maps each value of a column to a person's status; null if the column says nothing about opt-outs or absences. If the
  * organizer made several `decisions` about one value, the last one wins.
  */
-export function readStatuses(
+export function readColumnStatuses(
   cells: readonly string[],
   columnRules: ColumnRules,
   decisions: readonly Decision[],
