@@ -123,6 +123,6 @@ export function formatFileAndLine({ file, line }: Origin): string {
   return line === null ? file : file ? `${file}, line ${line}` : `Line ${line}`
 }
 
-export function megabytes(bytes: number): string {
+export function formatMegabytes(bytes: number): string {
   return `${bytes / 1_000_000} MB`
 }

@@ -9,11 +9,11 @@ import { extractEmbeddedPictures } from '#lib/import/markdown/embedded-pictures'
 import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import {
+  formatMegabytes,
   itemKinds,
   kindNames,
   limits,
   maxBytes,
-  megabytes,
   type Progress,
   type Report,
   tooManyBytes,
@@ -119,7 +119,7 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
   if (wanted.reduce((sum, { size }) => sum + size, 0) > limits.textBytes)
     throw new UnreadableError(
       source.name ?? '',
-      `This has more than ${megabytes(limits.textBytes)} of text. Split it, and import each part.`,
+      `This has more than ${formatMegabytes(limits.textBytes)} of text. Split it, and import each part.`,
       'import-too-large',
     )
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]

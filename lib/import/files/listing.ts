@@ -1,5 +1,5 @@
 import type { Problem, Source, SourceFile } from '#lib/import/model'
-import { limits, megabytes } from '#lib/import/view'
+import { formatMegabytes, limits } from '#lib/import/view'
 import { UnreadableError } from './refusal.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */
@@ -27,9 +27,9 @@ export class FileListing {
   add({ path, size, read }: SourceFile): void {
     this.#bytes += size
     if (this.#bytes > limits.unpackedBytes)
-      throw this.tooLargeError(`This holds more than ${megabytes(limits.unpackedBytes)}.`)
+      throw this.tooLargeError(`This holds more than ${formatMegabytes(limits.unpackedBytes)}.`)
     if (this.#files.length >= limits.files) throw this.tooManyFilesError()
-    const tooLarge = `This file is over ${megabytes(limits.fileBytes)}. Import the rest without it.`
+    const tooLarge = `This file is over ${formatMegabytes(limits.fileBytes)}. Import the rest without it.`
     const refuse = () => Promise.reject(new UnreadableError(path, tooLarge, 'import-too-large'))
     // Normalize the path, since macOS writes accents as separate characters.
     this.#files.push({ path: path.normalize(), size, read: size > limits.fileBytes ? refuse : read })

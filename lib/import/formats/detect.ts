@@ -1,7 +1,7 @@
 import { textFile } from '#lib/import/markdown/convert'
 import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/document'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
-import { limits, megabytes } from '#lib/import/view'
+import { formatMegabytes, limits } from '#lib/import/view'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
 import { readLinkTable } from './link-table.ts'
@@ -86,6 +86,6 @@ async function readMarkdownWithinSizeLimit(
 ): Promise<ReadResult> {
   const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
   if (text.length <= most) return readMarkdown(text, reading, chosen)
-  reading.warn(null, `This text is over ${megabytes(most)}. Split it, and import each part.`)
+  reading.warn(null, `This text is over ${formatMegabytes(most)}. Split it, and import each part.`)
   return { items: [] }
 }
