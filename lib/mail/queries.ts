@@ -79,7 +79,7 @@ export async function getDeliveryStatus(actor: Actor, id: string): Promise<Resul
 }
 
 /** The sender’s address, the mail server (null in local mode), and the DNS records that delivery depends on. */
-export async function getSender(
+export async function getMailSenderSetup(
   actor: Actor,
 ): Promise<Result<{ from: string; host: string | null; records: SenderRecord[] }>> {
   if (!isOrganizer(actor)) return organizersOnly('see this')

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { newId } from '#lib/ids'
 import { resendFailedMails, resendMail, sendTestMail } from '#lib/mail/commands'
-import { getDeliveryStatus, getFailedMails, getMailCounts, getSender } from '#lib/mail/queries'
+import { getDeliveryStatus, getFailedMails, getMailCounts, getMailSenderSetup } from '#lib/mail/queries'
 import { requestSignIn } from '#lib/people/commands'
 import { submitOffer } from '#lib/people/offers/commands'
 import { answerOffer } from '#lib/people/offers/commands-organizers'
@@ -184,7 +184,7 @@ it.each([
 )
 
 it("lists the DNS records for the sender's domain", async () => {
-  const { from, host, records } = valued(await getSender(olga))
+  const { from, host, records } = valued(await getMailSenderSetup(olga))
   expect({ from, host }).toEqual({ from: 'Hello@Meet.Example.org', host: '127.0.0.1' })
   expect(records.map(({ name }) => name)).toEqual([
     'meet.example.org',
@@ -199,7 +199,7 @@ it('is for organizers', async () => {
     for (const asked of [
       getDeliveryStatus(actor, id),
       getMailCounts(actor),
-      getSender(actor),
+      getMailSenderSetup(actor),
       sendTestMail(actor),
       resendMail(actor, id),
     ])

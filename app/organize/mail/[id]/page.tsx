@@ -9,7 +9,7 @@ import { SenderDnsRecords } from '#components/mail/sender-dns-records.tsx'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { env } from '#lib/env'
-import { getDeliveryStatus, getSender } from '#lib/mail/queries'
+import { getDeliveryStatus, getMailSenderSetup } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Organize: email', robots: { index: false } }
@@ -17,7 +17,7 @@ export const metadata: Metadata = { title: 'Organize: email', robots: { index: f
 export default async function DeliveryStatusPage({ params }: PageProps<'/organize/mail/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeMailStatus(id))
-  const [mail, sender] = await Promise.all([getDeliveryStatus(actor, id), getSender(actor)])
+  const [mail, sender] = await Promise.all([getDeliveryStatus(actor, id), getMailSenderSetup(actor)])
   if (!sender.ok) return refusedPage(sender.failure)
   if (!mail.ok) return refusedPage(mail.failure)
   const { kind, recipient, status } = mail.value
