@@ -6,7 +6,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import {
   type DeliveryStatus,
   deliveryStatusOf,
-  mayResend,
+  isResendableKind,
   type SenderRecord,
   senderAddressOf,
   senderDnsRecords,
@@ -35,7 +35,7 @@ export async function getFailedMails(
   return ok({
     ...found,
     resendable,
-    mails: found.mails.map((mail) => ({ ...mail, mayResend: mayResend(mail.kind) })),
+    mails: found.mails.map((mail) => ({ ...mail, mayResend: isResendableKind(mail.kind) })),
   })
 }
 

@@ -4,7 +4,7 @@ import type { MailKind } from './kinds.ts'
 /** The links in these emails sign someone in or confirm an address. They are never resent; people request new ones. */
 export const signInKinds: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]
 
-export function mayResend(kind: string): boolean {
+export function isResendableKind(kind: string): boolean {
   return !signInKinds.includes(kind)
 }
 
@@ -12,7 +12,7 @@ type MailState = { kind: string; sentAt: Date | null; droppedAt: Date | null; fa
 
 /** Checks whether an email can be resent. Returns `waiting` if it is already queued. */
 export function checkMayResend(mail: MailState): Result<'again' | 'waiting'> {
-  if (!mayResend(mail.kind))
+  if (!isResendableKind(mail.kind))
     return fail('conflict', 'never-again', 'We don’t resend sign-in emails. People can ask for a new one.')
   if (mail.sentAt) return fail('conflict', 'mail-sent', 'This email has already been sent.')
   if (mail.droppedAt) return fail('conflict', 'mail-dropped', 'This email is out of date, so we won’t send it.')
