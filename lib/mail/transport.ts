@@ -48,7 +48,7 @@ export function closeTransport(): void {
 }
 
 /** Builds the Message-ID from the email's row id and our host, so that a resent email has the same one. */
-export function messageId(mailId: string): string {
+export function messageIdOf(mailId: string): string {
   return `<${mailId}@${new URL(env().siteUrl).hostname}>`
 }
 
@@ -77,7 +77,7 @@ export async function deliverMail(mailId: string, to: string, mail: RenderedMail
       To: to,
       ...(replyTo && { 'Reply-To': replyTo }),
       Subject: subject,
-      'Message-ID': messageId(mailId),
+      'Message-ID': messageIdOf(mailId),
       ...extraHeaders(mail),
     }
     await addToLocalMailbox({ id: mailId, recipient: to, subject, text, html, attachments: calendars, headers })
@@ -86,7 +86,7 @@ export async function deliverMail(mailId: string, to: string, mail: RenderedMail
   // Postmark replaces our Message-ID, so this header carries the email's id into Postmark's bounce reports.
   const headers = { ...extraHeaders(mail), 'X-PM-Metadata-mail': mailId }
   const { response } = await getSmtpTransport(url, pool).sendMail({
-    messageId: messageId(mailId),
+    messageId: messageIdOf(mailId),
     from,
     to: { name: '', address: to },
     ...(mail.replyTo && { replyTo: parseNameAndAddress(mail.replyTo) }),

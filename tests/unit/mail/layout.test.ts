@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { escapeHtml } from '#lib/html'
 import { isolateBidi, type MailBlock, mailSafeUrl, renderMail } from '#lib/mail/layout'
-import { messageId } from '#lib/mail/transport'
+import { messageIdOf } from '#lib/mail/transport'
 import { useEnv } from '#tests/support/env'
 
 beforeEach(() => {
@@ -121,5 +121,5 @@ it('keeps the word order of a right-to-left title', () => {
 })
 
 it("builds the Message-ID from the row's id and our host", () => {
-  expect(messageId('an-id')).toBe('<an-id@meet.example.org>')
+  expect(messageIdOf('an-id')).toBe('<an-id@meet.example.org>')
 })
