@@ -12,7 +12,7 @@ const highlightedLanguage =
 const isElement = (node: RootContent): node is Element => node.type === 'element'
 
 /** Moves all headings down one level if the text has an h1, which is reserved for the page's title. */
-export function lowerHeadings(tree: Root): void {
+export function demoteHeadings(tree: Root): void {
   const headings = tree.children.filter(isElement).filter(({ tagName }) => /^h[1-6]$/.test(tagName))
   if (!headings.some(({ tagName }) => tagName === 'h1')) return
   for (const heading of headings) heading.tagName = `h${Math.min(6, Number(heading.tagName[1]) + 1)}`

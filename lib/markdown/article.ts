@@ -3,7 +3,7 @@ import rehypeSanitize from 'rehype-sanitize'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
 import type { Result } from '#lib/result'
-import { addHeadingIds, limitHighlighting, lowerHeadings } from './article-transforms.ts'
+import { addHeadingIds, demoteHeadings, limitHighlighting } from './article-transforms.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
 import { linkify } from './wiki.ts'
@@ -15,7 +15,7 @@ const processor = unified()
   .use(remarkRehype, footnotes)
   .use(rehypeSanitize, sanitizeSchema)
   .use(() => prefixFootnoteLabel)
-  .use(() => lowerHeadings)
+  .use(() => demoteHeadings)
   .use(() => addHeadingIds)
   .use(() => limitHighlighting)
   .use(rehypeHighlight, { detect: false })
