@@ -28,7 +28,7 @@ export function renderArticle(markdown: string): Result<Rendered> {
 }
 
 /** Like `renderArticle`, for the site's built-in texts. Throws if the text is rejected, which would be a bug. */
-export function mustRenderArticle(markdown: string): Rendered {
+export function renderArticleOrThrow(markdown: string): Rendered {
   const rendered = renderArticle(markdown)
   if (!rendered.ok) throw new Error(rendered.failure.message)
   return rendered.value

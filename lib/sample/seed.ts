@@ -1,7 +1,7 @@
 import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { newId } from '#lib/ids'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { addResources } from '#lib/resources/store'
 import { createEntry } from '#lib/resources/store-entries'
 import { fillInTagDefinitions } from '#lib/resources/tags'
@@ -42,7 +42,7 @@ async function insertSampleRows(tx: Tx, now: Date): Promise<void> {
       tags: tagsOf(entry.slug),
       id: newId(),
       publishedAt,
-      text: mustRenderArticle(unwrapLines(markdown)),
+      text: renderArticleOrThrow(unwrapLines(markdown)),
     })
   }
   await fillInTagDefinitions(tx, definitions)

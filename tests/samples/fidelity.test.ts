@@ -6,7 +6,7 @@ import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { parseDocument } from '#lib/import/markdown/document'
 import type { ReaderContext } from '#lib/import/model'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
 import { sampleFolder } from '#tests/support/samples'
@@ -26,7 +26,7 @@ describe('real texts', options, () => {
       const document = await parseDocument(text, reading)
       const markdown = toSiteMarkdown(document.blocks, document, style)
       if (markdown.length > 40_000) continue
-      const { tree } = style === 'text' ? renderMarkdownOrThrow(markdown) : mustRenderArticle(markdown)
+      const { tree } = style === 'text' ? renderMarkdownOrThrow(markdown) : renderArticleOrThrow(markdown)
       // The body lacks front matter, comments and definitions. A `[[link]]` shows its words, and `List<String>` has no tag.
       const whole = [document.body, ...(text.match(/^\[[^\]^]+\]: http.*/gm) ?? [])].join('\n\n')
       const shown = mapOutsideCode(whole, (part) =>

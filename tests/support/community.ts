@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { createSeries } from '#lib/events/series/commands'
 import { writeExportFiles } from '#lib/export/community/commands'
 import { newId } from '#lib/ids'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { upsertEntry } from '#lib/resources/commands-entries'
@@ -203,9 +203,9 @@ async function aLibrary({ ofDraft }: Pictures): Promise<void> {
       tags: ['Clocks'],
     }
     const sources = [{ label: 'A book', url: null }]
-    const text = mustRenderArticle('# Drift\n\nAs in [spring](/notes/april-tea).\n\n| a | b |\n| - | - |\n| 1 | 2 |')
+    const text = renderArticleOrThrow('# Drift\n\nAs in [spring](/notes/april-tea).\n\n| a | b |\n| - | - |\n| 1 | 2 |')
     await upsertEntry(tx, { ...page, sources, id: newId(), title: 'On time', text, publishedAt: new Date() })
-    const unfinished = mustRenderArticle(`PRIVATE text ![x](/pictures/${ofDraft})`)
+    const unfinished = renderArticleOrThrow(`PRIVATE text ![x](/pictures/${ofDraft})`)
     await upsertEntry(tx, {
       ...page,
       sources,

@@ -1,6 +1,6 @@
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { createNotes, updateNotes } from '#lib/notes/store'
 import { createEntry } from '#lib/resources/store-entries'
@@ -42,7 +42,7 @@ export async function aPage(title: string, markdown = 'Words.', sourceUrl?: stri
   const made = { id: newId(), slug: slugFrom(title, 80) }
   const sources = sourceUrl ? [{ label: 'Source', url: sourceUrl }] : []
   const said = { title, description: 'A page.', author: null, day: '2026-01-01', sources, ideas: [], tags: [] }
-  const text = mustRenderArticle(markdown)
+  const text = renderArticleOrThrow(markdown)
   await transaction((tx) => createEntry(tx, { ...made, ...said, kind: 'article', text, publishedAt: new Date() }))
   return made
 }

@@ -3,7 +3,7 @@ import { restoreBackup } from '#lib/db/backup/restore'
 import { db } from '#lib/db/client'
 import { asPrismaJson } from '#lib/db/json'
 import { newId } from '#lib/ids'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { rerenderAllStoredMarkdown, textTables } from '#lib/notes/rerender-markdown'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -31,7 +31,7 @@ it('renders all stored texts again, with the search index and the topics of note
     text,
     renderMarkdownOrThrow(markdown, 'article'),
   ])
-  expect(await db().entry.findMany()).toMatchObject([mustRenderArticle(markdown)])
+  expect(await db().entry.findMany()).toMatchObject([renderArticleOrThrow(markdown)])
   expect(await db().notesTopic.findMany()).toMatchObject([{ title: 'List<String>' }])
   expect(await db().searchItem.count({ where: { body: { contains: 'String' } } })).toBe(3)
 })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/action-items'
 import {
@@ -266,7 +266,7 @@ it('puts notes and pages for an import, without emails, and keeps the text that 
         author: null,
         publishedAt,
         formerTitles: ['Time'],
-        text: mustRenderArticle(markdown),
+        text: renderArticleOrThrow(markdown),
       })
     })
   expect(await db().notes.findMany()).toMatchObject([{ status: 'published', publishedAt, came: 9 }])

@@ -3,7 +3,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Markdown } from '#components/ui/markdown.tsx'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
@@ -15,7 +15,7 @@ const drawn = (markdown: string, render = renderMarkdownOrThrow) =>
   renderToStaticMarkup(createElement(Markdown, { tree: render(markdown).tree }))
 
 it('shows a stored picture in notes and pages', () => {
-  for (const render of [renderMarkdownOrThrow, mustRenderArticle])
+  for (const render of [renderMarkdownOrThrow, renderArticleOrThrow])
     expect(drawn(`![Our table](${url})`, render)).toContain(`<img src="${url}" alt="Our table"/>`)
   expect(drawn(`![][it]\n\n[it]: ${url}`)).toContain(`<img src="${url}" alt="Picture"/>`)
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { faultsOf, seenIn, seenInHtml, seenInMarkdown } from '#tests/support/fidelity'
 import { calendarOf, readFiles } from '#tests/support/imports'
@@ -97,7 +97,7 @@ describe('every word and address arrives, and no mark is new,', () => {
         ],
       })
       const result = seenIn(
-        ...all('entry').map(({ markdown }) => mustRenderArticle(markdown).tree),
+        ...all('entry').map(({ markdown }) => renderArticleOrThrow(markdown).tree),
         ...all('event').map(({ summary, notes }) => renderMarkdownOrThrow(notes ?? summary).tree),
       )
       expect(faultsOf(blocks === htmlBlock ? seenInHtml(text) : seenInMarkdown(text), result)).toEqual([])

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Element, Nodes, Root } from 'hast'
 import { describe, expect, it } from 'vitest'
-import { mustRenderArticle, renderArticle } from '#lib/markdown/article'
+import { renderArticle, renderArticleOrThrow } from '#lib/markdown/article'
 import { countWords, minutesToRead, tableOfContentsOf } from '#lib/resources/view-entry'
 import { entries } from '#prisma/seed/entries'
 
@@ -9,13 +9,13 @@ const elements = (node: Nodes): Element[] => [
   ...(node.type === 'element' ? [node] : []),
   ...('children' in node ? node.children.flatMap(elements) : []),
 ]
-const rendered = (markdown: string): Element[] => elements(mustRenderArticle(markdown).tree)
+const rendered = (markdown: string): Element[] => elements(renderArticleOrThrow(markdown).tree)
 const classes = (all: readonly Element[]) => all.flatMap(({ properties }) => [properties.className ?? []].flat())
 const ids = (tree: Root) => elements(tree).flatMap(({ properties: { id } }) => (typeof id === 'string' ? [id] : []))
 
 describe('a long text', () => {
   it("has headings below the page's own, with unique ids made from their text", () => {
-    const { tree } = mustRenderArticle('# Why\n\n## Clocks\n\n## Clocks\n\n## 時計')
+    const { tree } = renderArticleOrThrow('# Why\n\n## Clocks\n\n## Clocks\n\n## 時計')
     expect(tableOfContentsOf(tree)).toEqual([
       {
         id: 's-why',
@@ -31,7 +31,7 @@ describe('a long text', () => {
   })
 
   it('has footnotes with links in both directions', () => {
-    const { tree } = mustRenderArticle('Slow[^1] or dead[^two].\n\n[^1]: Or both.\n[^two]: Who knows.\n')
+    const { tree } = renderArticleOrThrow('Slow[^1] or dead[^two].\n\n[^1]: Or both.\n[^two]: Who knows.\n')
     const links = elements(tree).flatMap(({ properties: { href } }) => (typeof href === 'string' ? [href] : []))
     expect(links).toHaveLength(4)
     for (const link of links) expect(ids(tree)).toContain(link.slice(1))
@@ -50,7 +50,7 @@ describe('a long text', () => {
     const block = (lines: number) => `~~~go\n${'var a = 1\n'.repeat(lines)}~~~\n\n`
     expect(classes(rendered(block(390)))).toContain('hljs-keyword')
     expect(classes(rendered(block(401)))).toEqual([])
-    const many = elements(mustRenderArticle(block(300).repeat(6)).tree).filter(({ tagName }) => tagName === 'pre')
+    const many = elements(renderArticleOrThrow(block(300).repeat(6)).tree).filter(({ tagName }) => tagName === 'pre')
     expect(many.map((pre) => classes(elements(pre)).includes('hljs-keyword'))).toEqual([
       true,
       true,
@@ -113,7 +113,7 @@ describe('the entries of the sample', () => {
     ['topic', 500],
   ] as const)('%s is long enough for a page, and links to existing entries', (kind, words) => {
     const entry = entries.find((each) => each.kind === kind)
-    const { tree } = mustRenderArticle(entry?.markdown ?? '')
+    const { tree } = renderArticleOrThrow(entry?.markdown ?? '')
     expect(countWords(tree)).toBeGreaterThan(words)
     expect(tableOfContentsOf(tree).length).toBeGreaterThan(4)
     const named = elements(tree).flatMap(({ properties }) => properties.dataWiki ?? [])
@@ -124,6 +124,6 @@ describe('the entries of the sample', () => {
 
   it('shows the reading time in whole minutes', () => {
     expect([minutesToRead(3), minutesToRead(1_100)]).toEqual([1, 5])
-    expect(countWords(mustRenderArticle('分散システム and more').tree)).toBe(5)
+    expect(countWords(renderArticleOrThrow('分散システム and more').tree)).toBe(5)
   })
 })

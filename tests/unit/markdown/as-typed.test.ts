@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { detailsExcerptOf } from '#components/board/live/texts.ts'
 import { Markdown } from '#components/ui/markdown.tsx'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
@@ -101,7 +101,7 @@ it('keeps the same characters in the gist of a topic', () => {
 })
 
 it('joins wrapped lines in articles, and links them by slug', () => {
-  expect(shown('List<T> in\n[Raft](raft)', mustRenderArticle).page).toContain('List&lt;T&gt; in\n<a href="raft">')
+  expect(shown('List<T> in\n[Raft](raft)', renderArticleOrThrow).page).toContain('List&lt;T&gt; in\n<a href="raft">')
 })
 
 it('loses no word on the page, in an HTML email or in a text email', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { textOf } from '#lib/markdown/excerpt'
 import { withHeadingLinks } from '#lib/markdown/headings'
 import { toPlainText } from '#lib/markdown/plain-text'
@@ -74,7 +74,7 @@ it('leads a link to a heading of its own text', () => {
   const markdown = '[a](#café--co) [[#Café & Co]] [b](#again-1) [c](#100%)\n\n## Café & Co\n\n## Again\n\n## Again'
   for (const [{ tree }, prefix] of [
     [renderMarkdownOrThrow(markdown), 'h'],
-    [mustRenderArticle(markdown), 's'],
+    [renderArticleOrThrow(markdown), 's'],
   ] as const) {
     const linked = withHeadingLinks(tree)
     const hrefs = linksIn(linked).map(({ properties }) => properties.href)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
@@ -15,5 +15,5 @@ it.each(['rows[[1]]', 'if [[ -f file ]]', '[[1,2],[3,4]]', '[[]]', '[[|a]]'])('l
 })
 
 it('allows spaces around a name on a page', () => {
-  expect(linksIn(mustRenderArticle('[[ Clocks ]] [[ ]]').tree).map(wikiNameOf)).toEqual(['Clocks'])
+  expect(linksIn(renderArticleOrThrow('[[ Clocks ]] [[ ]]').tree).map(wikiNameOf)).toEqual(['Clocks'])
 })

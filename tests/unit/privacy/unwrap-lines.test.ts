@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { mustRenderArticle } from '#lib/markdown/article'
+import { renderArticleOrThrow } from '#lib/markdown/article'
 import { entries } from '#prisma/seed/entries'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
 
 /** The tree as JSON with line breaks as spaces, as readers see it. */
-const seen = (markdown: string) => JSON.stringify(mustRenderArticle(markdown).tree).replaceAll('\\n', ' ')
+const seen = (markdown: string) => JSON.stringify(renderArticleOrThrow(markdown).tree).replaceAll('\\n', ' ')
 
 describe('a sample text with line breaks', () => {
   for (const { slug, markdown } of entries)
