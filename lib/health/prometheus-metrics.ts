@@ -1,7 +1,7 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { type Meters, meters } from '#lib/metrics/meters'
+import { type Meters, sharedMetrics } from '#lib/metrics/meters'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { runHealthChecks } from './queries.ts'
 import { checkNames } from './rules.ts'
@@ -18,7 +18,7 @@ export function hasMetricsToken(header: string | null): boolean {
 
 /** All metrics in Prometheus's text format. */
 export async function renderMetrics(): Promise<{ text: string; contentType: string }> {
-  const all = meters()
+  const all = sharedMetrics()
   // Measure the database's connection pools first, so that the queries below don't show up in those numbers.
   updateDatabasePoolMetrics(all)
   all.streams.set(countOpenStreams())

@@ -46,14 +46,14 @@ export type Meters = ReturnType<typeof createPrometheusMetrics>
 // The metrics are kept on globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumMeters?: Meters }
 
-export function meters(): Meters {
+export function sharedMetrics(): Meters {
   shared.__quorumMeters ??= createPrometheusMetrics()
   return shared.__quorumMeters
 }
 
 /** Adds the usual metrics of a Node process: CPU, memory and the event loop's delay. Call it once. */
 export function collectProcessMetrics(): void {
-  collectDefaultMetrics({ register: meters().registry })
+  collectDefaultMetrics({ register: sharedMetrics().registry })
 }
 
 export async function countBoardCommand<T>(type: string, answer: Promise<Result<T>>): Promise<Result<T>> {
@@ -63,6 +63,6 @@ export async function countBoardCommand<T>(type: string, answer: Promise<Result<
     outcome = result.ok ? 'accepted' : 'refused'
     return result
   } finally {
-    meters().commands.inc({ type, outcome })
+    sharedMetrics().commands.inc({ type, outcome })
   }
 }

@@ -2,7 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { internalClientAddress } from '#lib/http/internal-request'
 import { isApiUrl, pathOf } from '#lib/http/request'
-import { meters } from './meters.ts'
+import { sharedMetrics } from './meters.ts'
 
 /** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */
 const requestStartChannel = 'http.server.request.start'
@@ -18,7 +18,7 @@ function timeRequest(message: unknown): void {
   const kind = requestKindOf(request)
   // Skip streams, and internal requests, whose time is already part of the request that caused them.
   if (kind === 'stream' || internalClientAddress(request) !== null) return
-  const stop = meters().requests.startTimer({ kind })
+  const stop = sharedMetrics().requests.startTimer({ kind })
   response.once('finish', () => stop({ status: response.statusCode }))
 }
 
