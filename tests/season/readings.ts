@@ -19,7 +19,7 @@ import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/q
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
-import { getLeftoversAndLastHighlights } from '#lib/notes/queries-warm-up'
+import { getContentFromEarlierEvents } from '#lib/notes/queries-warm-up'
 import { getOwnData } from '#lib/privacy/queries'
 import type { Result } from '#lib/result'
 import { searchSite } from '#lib/search/queries'
@@ -89,7 +89,7 @@ const sources: Record<string, Source> = {
         getEvent(actor, event.slug),
         getTopicsAndGuests(actor, event.id),
         getEventRoles(actor, event.id),
-        getLeftoversAndLastHighlights(actor, event.id),
+        getContentFromEarlierEvents(actor, event.id),
         getHighlights(actor, event.id),
         getFrequentTopics(actor, event.id),
         getActionsForBoard(actor, { startsAt: event.startsAt.toISOString() }),

@@ -41,7 +41,7 @@ import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { eventDescriptionExcerptOf, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
 import { withCurrentQueryString } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
-import { getLeftoversAndLastHighlights } from '#lib/notes/queries-warm-up'
+import { getContentFromEarlierEvents } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
 import { getSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
@@ -124,7 +124,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     getEventRoles(actor, event.id),
     over ? null : getMyUndoCancelPreview(actor, event),
     getTalks(actor, found),
-    over || event.hasNotes ? null : getLeftoversAndLastHighlights(actor, event.id),
+    over || event.hasNotes ? null : getContentFromEarlierEvents(actor, event.id),
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
   const { board, privacy, showsAvatars } = gathering
