@@ -35,7 +35,7 @@ import {
 import { loadNotesForEditor } from './commands.ts'
 import {
   type AutosaveInput,
-  buildWithdrawnBoardTextFilters,
+  buildWithdrawnLineFilters,
   type TextRef,
   type WithdrawnLineFilters,
 } from './rules-editor.ts'
@@ -140,7 +140,7 @@ async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Pr
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
   const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readModeratorHiddenTexts(db(), eventId)])
-  return buildWithdrawnBoardTextFilters(board, { drafts, hidden, saved })
+  return buildWithdrawnLineFilters(board, { drafts, hidden, saved })
 }
 
 /** The versions of a text, and the actor's unsaved autosave. Both are empty unless the actor may edit the text. */

@@ -24,7 +24,7 @@ const comparableLines = (texts: readonly string[]) =>
   new Set(texts.flatMap((text) => text.split('\n').map(comparableLine)))
 
 /** Builds filters for the lines that were hidden, withdrawn or renamed on a board since its earlier `drafts`. */
-export function buildWithdrawnBoardTextFilters(
+export function buildWithdrawnLineFilters(
   { topics, closing }: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
 ): WithdrawnLineFilters {
