@@ -25,7 +25,7 @@ const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
  * or line ends: "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they
  * must also start the line.
  */
-export function createNotesMatcher(markdown: string): (missingItem: MissingItem) => boolean {
+export function createIsItemInNotesCheck(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown
     .split('\n')
     .flatMap((line) => [withoutMarker(line), normalizeForMatching(line)])
@@ -49,7 +49,7 @@ export function missingBoardItems(markdown: string, { topics, closing }: BoardNo
   }
   const discussed = topics.filter(({ discussedOrder }) => discussedOrder !== null)
   const left = topics.filter(({ discussedOrder }) => discussedOrder === null)
-  const has = createNotesMatcher(markdown)
+  const has = createIsItemInNotesCheck(markdown)
   return [
     ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(itemsOf),
     ...closing.map((text): MissingItem => ({ topic: null, line: { kind: 'takeaway', text } })),
