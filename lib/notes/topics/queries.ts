@@ -41,7 +41,10 @@ export async function getTopic(
 /** A topic's blocks of the rendered notes. Loads the whole notes only to resolve links to headings, which are rare. */
 async function loadRenderedTopicBlocks({ event, firstBlock, blocks }: store.TopicRow): Promise<RootContent[]> {
   if (!blocks.flatMap(linksIn).some(isFragmentLink)) return blocks
-  const [tree, headings] = await Promise.all([store.readNotesTree(db(), event.id), store.listHeadings(db(), event.id)])
+  const [tree, headings] = await Promise.all([
+    store.readNotesTree(db(), event.id),
+    store.listTopicHeadings(db(), event.id),
+  ])
   return withHeadingLinks(withHeadingAnchors(tree, headings, null)).children.slice(
     firstBlock,
     firstBlock + blocks.length,
@@ -55,7 +58,7 @@ export async function getNotesWithResolvedLinks(
   page = 1,
 ): Promise<{ tree: Root; backlinks: Backlinks }> {
   const [headings, backlinks] = await Promise.all([
-    store.listHeadings(db(), event.id),
+    store.listTopicHeadings(db(), event.id),
     getBacklinks(actor, { kind: 'notes', id: event.id }, page),
   ])
   // The order matters: add heading ids first, because `#fragment` links need them. Turn headings into links last, after

@@ -26,7 +26,7 @@ export async function readNotesTree(tx: Tx, eventId: string): Promise<Root> {
   return (await tx.notes.findUniqueOrThrow({ where: { eventId }, select: { tree: true } })).tree as unknown as Root
 }
 
-export async function listHeadings(tx: Tx, eventId: string): Promise<{ slug: string; firstBlock: number }[]> {
+export async function listTopicHeadings(tx: Tx, eventId: string): Promise<{ slug: string; firstBlock: number }[]> {
   return tx.notesTopic.findMany({ where: { eventId }, select: { slug: true, firstBlock: true } })
 }
 
