@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 import { getBacklinks, getLibraryItemsLinkedByTopic, resolveLinks } from '#lib/resources/mentions/queries'
 import type { Backlinks } from '#lib/resources/mentions/view'
 import * as store from './store-read.ts'
-import { type TopicPage, topicText, withHeadingAnchors } from './view.ts'
+import { type TopicPage, topicPageTreeOf, withHeadingAnchors } from './view.ts'
 
 const discussionsShown = 5
 
@@ -25,7 +25,7 @@ export async function getTopic(
   if (!row) return null
   const { subject: _subject, firstBlock: _first, blocks: _blocks, ...topic } = row
   const [tree, library, earlier, later, backlinks, covers] = await Promise.all([
-    resolveLinks(actor, topicText(await loadRenderedTopicBlocks(row), topic.event.slug), {
+    resolveLinks(actor, topicPageTreeOf(await loadRenderedTopicBlocks(row), topic.event.slug), {
       source: `notes:${topic.event.id}`,
     }),
     getLibraryItemsLinkedByTopic(actor, topic.id),

@@ -65,7 +65,7 @@ function linkHeading(heading: Element, href: string): Element {
  * A topic's text for its own page. Its heading is dropped, unless it contains a link: then it becomes a paragraph.
  * Footnote references link to the full notes.
  */
-export function topicText([heading, ...blocks]: RootContent[], eventSlug: string): Root {
+export function topicPageTreeOf([heading, ...blocks]: RootContent[], eventSlug: string): Root {
   const title = heading && isHeading(heading) && linksIn(heading).length > 0 ? [{ ...heading, tagName: 'p' }] : []
   return replaceLinks<Root>({ type: 'root', children: [...title, ...blocks] }, (link) => {
     const href = String(link.properties.href)
