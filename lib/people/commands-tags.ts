@@ -7,7 +7,7 @@ import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
 
 /** Fails if the person's stored tags differ from `seen`, the comma-joined tags that the form showed. Idempotent. */
-export async function setTags(
+export async function setPersonTags(
   actor: Actor,
   change: { personId: string; tags: string[]; seen?: string },
 ): Promise<Result<null>> {

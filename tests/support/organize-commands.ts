@@ -36,7 +36,7 @@ import {
 } from '#lib/mail/commands'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
-import { setTags } from '#lib/people/commands-tags'
+import { setPersonTags } from '#lib/people/commands-tags'
 import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import {
   addOfferNote,
@@ -256,7 +256,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   setTags: async () => {
     const { id } = await aPerson('Mo')
-    const run = (actor: Actor) => setTags(actor, { personId: id, tags: ['speaker'] })
+    const run = (actor: Actor) => setPersonTags(actor, { personId: id, tags: ['speaker'] })
     return { run, act: 'person-tagged', subjectId: id, again: 'ok' }
   },
   answerOffer: async () => {

@@ -10,7 +10,7 @@ import { getMessage, getMessages } from '#lib/events/messages/queries'
 import { messageBody } from '#lib/events/messages/schema'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
-import { setTags } from '#lib/people/commands-tags'
+import { setPersonTags } from '#lib/people/commands-tags'
 import { unsubscribe } from '#lib/people/subscriptions/commands'
 import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -110,8 +110,8 @@ it('reaches people with a tag once, but no one who unsubscribed or was blocked',
   const event = await anEvent()
   const view = async (id = newId()) => valued(await getMessage(olga, { eventId: event.id, id, page: 1 }))
   expect((await view()).tags).toEqual([])
-  for (const { id } of [ana, bo, cy, di]) valued(await setTags(olga, { personId: id, tags: ['speaker'] }))
-  valued(await setTags(olga, { personId: olga.id, tags: ['host'] }))
+  for (const { id } of [ana, bo, cy, di]) valued(await setPersonTags(olga, { personId: id, tags: ['speaker'] }))
+  valued(await setPersonTags(olga, { personId: olga.id, tags: ['host'] }))
   valued(await rsvpAsMember(ana, event.id))
   await subscribe('cy')
   await db().subscription.update({ where: { email: cy.email }, data: { endedAt: new Date() } })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { setTags } from '#lib/people/commands-tags'
+import { setPersonTags } from '#lib/people/commands-tags'
 import { getPeople, getPersonDetails } from '#lib/people/queries'
 import { peopleQuery, tagsBody } from '#lib/people/schema-organizers'
 import { getOwnData } from '#lib/privacy/queries'
@@ -11,13 +11,14 @@ const typed = (personId: string, tags: string) => tagsBody.parse({ personId, tag
 it('gives people tags, which only organizers and they themselves see', async () => {
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
   const tags = async () => valued(await getPersonDetails(olga, ana.id)).tags
-  valued(await setTags(olga, typed(ana.id, ' Speaker, host,, SPEAKER ,')))
+  valued(await setPersonTags(olga, typed(ana.id, ' Speaker, host,, SPEAKER ,')))
   expect(await tags()).toEqual(['speaker', 'host'])
   expect(valued(await getOwnData(ana)).profile).toMatchObject({ tags: ['speaker', 'host'] })
-  for (const actor of [visitor, ana]) expect(codeOf(await setTags(actor, typed(ana.id, '')))).toBe('organizers-only')
-  expect(codeOf(await setTags(olga, typed(crypto.randomUUID(), 'host')))).toBe('no-such-person')
-  expect(codeOf(await setTags(olga, typed(ana.id, 'sponsor')))).toBe('edited-meanwhile')
-  valued(await setTags(olga, { ...typed(ana.id, ''), seen: 'speaker,host' }))
+  for (const actor of [visitor, ana])
+    expect(codeOf(await setPersonTags(actor, typed(ana.id, '')))).toBe('organizers-only')
+  expect(codeOf(await setPersonTags(olga, typed(crypto.randomUUID(), 'host')))).toBe('no-such-person')
+  expect(codeOf(await setPersonTags(olga, typed(ana.id, 'sponsor')))).toBe('edited-meanwhile')
+  valued(await setPersonTags(olga, { ...typed(ana.id, ''), seen: 'speaker,host' }))
   expect(await tags()).toEqual([])
 })
 
@@ -31,7 +32,7 @@ it('refuses too many or too long tags', () => {
 
 it('finds people by tag, also together with their name', async () => {
   const [olga, ana, bo] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await aMember('Bo')]
-  for (const { id } of [ana, bo]) valued(await setTags(olga, typed(id, 'Guest speaker')))
+  for (const { id } of [ana, bo]) valued(await setPersonTags(olga, typed(id, 'Guest speaker')))
   const find = async (q: string) => {
     const { people, similar } = valued(await getPeople(olga, peopleQuery.parse({ q })))
     return similar ? 'similar' : people.map(({ name }) => name)

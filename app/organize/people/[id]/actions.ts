@@ -9,7 +9,7 @@ import { blockPerson, unblockPerson } from '#lib/events/commands-block'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { setRole } from '#lib/people/commands'
-import { setTags } from '#lib/people/commands-tags'
+import { setPersonTags } from '#lib/people/commands-tags'
 import { getPersonDetails } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
 import { removalBody, tagsBody } from '#lib/people/schema-organizers'
@@ -36,7 +36,7 @@ export async function changeName(_before: FormState, form: FormData): Promise<Fo
 
 export async function changeTags(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, tagsBody, {
-    command: setTags,
+    command: setPersonTags,
     // The timestamp gives each success its own URL, so that the page resets the form.
     done: ({ personId }) => redirect(`${paths.organizePerson(personId)}?done=saved&at=${Date.now()}`),
     stale: async (actor, { personId }) => {
