@@ -17,7 +17,7 @@ import { listOrganizerEmails } from './store-organizers.ts'
  * Files a report under the code of conduct. It is anonymous: the actor is not saved. Organizers get an email without
  * its text. Over the hourly limit, one delayed email covers all further reports.
  */
-export async function fileReport(_actor: Actor, report: ReportBody): Promise<Result<null>> {
+export async function submitConductReport(_actor: Actor, report: ReportBody): Promise<Result<null>> {
   const { what, place = null, contact = null } = report
   return transaction(async (tx) => {
     const reportId = newId()
@@ -87,7 +87,7 @@ export async function countReportReaders(_actor: Actor): Promise<number> {
 export const reportMails: Pick<MailTemplates, 'report-filed'> = {
   'report-filed': async ({ reportId }) => {
     const report = await findReport(reportId)
-    // Count later reports too, because the rate limit may have dropped their own emails (see `fileReport`).
+    // Count later reports too, because the rate limit may have dropped their own emails (see `submitConductReport`).
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
     return renderMail(

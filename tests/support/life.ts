@@ -4,7 +4,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { saveRejectedForm } from '#lib/http/handler/form-drafts'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
-import { fileReport } from '#lib/people/conduct-reports'
+import { submitConductReport } from '#lib/people/conduct-reports'
 import { accepted, aGuest, run } from '#tests/support/board'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -34,7 +34,7 @@ export async function aLife() {
   const offer = { kind: 'host', name: ana.name, email: ana.email, answers: { room: 'At home' } }
   await db().offer.create({ data: { id: newId(), ...offer } })
   await db().offer.create({ data: { id: newId(), ...offer, name: 'Bo', email: bo.email, answeredById: ana.id } })
-  valued(await fileReport(visitor, { what: 'Something', contact: ana.email }))
+  valued(await submitConductReport(visitor, { what: 'Something', contact: ana.email }))
   await saveRejectedForm('b', 'rsvp', {
     values: { email: ana.email },
     failure: { kind: 'invalid', code: 'invalid', message: 'x' },

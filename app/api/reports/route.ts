@@ -2,7 +2,7 @@ import { handleForm } from '#lib/http/handler/handle-form'
 import { limitConductReports } from '#lib/http/limits'
 import { paths } from '#lib/paths'
 import { sendReport } from '#lib/people/api'
-import { fileReport } from '#lib/people/conduct-reports'
+import { submitConductReport } from '#lib/people/conduct-reports'
 import { ok } from '#lib/result'
 
 /** Receives a report about a breach of the code of conduct. The sender needs no account. */
@@ -12,7 +12,7 @@ export const POST = handleForm(
   async ({ actor, address, body }) => {
     const limited = await limitConductReports(address)
     if (!limited.ok) return limited
-    const done = await fileReport(actor, body)
+    const done = await submitConductReport(actor, body)
     return done.ok ? ok({ to: paths.reportSent(), status: 202, json: {} }) : done
   },
 )

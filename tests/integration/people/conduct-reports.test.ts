@@ -2,7 +2,12 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { countReportReaders, fileReport, getReports, saveReportNoteAndStatus } from '#lib/people/conduct-reports'
+import {
+  countReportReaders,
+  getReports,
+  saveReportNoteAndStatus,
+  submitConductReport,
+} from '#lib/people/conduct-reports'
 import { reportAnswer, reportBody } from '#lib/people/schema-conduct-reports'
 import { workers } from '#lib/wire'
 import { aMember, codeOf, valued } from '#tests/support/factories'
@@ -12,7 +17,7 @@ const what = 'Somebody shouted at somebody.'
 
 it('saves a report without its author, and emails organizers nothing of its text', async () => {
   const [olga, ole, ana] = [await aMember('Olga', 'organizer'), await aMember('Ole', 'organizer'), await aMember('Ana')]
-  valued(await fileReport(ana, reportBody.parse({ what, place: '', contact: '' })))
+  valued(await submitConductReport(ana, reportBody.parse({ what, place: '', contact: '' })))
   expect(JSON.stringify(await db().report.findMany())).not.toMatch(new RegExp(`${ana.id}|ana@`))
   expect(await queued()).toEqual([`report-filed ${ole.email}`, `report-filed ${olga.email}`])
   await deliver()
@@ -24,7 +29,7 @@ it('saves a report without its author, and emails organizers nothing of its text
 
 it('sends each organizer three emails an hour, then one delayed email about the rest', async () => {
   const olga = await aMember('Olga', 'organizer')
-  await Promise.all(Array.from({ length: 8 }, () => fileReport(visitor, { what })))
+  await Promise.all(Array.from({ length: 8 }, () => submitConductReport(visitor, { what })))
   expect(await queued()).toHaveLength(4)
   expect(valued(await getReports(olga)).reports).toHaveLength(8)
   const due = await db().$queryRaw<{ late: boolean; mailId: string }[]>`
@@ -42,7 +47,7 @@ it('sends each organizer three emails an hour, then one delayed email about the 
 
 it('sends no delayed email if all reports are closed by then', async () => {
   const olga = await aMember('Olga', 'organizer')
-  valued(await fileReport(visitor, { what }))
+  valued(await submitConductReport(visitor, { what }))
   await db().report.updateMany({ data: { closedAt: new Date() } })
   await deliver()
   expect(await mailbox(olga.email)).toEqual([])
@@ -65,7 +70,7 @@ it('lists all reports, in pages', async () => {
 
 it('is for organizers only, and refuses a note on an older revision', async () => {
   const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
-  valued(await fileReport(visitor, { what, contact: 'bo@example.org' }))
+  valued(await submitConductReport(visitor, { what, contact: 'bo@example.org' }))
   const [report] = valued(await getReports(olga)).reports
   const answer = { id: report?.id ?? '', revision: 0, note: 'Spoke to both.', state: 'closed' } as const
   for (const other of [visitor, ana]) {
@@ -89,7 +94,7 @@ it('is for organizers only, and refuses a note on an older revision', async () =
 
 it('lists open reports first', async () => {
   const olga = await aMember('Olga', 'organizer')
-  for (const one of ['first', 'second']) valued(await fileReport(visitor, { what: one }))
+  for (const one of ['first', 'second']) valued(await submitConductReport(visitor, { what: one }))
   const [second] = valued(await getReports(olga)).reports
   valued(await saveReportNoteAndStatus(olga, { id: second?.id ?? '', revision: 0, note: '', state: 'closed' }))
   expect(valued(await getReports(olga)).reports.map((report) => report.what)).toEqual(['first', 'second'])
