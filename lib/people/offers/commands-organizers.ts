@@ -107,7 +107,7 @@ export async function deleteOfferNote(
   { id, noteId }: { id: string; noteId: string },
 ): Promise<Result<null>> {
   return withLockedOffer(actor, id, async (tx) => {
-    if (await store.deleteNote(tx, id, noteId))
+    if (await store.deleteOfferNoteRow(tx, id, noteId))
       await recordAuditEntry(tx, actor, { act: 'offer-note-deleted', subject: 'offer', subjectId: id })
     return ok(null)
   })

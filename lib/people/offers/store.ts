@@ -72,7 +72,7 @@ export async function findLatestOfferNote(tx: Tx, offerId: string): Promise<Offe
   return tx.offerMessage.findFirst({ where: { offerId, kind: 'note' }, orderBy: { createdAt: 'desc' } })
 }
 
-export async function deleteNote(tx: Tx, offerId: string, id: string): Promise<boolean> {
+export async function deleteOfferNoteRow(tx: Tx, offerId: string, id: string): Promise<boolean> {
   return (await tx.offerMessage.deleteMany({ where: { id, offerId, kind: 'note' } })).count > 0
 }
 
