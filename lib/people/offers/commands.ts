@@ -53,7 +53,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
     const kind = offer.kind as OfferKind
     if (offer.confirmedAt) return ok({ kind })
     if ((await findPersonByEmail(tx, offer.email))?.removedAt) return personBlockedError()
-    await store.confirmOfferRow(tx, offer.id, now)
+    await store.markOfferConfirmed(tx, offer.id, now)
     await notifyOrganizers(tx, offer.id)
     return ok({ kind })
   })

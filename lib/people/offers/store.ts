@@ -25,7 +25,7 @@ export async function findOffer(id: string): Promise<Offer | null> {
   return db().offer.findUnique({ where: { id } })
 }
 
-export async function confirmOfferRow(tx: Tx, id: string, now: Date): Promise<void> {
+export async function markOfferConfirmed(tx: Tx, id: string, now: Date): Promise<void> {
   await tx.offer.update({ where: { id }, data: { confirmedAt: now, changedAt: now } })
 }
 
