@@ -1,7 +1,7 @@
 import type { TokenScope } from '#lib/auth/token'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { offerStateOf, type StoredState } from './rules-states.ts'
-import { asksForTalk } from './view-forms.ts'
+import { isTalkRequestForm } from './view-forms.ts'
 
 /** Unconfirmed offers are deleted after this many days. */
 export const unconfirmedOfferDays = 7
@@ -49,7 +49,7 @@ type Talk = StoredState & { kind: string; answers: unknown; confirmedAt: Date | 
 const isOpen = (talk: Talk) => talk.confirmedAt !== null && ['new', 'talking'].includes(offerStateOf(talk))
 
 export function isTalkRequest({ kind, answers }: { kind: string; answers: unknown }): boolean {
-  return asksForTalk(kind, answers as { side?: unknown })
+  return isTalkRequestForm(kind, answers as { side?: unknown })
 }
 
 /** Checks that two offers are a talk request and a talk offer, and that both are still open. */

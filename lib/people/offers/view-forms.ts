@@ -140,13 +140,13 @@ export const offerFilters = ['all', 'volunteer', 'speaker', 'learn', 'host'] as 
 /** Someone offers a talk (`explain`) or requests one (`learn`). An offer without a `side` counts as `explain`. */
 export const talkSides = ['explain', 'learn'] as const
 
-export function asksForTalk(kind: string, answers: { side?: unknown }): boolean {
+export function isTalkRequestForm(kind: string, answers: { side?: unknown }): boolean {
   return kind === 'speaker' && answers.side === 'learn'
 }
 
 /** The form for a kind of offer. For a talk, `answers.side` chooses between the offer form and the request form. */
 export function offerFormFor(kind: OfferKind, answers: { side?: unknown } = {}): OfferForm {
-  return asksForTalk(kind, answers) ? talkRequestForm : offerForms[kind]
+  return isTalkRequestForm(kind, answers) ? talkRequestForm : offerForms[kind]
 }
 
 export function isOfferKind(text: unknown): text is OfferKind {

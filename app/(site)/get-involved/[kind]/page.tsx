@@ -10,7 +10,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
-import { asksForTalk, isOfferKind, offerFormFor } from '#lib/people/offers/view-forms'
+import { isOfferKind, isTalkRequestForm, offerFormFor } from '#lib/people/offers/view-forms'
 
 type Props = PageProps<'/get-involved/[kind]'>
 
@@ -24,7 +24,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   if (!isOfferKind(kind)) return notFoundPage('We can’t find that page. You can volunteer, speak, or lend a room.')
   const asked = await searchParams
   const { draft: draftId, said } = asked
-  const side = asksForTalk(kind, asked) ? 'learn' : undefined
+  const side = isTalkRequestForm(kind, asked) ? 'learn' : undefined
   const actor = await currentActor()
   const draft = await currentFormDraft('offer', draftId)
   const { title, lead } = offerFormFor(kind, asked)

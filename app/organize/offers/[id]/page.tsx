@@ -24,7 +24,7 @@ import { paths } from '#lib/paths'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { isTalkOffer } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
-import { asksForTalk } from '#lib/people/offers/view-forms'
+import { isTalkRequestForm } from '#lib/people/offers/view-forms'
 import { currentSite } from '#lib/site/cached-settings'
 import { answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
 
@@ -82,7 +82,9 @@ export default async function OrganizeOfferPage({
       </div>
       <OfferDetails kind={offer.kind} answers={offer.answers} />
       {matches.length > 0 ? (
-        <Section title={asksForTalk(offer.kind, offer.answers) ? 'Who can explain this' : 'Who wants to learn this'}>
+        <Section
+          title={isTalkRequestForm(offer.kind, offer.answers) ? 'Who can explain this' : 'Who wants to learn this'}
+        >
           <TalkMatches matches={matches} fields={{ id }} zone={zone} action={match} />
         </Section>
       ) : null}
