@@ -36,7 +36,7 @@ export type AddressChangeView = {
   oldEmail: string | null
 }
 
-export async function getAddressChange(_actor: Actor, token: string): Promise<AddressChangeView | null> {
+export async function getAddressChangePageData(_actor: Actor, token: string): Promise<AddressChangeView | null> {
   const link = await findAddressChangeByToken(db(), token)
   if (!link) return null
   const { change, side } = link

@@ -7,14 +7,14 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/context'
 import { paths } from '#lib/paths'
-import { getAddressChange } from '#lib/people/queries-account'
+import { getAddressChangePageData } from '#lib/people/queries-account'
 
 export const metadata: Metadata = { title: 'Change your email address' }
 
 export default async function AddressPage({ params, searchParams }: PageProps<'/address/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const link = await getAddressChange(await currentActor(), token)
+  const link = await getAddressChangePageData(await currentActor(), token)
   const draft = await currentFormDraft('address-change', (await searchParams).draft)
   if (!link)
     return (
