@@ -48,7 +48,7 @@ export async function saveProfile(
   if (actor.kind !== 'member') return signInFirst()
   return transaction(async (tx) => {
     if (!(await store.lockPerson(tx, actor.id))) return signInFirst()
-    await store.savePerson(tx, actor.id, { name: profile.name, timeZone: profile.timeZone ?? null })
+    await store.savePersonNameAndTimeZone(tx, actor.id, { name: profile.name, timeZone: profile.timeZone ?? null })
     return ok(null)
   })
 }
@@ -95,7 +95,7 @@ export async function addOrganizer(
     if (!person.name) {
       const name = typed ?? (await tx.subscription.findUnique({ where: { email } }))?.name
       if (!name) return refuse('name', 'We don’t know their name yet. Enter it.')
-      await store.savePerson(tx, person.id, { name })
+      await store.savePersonNameAndTimeZone(tx, person.id, { name })
     }
     await applyRoleChange(tx, actor, person, 'organizer')
     return ok(null)

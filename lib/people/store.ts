@@ -63,7 +63,7 @@ export async function findPersonByEmail(tx: Tx, email: string): Promise<Person |
 }
 
 /** Saves a name and time zone. A new name shows on open boards immediately, and a job updates drafts of notes. */
-export async function savePerson(
+export async function savePersonNameAndTimeZone(
   tx: Tx,
   personId: string,
   data: { name: string; timeZone?: string | null },

@@ -10,7 +10,7 @@ import {
   lockOrCreatePersonByEmail,
   markSignedIn,
   reinstateOrganizer,
-  savePerson,
+  savePersonNameAndTimeZone,
 } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import type { Bytes } from '#lib/site/pictures/queries'
@@ -75,7 +75,7 @@ export async function setUpCommunity(
 
     const { id } = (await lockOrCreatePersonByEmail(tx, email, ownName)).person
     await reinstateOrganizer(tx, id)
-    await savePerson(tx, id, { name: ownName, timeZone })
+    await savePersonNameAndTimeZone(tx, id, { name: ownName, timeZone })
     await markSignedIn(tx, id)
 
     const now = await readDatabaseTime(tx)

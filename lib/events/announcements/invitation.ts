@@ -13,7 +13,7 @@ import { readEventById } from '#lib/events/store-read'
 import { expiredInvitationCookie, makeInvitationCookie, readInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
-import { findPersonByEmail, lockOrCreatePeopleByEmail, savePerson } from '#lib/people/store'
+import { findPersonByEmail, lockOrCreatePeopleByEmail, savePersonNameAndTimeZone } from '#lib/people/store'
 import { ok, type Result } from '#lib/result'
 import type { InvitationInput } from './schema.ts'
 import type { Recipient } from './store.ts'
@@ -180,7 +180,7 @@ async function acceptInvitations(
   const guests: Guest[] = []
   for (const { person, email, name, input } of people.filter(isNew)) {
     if (!person.name && !name) return wrongField('name', 'Your name is missing.')
-    if (!person.name) await savePerson(tx, person.id, { name })
+    if (!person.name) await savePersonNameAndTimeZone(tx, person.id, { name })
     guests.push({ ...input, personId: person.id, email, rsvpId: newId() })
   }
   const admitted = await seatOrWaitlistGuests(tx, seats, guests)

@@ -7,7 +7,7 @@ import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/pending-topics'
 import { noSuchEvent } from '#lib/events/rules'
 import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
-import { lockOrCreatePersonByEmail, lockPerson, savePerson } from '#lib/people/store'
+import { lockOrCreatePersonByEmail, lockPerson, savePersonNameAndTimeZone } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { checkMayCheckIn } from './queries.ts'
 import { checkInRefusedError, checkWalkInsOpen, haveCommonNamePart, mayCheckIn } from './rules.ts'
@@ -91,7 +91,7 @@ export async function addWalkIn(
     // If the address belongs to a guest with another name, ignore it: a host must not learn whose address it is.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)
     const person = listedAs && !isOrganizer(actor) && !haveCommonNamePart(listedAs, name) ? null : owner
-    if (person && !person.name) await savePerson(tx, person.id, { name })
+    if (person && !person.name) await savePersonNameAndTimeZone(tx, person.id, { name })
     const mode = seats.event.separateSeats ? 'in-person' : null
     if (person && !rsvp)
       await walkIns.createWalkInRsvp(tx, { eventId, personId: person.id, mode, doorName: name, now: seats.now })

@@ -4,7 +4,7 @@ import type { Person } from '#lib/db/generated/client'
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { mayLinkActForGuest } from '#lib/events/rules'
 import { findRsvp, lockSeats } from '#lib/events/store'
-import { savePerson } from '#lib/people/store'
+import { savePersonNameAndTimeZone } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { type GuestTopics, saveTopicUntilRsvpApproved } from './pending-topics.ts'
 
@@ -43,7 +43,7 @@ export async function saveGuestNameAndTopic(
   const { hasSignedIn, nameHidden } = person
   if (!mayLinkActForGuest({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
     return fail('forbidden', 'sign-in-for-that', 'Sign in first to change or show your name, or to propose a topic.')
-  await savePerson(tx, person.id, { name })
+  await savePersonNameAndTimeZone(tx, person.id, { name })
   if (named) await setAgreedToBeNamed(tx, at, true)
   if (!topic) return ok(null)
   const { eventId: boardId, commandId } = call

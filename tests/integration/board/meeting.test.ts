@@ -6,7 +6,7 @@ import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
 import { applyChanges } from '#lib/events/changes/commands'
 import { editableColumnsOf } from '#lib/events/rules-row'
-import { savePerson } from '#lib/people/store'
+import { savePersonNameAndTimeZone } from '#lib/people/store'
 import { aBoard, accepted, aMember, run, stranger, watch } from '#tests/support/board'
 import { aHub } from '#tests/support/hub'
 
@@ -52,7 +52,7 @@ it("shows a member's new name immediately to everyone, also on closed boards", a
   const central = new Hub()
   const watching = await watch(mo.claim, boards[0], { central })
   await watching.until((frame) => frame.event === 'presence')
-  await transaction((tx) => savePerson(tx, mia.personId, { name: 'Mia Lim' }))
+  await transaction((tx) => savePersonNameAndTimeZone(tx, mia.personId, { name: 'Mia Lim' }))
   await watching.until(({ event, data }) => event === 'patch' && JSON.stringify(data).includes('Mia Lim'))
   for (const boardId of boards)
     expect(accepted(await getBoard(mo.claim, boardId)).people.map(({ name }) => name)).toContain('Mia Lim')

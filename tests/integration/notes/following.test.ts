@@ -4,7 +4,7 @@ import { setPrivacy } from '#lib/board/privacy'
 import { db, transaction } from '#lib/db/client'
 import { draftNotesFromBoard, updateNotesDraft } from '#lib/notes/commands'
 import { textOfMissingItem, withMissingItems } from '#lib/notes/rules-missing-items'
-import { savePerson } from '#lib/people/store'
+import { savePersonNameAndTimeZone } from '#lib/people/store'
 import { accepted, run } from '#tests/support/board'
 import { aRunningMeeting } from '#tests/support/drafted-meeting'
 import { runDueJobs } from '#tests/support/due-jobs'
@@ -24,7 +24,10 @@ const changes: Record<string, [gone: string, (meeting: Meeting) => Promise<unkno
     'Zora',
     ({ organizer, zora }) => setNameHiddenOnAllBoards(organizer, { personId: zora.personId, hidden: true }),
   ],
-  'a member’s new name': ['Zora', ({ zora }) => transaction((tx) => savePerson(tx, zora.personId, { name: 'Quill' }))],
+  'a member’s new name': [
+    'Zora',
+    ({ zora }) => transaction((tx) => savePersonNameAndTimeZone(tx, zora.personId, { name: 'Quill' })),
+  ],
   'the Chatham House Rule': [
     'Zora',
     ({ eventId }) => transaction((tx) => setPrivacy(tx, eventId, { chathamHouse: true })),
