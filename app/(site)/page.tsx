@@ -27,7 +27,7 @@ import { getNextEvent } from '#lib/events/queries'
 import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/queries-lists'
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
-import { getSubscribed } from '#lib/people/subscriptions/queries'
+import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
 import { defaultHeadline } from '#lib/site/view'
@@ -40,7 +40,7 @@ export default async function HomePage(): Promise<ReactNode> {
     currentSite(),
     getNextEvent(actor),
     getRecentEvents(actor, 4),
-    getSubscribed(actor),
+    getIsSubscribed(actor),
   ])
   if (site.stage === 'empty' && mayEditSite(actor)) redirect(paths.welcome())
   const [teasers, gathering, later, waiting, remembered] = await Promise.all([

@@ -23,7 +23,7 @@ import { getMyRsvps, getSeriesForRegularSignup } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { getCalendarToken } from '#lib/people/calendar'
 import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
-import { getSubscribed } from '#lib/people/subscriptions/queries'
+import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import {
   askForAddress,
@@ -48,7 +48,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
     getModeratedEvents(actor),
     getSessions(actor),
     getPendingAddressChange(actor),
-    getSubscribed(actor),
+    getIsSubscribed(actor),
     getOwnSearchVisibility(actor),
     currentSite(),
     getCalendarToken(actor),

@@ -14,7 +14,7 @@ import * as store from './store.ts'
 import type { Subscriber, SubscribersPage, SubscribersQuery, UnconfirmedImports } from './view.ts'
 
 /** Whether the actor is subscribed; null for a visitor. */
-export async function getSubscribed(actor: Actor): Promise<boolean | null> {
+export async function getIsSubscribed(actor: Actor): Promise<boolean | null> {
   return actor.kind === 'member' ? (await store.findActiveSubscriptionId(db(), actor.email)) !== null : null
 }
 

@@ -17,7 +17,7 @@ import {
   unsubscribe,
 } from '#lib/people/subscriptions/commands'
 import {
-  getSubscribed,
+  getIsSubscribed,
   getSubscribePageData,
   getSubscribers,
   getUnsubscribePageData,
@@ -102,12 +102,12 @@ it('refuses links that are forged, expired, or for something else', async () => 
 
 it('lets members subscribe and unsubscribe without a confirmation email', async () => {
   const member = await aMember('Ana')
-  expect(await getSubscribed(member)).toBe(false)
+  expect(await getIsSubscribed(member)).toBe(false)
   valued(await setOwnSubscription(member, 'on'))
-  expect(await getSubscribed(member)).toBe(true)
+  expect(await getIsSubscribed(member)).toBe(true)
   expect(await rowOf()).toMatchObject({ source: 'settings' })
   valued(await setOwnSubscription(member, 'off'))
-  expect(await getSubscribed(member)).toBe(false)
+  expect(await getIsSubscribed(member)).toBe(false)
   expect(await outbox()).toEqual([])
   expect(codeOf(await setOwnSubscription(visitor, 'on'))).toBe('sign-in-first')
 })
@@ -134,14 +134,14 @@ it('subscribes with the RSVP form, once the RSVP is confirmed with its box still
 it('moves along with a changed address, and old links still unsubscribe', async () => {
   const token = await aSubscriber()
   const member = await aMember('Ana')
-  expect(await getSubscribed(member)).toBe(true)
+  expect(await getIsSubscribed(member)).toBe(true)
   valued(await requestAddressChange(member, { email: 'new@example.org' }))
   await deliver()
   for (const to of [ana, 'new@example.org'])
     valued(await confirmOrRefuseEmailChange({ token: tokenIn((await mailbox(to))[0], 'address'), action: 'confirm' }))
   expect(await db().subscription.findMany()).toMatchObject([{ email: 'new@example.org', endedAt: null }])
   valued(await unsubscribe(token))
-  expect(await getSubscribed({ ...member, email: 'new@example.org' })).toBe(false)
+  expect(await getIsSubscribed({ ...member, email: 'new@example.org' })).toBe(false)
 })
 
 it('ends when the account is deleted or removed', async () => {

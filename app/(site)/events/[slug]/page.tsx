@@ -43,7 +43,7 @@ import { withCurrentQueryString } from '#lib/http/keep-query'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getContentFromEarlierEvents } from '#lib/notes/queries-warm-up'
 import { paths } from '#lib/paths'
-import { getSubscribed } from '#lib/people/subscriptions/queries'
+import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { cancelSeat, claim, giveBack, publishDraft, saveSeat, showName, undoCancel } from './actions.ts'
@@ -113,7 +113,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   ] = await Promise.all([
     currentSite(),
     getTopicsAndGuests(actor, event.id),
-    getSubscribed(actor),
+    getIsSubscribed(actor),
     currentFormDraft('rsvp', draft),
     currentFormDraft('rsvp-again', draft),
     getMyRsvpLink(actor, event),
