@@ -9,7 +9,7 @@ import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib
 import { renderMarkdown } from '#lib/markdown/render'
 import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { getSubscriberFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { readApprovedTopicBlocks } from './previewed-topics.ts'
@@ -75,7 +75,7 @@ export async function announcementMail(
     subject: 'You’re invited',
     button: rsvpButton(event, recipient),
     last: block,
-    why: recipient ? await getSubscriberFooter(recipient.id) : why,
+    why: recipient ? await getSubscriberEmailFooter(recipient.id) : why,
   })
   return { ...mail, headers }
 }

@@ -7,7 +7,7 @@ import { eventCard, eventMailSubjectOf, isOver, subscriberFooter, upcomingEvents
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
-import { getSubscriberFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-notices.ts'
@@ -29,7 +29,7 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
   if (invitee.askedFrom !== null)
     return { button: confirmRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
   const { block, headers } = subscriberFooter(makeUnsubscribeToken(invitee.id))
-  return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberFooter(invitee.id), headers }
+  return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberEmailFooter(invitee.id), headers }
 }
 
 /** Tells an invitee about a change, unless they have since answered or unsubscribed, or the email is out of date. */

@@ -21,7 +21,7 @@ import type { MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
-import { getSubscriberFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
+import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { findMessage, isStillSubscribed } from './store.ts'
@@ -59,7 +59,7 @@ async function readPersonalizedMailParts(
   }
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
-    const why = await getSubscriberFooter(subscriptionId)
+    const why = await getSubscriberEmailFooter(subscriptionId)
     const { block, headers } = subscriberFooter(makeUnsubscribeToken(subscriptionId))
     return { why, blocks: [block], headers, subscriber: { id: subscriptionId, email: to } }
   }

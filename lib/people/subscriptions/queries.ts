@@ -78,7 +78,7 @@ export async function getUnconfirmedImportedPeople(actor: Actor, search: string)
   return isOrganizer(actor) ? store.listUnconfirmedImportedPeople(search) : { count: 0, emails: [] }
 }
 
-export async function getSubscriberFooter(subscriptionId: string): Promise<string> {
+export async function getSubscriberEmailFooter(subscriptionId: string): Promise<string> {
   const source = await store.findImportSource(subscriptionId)
   return source ? importedListFooter(source) : 'You got this email because you asked to hear about future events.'
 }
