@@ -4,7 +4,7 @@ import type { AddressChange } from '#lib/db/generated/client'
 import { findAddressChangeByToken, isEmailTaken } from './email-change.ts'
 import { type AddressSide, isConfirmedByBothAddresses, isEmailChangePending } from './rules-email-change.ts'
 import { isPersonVisibleInSearch, listSessions } from './store.ts'
-import { deviceOf, type PendingAddressChange, type SessionView } from './view.ts'
+import { deviceLabelOf, type PendingAddressChange, type SessionView } from './view.ts'
 
 /** The actor's sessions, last used first. */
 export async function getSessions(actor: Actor): Promise<SessionView[]> {
@@ -12,7 +12,7 @@ export async function getSessions(actor: Actor): Promise<SessionView[]> {
   const sessions = await listSessions(actor.id)
   return sessions.map(({ userAgent, ...session }) => ({
     ...session,
-    device: deviceOf(userAgent),
+    device: deviceLabelOf(userAgent),
     current: session.id === actor.sessionId,
   }))
 }

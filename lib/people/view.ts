@@ -18,7 +18,7 @@ const systemPatterns: readonly [RegExp, string][] = [
 ]
 
 /** Returns a label like "Firefox on Windows". Order matters: Edge claims to be Chrome, which claims to be Safari. */
-export function deviceOf(userAgent: string): string {
+export function deviceLabelOf(userAgent: string): string {
   const find = (list: readonly [RegExp, string][]) => list.find(([sign]) => sign.test(userAgent))?.[1]
   const [program, system] = [find(browserPatterns), find(systemPatterns)]
   if (program && system) return `${program} on ${system}`

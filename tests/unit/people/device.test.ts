@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { deviceOf } from '#lib/people/view'
+import { deviceLabelOf } from '#lib/people/view'
 
 it.each([
   ['Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0', 'Firefox on Linux'],
@@ -21,4 +21,4 @@ it.each([
   ],
   ['curl/8.5.0', 'Unknown program'],
   ['', 'Unknown program'],
-])('%s', (userAgent, words) => expect(deviceOf(userAgent)).toBe(words))
+])('%s', (userAgent, words) => expect(deviceLabelOf(userAgent)).toBe(words))
