@@ -5,7 +5,7 @@ import { guestState } from '#lib/events/guests/rules'
 import { findUnsubscribedAt } from '#lib/people/subscriptions/store'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { createExportTopicTitleGetter, isRecentSignIn } from './rules.ts'
+import { isRecentSignIn, visibleTopicTitleFor } from './rules.ts'
 import * as store from './store-data-download.ts'
 import { addressesOf, countOrganizers, readSessionStart } from './store-delete-person.ts'
 
@@ -54,7 +54,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
     } = byAddress
     const boards = await store.readBoardParticipations(tx, actor.id)
     const records = await store.readPersonBoardContributions(tx, actor.id)
-    const titleOf = createExportTopicTitleGetter(actor.id)
+    const titleOf = visibleTopicTitleFor(actor.id)
     const carried = boards.flatMap(({ topics }) => topics.flatMap(({ carriedBoardId }) => carriedBoardId ?? []))
     const meetings = await store.readEventsById(tx, carried)
     const at = (await readDatabaseTime(tx)).toISOString()

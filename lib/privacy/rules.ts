@@ -32,7 +32,7 @@ type Topic = {
  * Returns a function that gives a topic's title as it appears in a person's data export. The title of a hidden, removed
  * or still secret topic is shown only to its author.
  */
-export function createExportTopicTitleGetter(personId: string): (topic: Topic) => string {
+export function visibleTopicTitleFor(personId: string): (topic: Topic) => string {
   return ({ title, status, hidden, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title
     if (status === 'removed') return 'A topic that is no longer on the board'
