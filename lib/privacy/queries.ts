@@ -7,7 +7,7 @@ import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { isRecentSignIn, visibleTopicTitleFor } from './rules.ts'
 import * as store from './store-data-download.ts'
-import { addressesOf, countOrganizers, readSessionStart } from './store-delete-person.ts'
+import { countOrganizers, listEmailAddressesOfPerson, readSessionStart } from './store-delete-person.ts'
 
 /** All stored data about a person, with readable names; dates in ISO 8601. */
 export type OwnData = Record<string, unknown> & { about: string; profile: object }
@@ -39,7 +39,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       suggestions,
       ...profile
     } = person
-    const addresses = await addressesOf(tx, actor.id, person.email)
+    const addresses = await listEmailAddressesOfPerson(tx, actor.id, person.email)
     const byAddress = await store.readRowsByEmail(tx, person.email, addresses)
     const {
       requests,

@@ -30,7 +30,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
 
 /** Includes all rows with the person's email addresses. `afterDeletion` (rules-after-deletion.ts) lists what stays. */
 export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
-  const addresses = await addressesOf(tx, id, email)
+  const addresses = await listEmailAddressesOfPerson(tx, id, email)
   await tx.localMail.deleteMany({ where: { recipient: { in: addresses } } })
   await tx.$executeRaw`
     DELETE FROM "RsvpRequest" WHERE "email" = ANY(${addresses}) OR "rsvpId" IN
@@ -62,7 +62,7 @@ export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<v
 }
 
 /** The person's current address and their former ones, unless these now belong to other people. */
-export async function addressesOf(tx: Tx, personId: string, email: string): Promise<string[]> {
+export async function listEmailAddressesOfPerson(tx: Tx, personId: string, email: string): Promise<string[]> {
   const rows = await tx.$queryRaw<{ email: string }[]>`
     SELECT DISTINCT c."oldEmail" AS "email" FROM "AddressChange" c
      WHERE c."personId" = ${personId}::uuid
