@@ -23,7 +23,7 @@ import {
   type NextBoard,
   pathOf,
   type ResourcePage,
-  suggestionFor,
+  toLinkSuggestion,
 } from './view.ts'
 import { bareUrlOf, withLinkTitles } from './view-links.ts'
 
@@ -73,7 +73,7 @@ export async function getWikiLinkPath(_actor: Actor, name: string, eventId = '')
 /** Up to ten autocomplete suggestions for the text typed after `[[`. */
 export async function suggestLinkTargets(_actor: Actor, typed: string): Promise<LinkSuggestion[]> {
   const words = sanitizeName(typed).split(/\s+/).slice(0, 8)
-  return (await store.searchLinkTargetsByTitle(db(), words, 10)).map(suggestionFor)
+  return (await store.searchLinkTargetsByTitle(db(), words, 10)).map(toLinkSuggestion)
 }
 
 export async function getSiteTextsWithResolvedLinks(actor: Actor): Promise<SiteTexts> {

@@ -32,7 +32,7 @@ export function pathOf({ kind, slug, topic }: Pick<LinkTarget, 'kind' | 'slug'> 
 }
 
 /** Builds an autocomplete suggestion. It inserts the title if that identifies the target, and otherwise the path. */
-export function suggestionFor(target: LinkTarget & { byTitle: boolean }): LinkSuggestion {
+export function toLinkSuggestion(target: LinkTarget & { byTitle: boolean }): LinkSuggestion {
   const { kind, title, byTitle } = target
   // Remove Markdown characters, which would split the text of the `[[link]]`, and `|`, which would end its name.
   const words = title.replace(/[[\]|*_`~\\]|:\/\//g, ' ').replace(/\s+/g, ' ')
