@@ -3,7 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { EntryRow } from '#components/search/entry-row.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay } from '#lib/date-format'
-import { type Backlink, type Backlinks, pathOf } from '#lib/resources/mentions/view'
+import { type Backlink, type Backlinks, linkTargetPathOf } from '#lib/resources/mentions/view'
 
 const kindNames = { topic: 'Topic', notes: 'Notes', page: 'Page', event: 'Event' }
 
@@ -42,7 +42,7 @@ export function BacklinkList({ places }: { places: readonly Backlink[] }): React
           key={place.kind + place.id}
           kind={place.kind}
           title={place.title}
-          href={pathOf(place)}
+          href={linkTargetPathOf(place)}
           facts={
             <>
               <bdi>{place.event ?? kindNames[place.kind]}</bdi> ·{' '}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EntryRow } from '#components/search/entry-row.tsx'
-import { type LibraryLink, pathOf } from '#lib/resources/mentions/view'
+import { type LibraryLink, linkTargetPathOf } from '#lib/resources/mentions/view'
 import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'
 
@@ -17,10 +17,10 @@ export function LibraryLinks({ title, links }: { title: string; links: readonly 
       <ul className="entry-rows">
         {links.map((link) => (
           <EntryRow
-            key={pathOf(link)}
+            key={linkTargetPathOf(link)}
             kind={link.kind === 'page' ? 'page' : resourceKindOf(link.type)}
             title={link.title}
-            href={pathOf(link)}
+            href={linkTargetPathOf(link)}
             facts={[typeName(link), link.author].filter(Boolean).join(' · ')}
           />
         ))}

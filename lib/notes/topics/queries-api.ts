@@ -6,7 +6,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
-import { pathOf } from '#lib/resources/mentions/view'
+import { linkTargetPathOf } from '#lib/resources/mentions/view'
 import { fail, ok, type Result } from '#lib/result'
 import type { ApiNotes, ApiTopic, ApiTopicDetails } from './api.ts'
 import { getTopic } from './queries.ts'
@@ -43,7 +43,12 @@ export async function getTopicForApi(actor: Actor, id: string): Promise<Result<A
     text: toPlainText(topic.tree, env().siteUrl),
     takeaways: takeawaysOf(topic.tree),
     links: links.filter(({ url }) => /^https?:/.test(url)),
-    library: topic.library.map(({ kind, slug, title }) => ({ kind, slug, title, url: pathOf({ kind, slug }) })),
+    library: topic.library.map(({ kind, slug, title }) => ({
+      kind,
+      slug,
+      title,
+      url: linkTargetPathOf({ kind, slug }),
+    })),
     earlier: topic.earlier.map(toTopic),
     later: topic.later.map(toTopic),
   })

@@ -20,8 +20,8 @@ import {
   type LibraryLink,
   type LinkSource,
   type LinkSuggestion,
+  linkTargetPathOf,
   type NextBoard,
-  pathOf,
   type ResourcePage,
   toLinkSuggestion,
 } from './view.ts'
@@ -67,7 +67,7 @@ export async function getLinkedLibraryItems(_actor: Actor, tree: Root): Promise<
 export async function getWikiLinkPath(_actor: Actor, name: string, eventId = ''): Promise<string | null> {
   const source = isId(eventId) ? (`event:${eventId}` as const) : undefined
   const [target] = (await store.findLinkTargets(db(), [sanitizeName(name)], source)).values()
-  return target ? pathOf(target) : null
+  return target ? linkTargetPathOf(target) : null
 }
 
 /** Up to ten autocomplete suggestions for the text typed after `[[`. */

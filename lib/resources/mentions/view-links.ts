@@ -3,7 +3,7 @@ import type { Element, ElementContent, Root } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { replaceLinks, wikiNameOf } from '#lib/markdown/wiki'
 import { topicSlugOf } from '#lib/slugs'
-import { type LinkTarget, pathOf } from './view.ts'
+import { type LinkTarget, linkTargetPathOf } from './view.ts'
 
 /** Points a tree's `[[links]]` at their targets. A broken link becomes plain text, or is marked with `markBroken`. */
 export function withLinkTargets(tree: Root, targets: ReadonlyMap<string, LinkTarget>, markBroken: boolean): Root {
@@ -11,7 +11,7 @@ export function withLinkTargets(tree: Root, targets: ReadonlyMap<string, LinkTar
     const name = wikiNameOf(link)
     if (name === null) return [link]
     const target = targets.get(name)
-    if (target) return [{ ...link, properties: { href: pathOf(target) + fragmentOf(link, target) } }]
+    if (target) return [{ ...link, properties: { href: linkTargetPathOf(target) + fragmentOf(link, target) } }]
     if (!markBroken) return link.children
     return [{ ...link, tagName: 'span', properties: { className: ['broken-link'], title: 'Nothing has this name' } }]
   })

@@ -26,7 +26,11 @@ export type LinkNotInLibrary = {
   day: string
 }
 
-export function pathOf({ kind, slug, topic }: Pick<LinkTarget, 'kind' | 'slug'> & { topic?: string | null }): string {
+export function linkTargetPathOf({
+  kind,
+  slug,
+  topic,
+}: Pick<LinkTarget, 'kind' | 'slug'> & { topic?: string | null }): string {
   if (kind === 'topic') return topic ? paths.topic(slug, topic) : paths.notes(slug)
   return { page: paths.entry, resource: paths.resource, notes: paths.notes, event: paths.event }[kind](slug)
 }
@@ -37,7 +41,7 @@ export function toLinkSuggestion(target: LinkTarget & { byTitle: boolean }): Lin
   // Remove Markdown characters, which would split the text of the `[[link]]`, and `|`, which would end its name.
   const words = title.replace(/[[\]|*_`~\\]|:\/\//g, ' ').replace(/\s+/g, ' ')
   const isPlain = words === title && title.length <= 200 && !/#\p{L}/u.test(title)
-  const insert = byTitle && isPlain ? title : `${pathOf(target)}|${words.trim().slice(0, 200)}`
+  const insert = byTitle && isPlain ? title : `${linkTargetPathOf(target)}|${words.trim().slice(0, 200)}`
   return { kind, title, insert }
 }
 
