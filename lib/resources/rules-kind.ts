@@ -43,7 +43,7 @@ const urlPatterns: readonly [RegExp, ResourceKind][] = [
   [/^[^/]+\/(?:about\/?|index\.html?)?$/, 'site'],
 ]
 
-export function guessKind(url: string, title = '', description = ''): ResourceKind {
+export function guessResourceKind(url: string, title = '', description = ''): ResourceKind {
   const heads = [title, description].map(openingPhraseOf)
   const named = heads.map((head) => kindNouns.find(([noun]) => noun.test(head))?.[1]).find(Boolean)
   if (named) return named

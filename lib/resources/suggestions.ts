@@ -12,7 +12,7 @@ import { withoutTrackingParameters } from '#lib/tracking'
 import { libraryEditRefusal } from './commands-entries.ts'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
-import { guessKind } from './rules-kind.ts'
+import { guessResourceKind } from './rules-kind.ts'
 import { type PageMetadata, parsePageMetadata, type Suggestion, type UrlLookup } from './rules-suggestions.ts'
 import { type SuggestionInput, urlBody } from './schema.ts'
 import { deleteSuggestionsByUrl } from './store.ts'
@@ -78,7 +78,11 @@ export async function lookUpUrlForSuggestionForm(
     return ok({ is: 'new', values, read: true })
   }
   const facts = (await limitExternalFetches(actor.id)).ok ? await fetchPageMetadata(url, reach) : emptyMetadata
-  return ok({ is: 'new', values: { url, kind: guessKind(url, facts.title), ...facts }, read: facts.title !== '' })
+  return ok({
+    is: 'new',
+    values: { url, kind: guessResourceKind(url, facts.title), ...facts },
+    read: facts.title !== '',
+  })
 }
 
 const emptyMetadata: PageMetadata = { title: '', author: '', year: '' }

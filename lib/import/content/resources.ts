@@ -1,12 +1,12 @@
 import type { Tx } from '#lib/db/client'
 import type { PlannedResource, Verdict } from '#lib/import/model'
-import { guessKind } from '#lib/resources/rules-kind'
+import { guessResourceKind } from '#lib/resources/rules-kind'
 import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
 import { addManySuggestions, deleteSuggestionsNowInLibrary } from '#lib/resources/suggestions'
 
 export function toResourceInput({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {
-  const kind = type ?? guessKind(url ?? '', title, description)
+  const kind = type ?? guessResourceKind(url ?? '', title, description)
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { paths } from '#lib/paths'
-import { guessKind } from '#lib/resources/rules-kind'
+import { guessResourceKind } from '#lib/resources/rules-kind'
 import { parsePageMetadata } from '#lib/resources/rules-suggestions'
 import { resourceBody } from '#lib/resources/schema'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
@@ -28,7 +28,7 @@ describe('the kinds', () => {
     ['https://example.org', 'site'],
     ['https://example.org/youtube.com/post', 'article'],
     ['nonsense', 'article'],
-  ])('take %s for: %s', (url, kind) => expect(guessKind(url)).toBe(kind))
+  ])('take %s for: %s', (url, kind) => expect(guessResourceKind(url)).toBe(kind))
 
   it.each([
     ['Queues course', '', 'course'],
@@ -41,7 +41,7 @@ describe('the kinds', () => {
     ['Writing a book', '', 'tool'],
     ['Linked list', '', 'tool'],
   ])('take %j, %j on GitHub for: %s', (title, description, kind) => {
-    expect(guessKind('https://github.com/someone/queue', title, description)).toBe(kind)
+    expect(guessResourceKind('https://github.com/someone/queue', title, description)).toBe(kind)
   })
 })
 
