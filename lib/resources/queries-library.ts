@@ -53,7 +53,7 @@ const sumOf = (counts: ReadonlyMap<string, number>, kinds: readonly LibraryKind[
   kinds.reduce((sum, kind) => sum + (counts.get(kind) ?? 0), 0)
 
 export async function getLibraryFilterOptions(_actor: Actor): Promise<LibraryChoices> {
-  const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listYears(db())])
+  const [tags, years] = await Promise.all([listCommonTags(db(), tagsOffered), store.listPublicationYears(db())])
   return { tags, years }
 }
 

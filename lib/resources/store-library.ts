@@ -77,7 +77,7 @@ export async function countLibraryItemsByKind(tx: Tx, which: Selection): Promise
 }
 
 /** The years of publication, latest first. Does one index lookup per year instead of reading all rows. */
-export async function listYears(tx: Tx): Promise<number[]> {
+export async function listPublicationYears(tx: Tx): Promise<number[]> {
   const rows = await tx.$queryRaw<{ year: number }[]>`
     WITH RECURSIVE years("year") AS (
       SELECT max("year") FROM "Resource"
