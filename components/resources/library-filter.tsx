@@ -4,7 +4,7 @@ import { ListSearchForm } from '#components/search/list-filter.tsx'
 import { Chip, Chips } from '#components/ui/chip.tsx'
 import { tagSlug } from '#lib/paths'
 import {
-  isFiltered,
+  hasLibraryFilters,
   type Library,
   type LibraryChoices,
   type LibraryFilters,
@@ -65,7 +65,7 @@ export function LibraryFilter({ library, search, ...props }: LibraryFilterProps)
 }
 
 function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
-  if (!isFiltered(listQuery)) return null
+  if (!hasLibraryFilters(listQuery)) return null
   const { kind, q, tag, year, discussed } = listQuery
   const labels = {
     kind: kind && libraryKinds[kind].many,
@@ -91,7 +91,7 @@ function MoreFilters({ listQuery, defaultSort: usualSort, choices, href }: Props
   const { sort = usualSort } = listQuery
   const tag = listQuery.tag && tagSlug(listQuery.tag)
   // Tag counts cover the whole library, so hide them while another filter is active.
-  const showsCounts = !isFiltered({ ...listQuery, tag: undefined })
+  const showsCounts = !hasLibraryFilters({ ...listQuery, tag: undefined })
   /** A chip that sets a filter, or removes it if it is set. */
   const toggle = (name: keyof LibraryFilters, value: unknown, current: boolean, label: string, count?: number) => (
     <Chip

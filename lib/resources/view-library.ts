@@ -63,6 +63,6 @@ export function itemKindName(item: LibraryItem): string {
   return item.page ? entryKinds[item.page.kind] : resourceKinds[item.kind].one
 }
 
-export function isFiltered({ kind, tag, year, discussed, q }: LibraryFilters): boolean {
+export function hasLibraryFilters({ kind, tag, year, discussed, q }: LibraryFilters): boolean {
   return Boolean(kind || tag || year || discussed || q)
 }

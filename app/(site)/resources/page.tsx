@@ -15,7 +15,7 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
-import { isFiltered, type LibraryFilters, libraryKinds } from '#lib/resources/view-library'
+import { hasLibraryFilters, type LibraryFilters, libraryKinds } from '#lib/resources/view-library'
 import { type Filter, filterListBySearch } from '#lib/search/queries'
 
 type Props = PageProps<'/resources'>
@@ -40,7 +40,7 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
     getLibrary(actor, listQuery, search?.ids),
     getLibraryFilterOptions(actor),
   ])
-  const isEmpty = library.found === 0 && !isFiltered(listQuery)
+  const isEmpty = library.found === 0 && !hasLibraryFilters(listQuery)
   return (
     <Page>
       <PageHeader

@@ -15,7 +15,7 @@ import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
-import { isFiltered } from '#lib/resources/view-library'
+import { hasLibraryFilters } from '#lib/resources/view-library'
 import { filterListBySearch } from '#lib/search/queries'
 
 export const metadata: Metadata = { title: 'Organize: library', robots: { index: false } }
@@ -51,14 +51,14 @@ export default async function OrganizeLibraryPage({
         }
       />
       <PendingSuggestionsNotice count={waiting} />
-      {library.found > 0 || isFiltered(listQuery) ? (
+      {library.found > 0 || hasLibraryFilters(listQuery) ? (
         <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="added" />
       ) : null}
       {library.found > 0 ? (
         <LibraryItemTable items={library.items} />
       ) : (
         <EmptyState>
-          {isFiltered(listQuery)
+          {hasLibraryFilters(listQuery)
             ? 'Nothing found. Try fewer words or filters.'
             : 'Nothing here yet. Add a book, a talk, or a tool, or write a page.'}
         </EmptyState>
