@@ -33,7 +33,7 @@ export function guestsOfMonth(all: readonly Member[], nth: number): Member[] {
 }
 
 /** Builds a sample RSVP with the status `going`. Two of three guests let the event's page show their name. */
-export function rsvpRowOf(eventId: string, { id: personId }: Member, at: number, savedAt: Date) {
+export function buildSampleRsvpRow(eventId: string, { id: personId }: Member, at: number, savedAt: Date) {
   const createdAt = new Date(savedAt.getTime() + at)
   return { id: newId(), eventId, personId, status: 'going' as const, named: at % 3 < 2, createdAt, queuedAt: createdAt }
 }
@@ -49,7 +49,7 @@ export function pastRsvpsOf(
   const invited = guestsOfMonth(all, nth)
   const weekBefore = new Date(event.startsAt.getTime() - 7 * 86_400_000)
   return [...invited, ...members].map((person, at) => {
-    const seat = rsvpRowOf(event.id, person, at, weekBefore)
+    const seat = buildSampleRsvpRow(event.id, person, at, weekBefore)
     if (at < invited.length && (at + nth) % 5 === 4) return seat
     return {
       ...seat,

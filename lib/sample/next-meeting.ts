@@ -12,7 +12,7 @@ import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
-import { ensureSampleGuests, guestsOfMonth, rsvpRowOf } from './guests.ts'
+import { buildSampleRsvpRow, ensureSampleGuests, guestsOfMonth } from './guests.ts'
 import { type Member, runCommandAs } from './simulated-board.ts'
 import * as store from './store.ts'
 
@@ -72,7 +72,7 @@ async function addSampleRsvps(tx: Tx, event: Event, guests: readonly Member[]): 
   })
   const free = (event.capacity ?? Infinity) - _count - (_sum.plusOnes ?? 0)
   const now = await readDatabaseTime(tx)
-  const data = guests.slice(0, Math.max(0, free)).map((guest, at) => rsvpRowOf(event.id, guest, at, now))
+  const data = guests.slice(0, Math.max(0, free)).map((guest, at) => buildSampleRsvpRow(event.id, guest, at, now))
   await tx.rsvp.createMany({ data, skipDuplicates: true })
 }
 
