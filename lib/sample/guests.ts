@@ -41,7 +41,7 @@ export function buildSampleRsvpRow(eventId: string, { id: personId }: Member, at
 const ratings = [5, 4, 5, null, 4, 5, 3, null, 5, 4, 4]
 
 /** The RSVPs of the nth past event, with check-ins and ratings. `members` always attend. */
-export function pastRsvpsOf(
+export function buildPastEventRsvpRows(
   { nth, ...event }: { id: string; nth: number; startsAt: Date; endsAt: Date; mode: string },
   members: readonly Member[],
   all: readonly Member[],

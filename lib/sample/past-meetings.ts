@@ -10,7 +10,7 @@ import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
-import { ensureSampleGuests, pastRsvpsOf } from './guests.ts'
+import { buildPastEventRsvpRows, ensureSampleGuests } from './guests.ts'
 import { seedNotes, seedPastEvents } from './past-event.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
@@ -37,7 +37,7 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
     tx,
     dated.map((meeting, nth) => ({ ...sampleEventFromSeed(meeting), meeting, nth })),
   )
-  await tx.rsvp.createMany({ data: events.flatMap((event) => pastRsvpsOf(event, members, guests)) })
+  await tx.rsvp.createMany({ data: events.flatMap((event) => buildPastEventRsvpRows(event, members, guests)) })
   const noted = []
   let left: TopicRef | null = null
   for (const [at, event] of events.entries()) {
