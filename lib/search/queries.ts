@@ -47,7 +47,7 @@ export async function searchSite(
   const query = parsed.value
   const who = searcherOf(actor)
   const indexQuery = await store.compileQuery(db(), query)
-  const exact = await store.findItems(db(), query, indexQuery, who, [(page - 1) * perPage, perPage + 1])
+  const exact = await store.findItemsMatchingAllTerms(db(), query, indexQuery, who, [(page - 1) * perPage, perPage + 1])
   const close =
     page === 1 && needsPartialMatches(query, exact.items.length)
       ? await transaction((tx) => findClosestMatches(tx, query, indexQuery, who, perPage))

@@ -14,7 +14,7 @@ import {
   candidatesSql,
   compileQuery,
   type FoundItems,
-  findItems,
+  findItemsMatchingAllTerms,
   matchCountSql,
   maxRanked,
   nothingFound,
@@ -128,7 +128,7 @@ export async function findClosestMatches(
   const known = terms.filter(({ count, isGuess }) => count > 0 || isGuess)
   if (known.length === 0) return nothingFound
   if (known.length === terms.length && guesses.length > 0 && !query.isSentence) {
-    const found = await findItems(tx, query, asked, who, [0, most])
+    const found = await findItemsMatchingAllTerms(tx, query, asked, who, [0, most])
     if (found.items.length > 0) return found
   }
   const found = partialMatchQueries(known).map((lookUp) =>

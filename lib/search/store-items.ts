@@ -243,7 +243,7 @@ export async function readRankedItems(
  * Finds one page of the items that match all search terms. Usually only the last word is incomplete, so the other words
  * match as prefixes only if nothing is found otherwise.
  */
-export async function findItems(
+export async function findItemsMatchingAllTerms(
   tx: Tx,
   query: Query,
   compiled: CompiledQuery,
