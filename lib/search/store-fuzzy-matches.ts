@@ -11,7 +11,7 @@ import {
   asWholeWordTerm,
   type CompiledQuery,
   type CompiledTerm,
-  candidatesSql,
+  candidatesToScoreSql,
   compileQuery,
   type FoundItems,
   findItemsMatchingAllTerms,
@@ -132,7 +132,7 @@ export async function findClosestMatches(
     if (found.items.length > 0) return found
   }
   const found = partialMatchQueries(known).map((lookUp) =>
-    candidatesSql(query, who, allOf([lookUp, asked.marks]), maxRanked),
+    candidatesToScoreSql(query, who, allOf([lookUp, asked.marks]), maxRanked),
   )
   const ranking = {
     matches: [Prisma.sql`SELECT DISTINCT ON ("kind", "id") * FROM (${Prisma.join(found, ' UNION ALL ')}) s`],

@@ -144,7 +144,7 @@ const kindFilterOf = (kinds: readonly ItemKind[]) =>
   anyWordQuery(kinds.flatMap(indexKindValuesOf).map((kind) => `kind:${kind}`))
 
 /** SQL query: up to `most` matches in no particular order, as candidates for scoring. */
-export function candidatesSql(query: Query, who: Searcher, compiled: string, most: number): Prisma.Sql {
+export function candidatesToScoreSql(query: Query, who: Searcher, compiled: string, most: number): Prisma.Sql {
   // This `setweight` changes no weights. It makes PostgreSQL decompress a long text's `words` once, instead of once for
   // each comparison in the score.
   return Prisma.sql`(
@@ -154,7 +154,7 @@ export function candidatesSql(query: Query, who: Searcher, compiled: string, mos
 }
 
 /**
- * SQL queries: the newest items, for a search with only a date filter. All items match equally well, so `candidatesSql`
+ * SQL queries: the newest items, for a search with only a date filter. All items match equally well, so `candidatesToScoreSql`
  * would miss the newest. Each query reads in date order and stops early, instead of sorting all items.
  */
 function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[] {
@@ -286,7 +286,7 @@ async function findByCompiledQuery(
       page,
     )
   const matches = lookups.map(([kinds, most]) =>
-    candidatesSql(query, who, allOf([words, marks, kindFilterOf(kinds)]), most),
+    candidatesToScoreSql(query, who, allOf([words, marks, kindFilterOf(kinds)]), most),
   )
   // `ts_rank` also considers word frequency and proximity, but it can't score matches on an item's kind, date or
   // initials (`hints`). Searches with those use our own score.
