@@ -5,7 +5,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import { maxQueryLength } from '#lib/search/rules'
 import { kinds } from '#lib/search/rules-kinds'
-import { kindInQuery, withKindFilter } from '#lib/search/view-kinds'
+import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kinds'
 
 const filters = [
   ['', 'Everything'] as const,
@@ -14,7 +14,7 @@ const filters = [
 
 /** The search field and its filters. A plain form and links, which work without JavaScript. */
 export function SearchForm({ typed, error }: { typed: string; error: string | null }): ReactNode {
-  const kind = kindInQuery(typed)
+  const kind = kindFilterValueOf(typed)
   const links = filters.map(([each, label]) => ({
     label,
     href: paths.search(withKindFilter(typed, each)),

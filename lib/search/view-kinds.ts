@@ -1,7 +1,7 @@
 const kindPart = /(?<=^|\s)kind:(\S+)\s*/i
 
 /** The value of the `kind:` filter in a typed search, or an empty string if the search has no such filter. */
-export function kindInQuery(typed: string): string {
+export function kindFilterValueOf(typed: string): string {
   return kindPart.exec(typed)?.[1]?.toLowerCase() ?? ''
 }
 

@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { SearchResults } from '#components/search/search-results.tsx'
-import { kindInQuery, withKindFilter } from '#lib/search/view-kinds'
+import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kinds'
 
 const paper = {
   ...{ kind: 'resource' as const, id: '0', title: '<b>Raft</b>', href: '/resources/item/raft', label: 'paper' },
@@ -30,5 +30,5 @@ it('says when a resource came up, and which words it lacks', () => {
 it('changes the kind in a search, and keeps the rest', () => {
   expect(withKindFilter('raft kind:paper before:2024', 'topic')).toBe('raft before:2024 kind:topic')
   expect(withKindFilter('raft kind:topic', '')).toBe('raft')
-  expect(kindInQuery('raft kind:Paper')).toBe('paper')
+  expect(kindFilterValueOf('raft kind:Paper')).toBe('paper')
 })
