@@ -7,7 +7,7 @@ import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, 
 import type { SearchAnswer } from './schema.ts'
 import { findClosestMatches } from './store-fuzzy-matches.ts'
 import * as store from './store-items.ts'
-import { createMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
+import { createHighlightMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20
 const maxSimilar = 100
@@ -54,7 +54,10 @@ export async function searchSite(
       : store.nothingFound
   const others = close.items.filter(({ kind, id }) => !exact.items.some((item) => item.kind === kind && item.id === id))
   const needles = [...query.terms, ...query.phraseTerms].flatMap(({ needle }) => needle ?? [])
-  const matchesIn = createMatcher([...exact.stems, ...close.stems], needles, [...exact.initials, ...close.initials])
+  const matchesIn = createHighlightMatcher([...exact.stems, ...close.stems], needles, [
+    ...exact.initials,
+    ...close.initials,
+  ])
   const wantsNotes = query.terms.some(({ hints }) => hints.some(({ marks }) => marks.includes('kind:notes')))
   const items = withoutDuplicateNotes([...exact.items, ...others].slice(0, perPage), wantsNotes)
   return ok({

@@ -109,7 +109,7 @@ export function markMatches(text: string, matchesIn: Matcher): Excerpt {
  * @param needles - text that matches wherever it occurs, such as F# or words of Japanese
  * @param initials - acronyms in lower case, which match consecutive words with those first letters
  */
-export function createMatcher(
+export function createHighlightMatcher(
   stems: readonly string[],
   needles: readonly string[] = [],
   initials: readonly string[] = [],

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { searchSite } from '#lib/search/queries'
 import { similarityKeywordsOf } from '#lib/search/rules'
-import { createMatcher, markMatches } from '#lib/search/view'
+import { createHighlightMatcher, markMatches } from '#lib/search/view'
 import { anEvent, codeOf } from '#tests/support/factories'
 import { damaged, fuzz } from '#tests/support/fuzz'
 
@@ -45,7 +45,7 @@ it('answers any search promptly, with results or with what is wrong', async () =
 
 it('marks matches in any long text promptly, and loses none of it', async () => {
   await fuzz(damaged(samples, pieces, 50_000), 60, (text) => {
-    const marked = markMatches(text, createMatcher(['raft']))
+    const marked = markMatches(text, createHighlightMatcher(['raft']))
     expect(marked.map((part) => part.text).join('')).toBe(text)
     expect(similarityKeywordsOf(text) ?? '').not.toMatch(/['\\\0]/)
   })

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { parseSearchQuery, type Query, resolveTimeExpressions } from '#lib/search/rules-query'
 import type { Calendar } from '#lib/search/rules-time'
-import { createMatcher, markMatches } from '#lib/search/view'
+import { createHighlightMatcher, markMatches } from '#lib/search/view'
 
 function read(typed: string): Query {
   const query = parseSearchQuery(typed)
@@ -83,6 +83,6 @@ it('reads limits in words, and leaves quotes and other numbers alone', () => {
 })
 
 it('marks names with signs, and words inside text without spaces', () => {
-  const marked = markMatches('RedisとF#の合意形成', createMatcher(['redi'], ['合意', 'f#']))
+  const marked = markMatches('RedisとF#の合意形成', createHighlightMatcher(['redi'], ['合意', 'f#']))
   expect(marked.filter(({ match }) => match).map(({ text }) => text)).toEqual(['Redis', 'F#', '合意'])
 })
