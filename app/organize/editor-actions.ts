@@ -10,7 +10,7 @@ import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { autosaveText, listLinkSuggestions, previewText, uploadPicture } from '#lib/notes/editor'
 import { autosaveBody, linkNameBody, markdownBody, type TextRef, textRef } from '#lib/notes/rules-editor'
 import type { Result } from '#lib/result'
-import { readUpload } from '#lib/site/pictures/queries'
+import { readUploadedPicture } from '#lib/site/pictures/queries'
 
 function runEditorCommand<S extends z.ZodType, T>(
   form: FormData,
@@ -43,6 +43,6 @@ export async function findLinks(form: FormData): Promise<Result<LinkCompletion[]
 export async function upload(form: FormData): Promise<Result<string>> {
   return runActionWithFile(async (actor) => {
     const text = parse(textRef, formValues(form))
-    return text.ok ? uploadPicture(actor, text.value, await readUpload(form, 'picture')) : text
+    return text.ok ? uploadPicture(actor, text.value, await readUploadedPicture(form, 'picture')) : text
   })
 }

@@ -13,7 +13,7 @@ import { runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { setUpCommunity } from '#lib/sample/community-setup'
 import { newCommunity } from '#lib/sample/schema'
-import { readUpload } from '#lib/site/pictures/queries'
+import { readUploadedPicture } from '#lib/site/pictures/queries'
 
 /** Creates the community, signs in its first organizer if needed, and redirects to the Organize pages. */
 export async function start(_before: FormState, form: FormData): Promise<FormState> {
@@ -21,7 +21,9 @@ export async function start(_before: FormState, form: FormData): Promise<FormSta
   const client = { local: requireLocalRequest().ok, userAgent: (await headers()).get('user-agent') ?? '' }
   const started = await runActionWithFile(async (actor) => {
     const input = parse(newCommunity, values)
-    return input.ok ? setUpCommunity(actor, { ...input.value, logo: await readUpload(form, 'logo') }, client) : input
+    return input.ok
+      ? setUpCommunity(actor, { ...input.value, logo: await readUploadedPicture(form, 'logo') }, client)
+      : input
   })
   if (!started.ok) return { failure: started.failure, values }
   const { sessionId } = started.value

@@ -10,7 +10,7 @@ import { reminderSwitch } from '#lib/events/reminders/schema'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
-import { readUpload } from '#lib/site/pictures/queries'
+import { readUploadedPicture } from '#lib/site/pictures/queries'
 import { getSite, getSiteTexts } from '#lib/site/queries'
 import { prepareLogo } from '#lib/site/queries-logo'
 import { siteSettings } from '#lib/site/schema'
@@ -39,7 +39,7 @@ function logoVersionInForm(form: FormData): number | undefined {
 }
 
 export async function changeLogo(_before: FormState, form: FormData): Promise<FormState> {
-  const bytes = await readUpload(form, 'logo')
+  const bytes = await readUploadedPicture(form, 'logo')
   const saved = await runActionWithFile(async (actor) => {
     const logo = await prepareLogo(actor, bytes)
     return logo.ok ? saveLogo(actor, logo.value, logoVersionInForm(form)) : logo

@@ -10,7 +10,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction, runActionWithFile } from '#lib/http/run-action'
 import type { Result } from '#lib/result'
 import { type Failure, ok, organizersOnly } from '#lib/result'
-import { readUpload, resizePictureForStorage } from '#lib/site/pictures/queries'
+import { readUploadedPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { questionsFromRows } from './rules.ts'
 import type { CoverAndVenue } from './schema.ts'
@@ -29,7 +29,7 @@ export async function readEventForm(
   const values = { ...typed }
   const refused: Failure[] = []
   for (const name of ['cover', 'photo']) {
-    const bytes = await readUpload(form, name)
+    const bytes = await readUploadedPicture(form, name)
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {
       const picture = mayEditEvents(actor) ? await resizePictureForStorage(bytes) : organizersOnly('manage events')

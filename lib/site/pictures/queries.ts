@@ -22,7 +22,7 @@ export type Upload = { open: SharpConstructor; upright: () => Sharp; hasAlpha: b
 const decodeTimeout = { seconds: 20 }
 
 /** Reads the bytes of the picture uploaded in a form's field. Empty if there is none. */
-export async function readUpload(form: unknown, field: string): Promise<Bytes> {
+export async function readUploadedPicture(form: unknown, field: string): Promise<Bytes> {
   const file = form instanceof FormData ? form.get(field) : null
   // One byte over the limit is enough to refuse the file, so read no more.
   return file instanceof File
