@@ -9,7 +9,7 @@ import { runAction } from '#lib/http/run-action'
 import { clearAutosaves, getTextVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
 import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/rules-editor'
 import { type Failure, ok, type Result } from '#lib/result'
-import { compareTexts, mergeLists } from '#lib/site/rules-text-versions'
+import { compareTexts, mergeListFields } from '#lib/site/rules-text-versions'
 
 // Helpers shared by the server actions that edit notes and library pages.
 
@@ -88,7 +88,7 @@ export async function mergeFormAfterEditConflict(
   refresh()
   const { markdown, ...merge } = merged.value
   const conflict = conflictOf(values, saved)
-  const lists = mergeLists(parseInitialFormValues(values) ?? {}, saved, values)
+  const lists = mergeListFields(parseInitialFormValues(values) ?? {}, saved, values)
   return { failure: { ...failure, fields: conflict.fields }, values: { ...conflict.values, ...lists, markdown }, merge }
 }
 

@@ -85,7 +85,7 @@ type Fields = Record<string, string>
 const lists = ['photos', 'ideas', 'sources']
 
 /** Merges two people's edits of a form's list fields, so that each list has the lines of both. */
-export function mergeLists(opened: Fields, theirs: Fields, mine: Fields): Fields {
+export function mergeListFields(opened: Fields, theirs: Fields, mine: Fields): Fields {
   const merged = lists.flatMap((name) => {
     const base = opened[name]
     if (base === undefined) return []

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compareTexts, mergeLists, mergeTexts } from '#lib/site/rules-text-versions'
+import { compareTexts, mergeListFields, mergeTexts } from '#lib/site/rules-text-versions'
 
 /** Each letter is a line. */
 const text = (letters: string) => [...letters].join('\n')
@@ -50,11 +50,13 @@ describe('merging lists', () => {
       { title: 'Tea', photos: 'one' },
       { title: 'Coffee', photos: 'one\ntwo' },
     ]
-    expect(mergeLists(opened, theirs, { title: 'Tea', photos: 'one\r\nthree' })).toEqual({ photos: 'one\ntwo\nthree' })
+    expect(mergeListFields(opened, theirs, { title: 'Tea', photos: 'one\r\nthree' })).toEqual({
+      photos: 'one\ntwo\nthree',
+    })
   })
 
   it('leaves a list alone if the lines that it started with are unknown', () => {
-    expect(mergeLists({}, { photos: 'two' }, { photos: 'three' })).toEqual({})
+    expect(mergeListFields({}, { photos: 'two' }, { photos: 'three' })).toEqual({})
   })
 })
 
