@@ -1,7 +1,7 @@
 import { unescape as decode } from 'node:querystring'
 import { picturePlaceholder } from '#lib/import/markdown/convert'
 import { escapeMarkdown } from '#lib/markdown/escape'
-import { siteTextKind } from '#lib/site/view'
+import { markdownKindOfSiteText } from '#lib/site/view'
 import { truncateText } from '#lib/text'
 import type { Item } from './model.ts'
 import type { ReportText } from './view.ts'
@@ -37,7 +37,7 @@ function labeledTextsOfItem(item: Item): [label: string, markdown: string | unde
     case 'text': {
       const { field, text } = item
       const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
-      return [isSetting ? ['Text', asLines([text])] : ['Text', text, siteTextKind(field)]]
+      return [isSetting ? ['Text', asLines([text])] : ['Text', text, markdownKindOfSiteText(field)]]
     }
     case 'event':
     case 'series':

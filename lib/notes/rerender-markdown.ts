@@ -6,7 +6,7 @@ import { renderArticle } from '#lib/markdown/article'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
 import { syncNotesTopics } from '#lib/notes/topics/store'
-import { siteTextKind } from '#lib/site/view'
+import { markdownKindOfSiteText } from '#lib/site/view'
 
 /**
  * The job `render-texts`, which a migration enqueues when rendering changes. Renders all stored Markdown again, and
@@ -22,7 +22,7 @@ async function rerenderStoredText(tx: Tx, of: TextTable, key: string): Promise<v
   const stored = await lockText(tx, of, key)
   if (!stored) return
   const markdown = withoutHiddenComments(stored)
-  const kind = of.table === 'SiteText' ? siteTextKind(key) : 'text'
+  const kind = of.table === 'SiteText' ? markdownKindOfSiteText(key) : 'text'
   const text = of.table === 'Entry' ? renderArticle(markdown) : renderMarkdown(markdown, kind)
   const { tree } = text.ok ? text.value : stored
   if (!isDeepStrictEqual(tree, stored.tree)) await saveRenderedTree(tx, of, key, tree)

@@ -8,7 +8,7 @@ import { mayEditSite } from './policy.ts'
 import { customAccentOf } from './rules-accent.ts'
 import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
-import { type SiteTextKey, type SiteTexts, siteTextKeys, siteTextKind } from './view.ts'
+import { markdownKindOfSiteText, type SiteTextKey, type SiteTexts, siteTextKeys } from './view.ts'
 
 const logoChanged = () => editConflict('changed the logo', 'Reload the page to see it, then try again.')
 const noSite = () => fail('conflict', 'no-site', 'Name the site first, then add a logo.')
@@ -17,7 +17,7 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
   const texts: Partial<SiteTexts> = {}
   const fields: NonNullable<Failure['fields']> = {}
   for (const key of siteTextKeys) {
-    const rendered = renderMarkdown(input[key], siteTextKind(key))
+    const rendered = renderMarkdown(input[key], markdownKindOfSiteText(key))
     if (rendered.ok) texts[key] = rendered.value
     else fields[key] = [rendered.failure.message]
   }

@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import * as store from './store.ts'
-import { defaultSite, type SiteTexts, type SiteView, siteTextKind } from './view.ts'
+import { defaultSite, markdownKindOfSiteText, type SiteTexts, type SiteView } from './view.ts'
 import { defaultConduct } from './view-conduct.ts'
 
 export type { SiteView } from './view.ts'
@@ -27,7 +27,7 @@ export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
   const texts = await store.readSiteTexts(db())
   return texts.conduct.markdown
     ? texts
-    : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct, siteTextKind('conduct')) }
+    : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct, markdownKindOfSiteText('conduct')) }
 }
 
 export async function getLogo(_actor: Actor): Promise<Awaited<ReturnType<typeof store.readLogo>>> {

@@ -39,7 +39,7 @@ export const siteTextKeys = ['about', 'format', 'problems', 'credits', 'call', '
 export type SiteTextKey = (typeof siteTextKeys)[number]
 
 /** The code of conduct uses the Markdown mode `article`, since it is usually pasted with line breaks in paragraphs. */
-export function siteTextKind(key: string): 'text' | 'article' {
+export function markdownKindOfSiteText(key: string): 'text' | 'article' {
   return key === 'conduct' ? 'article' : 'text'
 }
 

@@ -2,11 +2,11 @@ import { h } from 'hastscript'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { renderArticle } from '#lib/markdown/article'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
-import { type SiteTextKey, siteTextKind } from '#lib/site/view'
+import { markdownKindOfSiteText, type SiteTextKey } from '#lib/site/view'
 
 /** Renders an exported text. A text over the current limits is shown as preformatted plain text. */
 export function renderExportedText(markdown: string, kind: SiteTextKey | 'page' | 'event'): Rendered {
-  const rendered = kind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown, siteTextKind(kind))
+  const rendered = kind === 'page' ? renderArticle(markdown) : renderMarkdown(markdown, markdownKindOfSiteText(kind))
   return { markdown, tree: rendered.ok ? rendered.value.tree : h(null, h('pre', markdown)) }
 }
 

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { PlannedText, Verdict } from '#lib/import/model'
 import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readSiteTexts, saveSite, saveSiteText } from '#lib/site/store'
-import { defaultSite, siteTextKind } from '#lib/site/view'
+import { defaultSite, markdownKindOfSiteText } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
 import { unwrapOrAbort, type WriteContext } from './write-context.ts'
 
@@ -42,7 +42,7 @@ export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly 
     const { field, text } = item
     if (field === 'topics') row.topics = text.split('\n')
     else if (field === 'name' || field === 'frequency') row[field] = text
-    else await saveSiteText(tx, field, unwrapOrAbort(item, renderMarkdown(text, siteTextKind(field))))
+    else await saveSiteText(tx, field, unwrapOrAbort(item, renderMarkdown(text, markdownKindOfSiteText(field))))
   }
   await saveSite(tx, { ...row, ...board }, now)
 }
