@@ -13,8 +13,8 @@ import { mayEditSite } from '#lib/site/policy'
 import { getSite } from '#lib/site/queries'
 import {
   convertWebhookBody,
-  deliveryErrorOf,
   deliveryOutcomeOf,
+  describeDeliveryError,
   isAllowedHost,
   notPublicReason,
   retryAfterDate,
@@ -101,7 +101,7 @@ async function attemptDelivery(deliveryId: string, last: boolean): Promise<void>
   const isOwn = isAllowedHost(url, env().webhookHosts)
   const { outcome, error, pausedUntil } = await postExternal(url, headers, body, isOwn).then(
     (answer) => ({ ...deliveryOutcomeOf(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
-    (failure: unknown) => ({ outcome: 'failed' as const, error: deliveryErrorOf(failure), pausedUntil: null }),
+    (failure: unknown) => ({ outcome: 'failed' as const, error: describeDeliveryError(failure), pausedUntil: null }),
   )
   if (outcome === 'sent') {
     await store.saveDeliveryResult(deliveryId, { sentAt: new Date(), lastError: null })

@@ -21,7 +21,7 @@ const errorMessages: Record<string, string> = {
 }
 
 /** Turns an error into a text that tells organizers why a webhook message did not arrive. */
-export function deliveryErrorOf(error: unknown): string {
+export function describeDeliveryError(error: unknown): string {
   const code = String((error as { code?: unknown }).code ?? '')
   return Object.hasOwn(errorMessages, code)
     ? (errorMessages[code] ?? code)

@@ -2,8 +2,8 @@ import { createHmac } from 'node:crypto'
 import { expect, it } from 'vitest'
 import {
   convertWebhookBody,
-  deliveryErrorOf,
   deliveryOutcomeOf,
+  describeDeliveryError,
   retryAfterDate,
   webhookBody,
 } from '#lib/site/webhooks/rules'
@@ -52,11 +52,11 @@ it('makes a card for Teams, with the text as it is and a button for the link', (
 })
 
 it('says in words what went wrong', () => {
-  expect(deliveryErrorOf(Object.assign(new Error(), { code: 'ECONNREFUSED' }))).toBe(
+  expect(describeDeliveryError(Object.assign(new Error(), { code: 'ECONNREFUSED' }))).toBe(
     'The server refused the connection.',
   )
-  expect(deliveryErrorOf(Object.assign(new Error(), { code: 'EPROTO' }))).toBe('The request failed (EPROTO).')
-  expect(deliveryErrorOf(new Error('x'))).toBe('The request failed.')
+  expect(describeDeliveryError(Object.assign(new Error(), { code: 'EPROTO' }))).toBe('The request failed (EPROTO).')
+  expect(describeDeliveryError(new Error('x'))).toBe('The request failed.')
 })
 
 it('takes the boxes that are checked, and needs one', () => {
