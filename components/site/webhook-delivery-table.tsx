@@ -5,7 +5,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
-import { type DeliveryView, kindLabel, shortUrl } from '#lib/site/webhooks/view'
+import { type DeliveryView, shortUrl, webhookKindLabel } from '#lib/site/webhooks/view'
 
 const states = {
   sent: <Badge tone="yes">Delivered</Badge>,
@@ -25,7 +25,7 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
         key: id,
         cells: [
           <span key="kind">
-            <span className="font-semibold">{kindLabel(kind)}</span>
+            <span className="font-semibold">{webhookKindLabel(kind)}</span>
             <span className="block text-fine text-muted">
               <Timestamp at={createdAt} zone={zone} />
             </span>

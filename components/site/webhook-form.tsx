@@ -6,7 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { formatLabels, kindLabel, webhookFormats, webhookKinds } from '#lib/site/webhooks/view'
+import { formatLabels, webhookFormats, webhookKindLabel, webhookKinds } from '#lib/site/webhooks/view'
 
 export function WebhookForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'webhook' })
@@ -36,7 +36,7 @@ export function WebhookForm({ action }: { action: FormAction }): ReactNode {
             key={kind}
             scope="webhook"
             name={kind}
-            label={kindLabel(kind)}
+            label={webhookKindLabel(kind)}
             defaultChecked={failure ? typed[kind] !== undefined : kind !== 'rsvp.changed'}
           />
         ))}

@@ -5,7 +5,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { formatLabels, kindLabel, shortUrl, type WebhookView } from '#lib/site/webhooks/view'
+import { formatLabels, shortUrl, type WebhookView, webhookKindLabel } from '#lib/site/webhooks/view'
 
 type Props = { webhooks: readonly WebhookView[]; test: FormAction; remove: FormAction }
 
@@ -20,7 +20,7 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
               {format === 'standard' ? null : <Badge>{formatLabels[format]}</Badge>}
               {stopped ? <Badge tone="no">Stopped</Badge> : null}
             </p>
-            <p className="text-muted">{kinds.map(kindLabel).join(', ')}</p>
+            <p className="text-muted">{kinds.map(webhookKindLabel).join(', ')}</p>
             {stopped ? (
               <p className="text-fine">The server said this webhook is gone. A successful test starts it again.</p>
             ) : null}

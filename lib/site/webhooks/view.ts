@@ -41,7 +41,7 @@ const kindLabels: Record<string, string> = {
   'webhook.test': 'Test',
 }
 
-export function kindLabel(kind: string): string {
+export function webhookKindLabel(kind: string): string {
   return Object.hasOwn(kindLabels, kind) ? (kindLabels[kind] ?? kind) : kind
 }
 
