@@ -5,7 +5,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
-import { type DeliveryView, shortUrl, webhookKindLabel } from '#lib/site/webhooks/view'
+import { type DeliveryView, truncateWebhookUrl, webhookKindLabel } from '#lib/site/webhooks/view'
 
 const states = {
   sent: <Badge tone="yes">Delivered</Badge>,
@@ -31,7 +31,7 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
             </span>
           </span>,
           <span key="to" className="wrap-anywhere">
-            {shortUrl(url)}
+            {truncateWebhookUrl(url)}
           </span>,
           <div key="result" className="grid justify-items-start gap-2">
             {states[state]}

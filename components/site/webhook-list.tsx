@@ -5,7 +5,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { formatLabels, shortUrl, type WebhookView, webhookKindLabel } from '#lib/site/webhooks/view'
+import { formatLabels, truncateWebhookUrl, type WebhookView, webhookKindLabel } from '#lib/site/webhooks/view'
 
 type Props = { webhooks: readonly WebhookView[]; test: FormAction; remove: FormAction }
 
@@ -16,7 +16,7 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
         <li key={id} className="grid gap-4 border-line border-b py-5">
           <div>
             <p className="flex flex-wrap items-center gap-3">
-              <span className="font-semibold wrap-anywhere">{shortUrl(url)}</span>
+              <span className="font-semibold wrap-anywhere">{truncateWebhookUrl(url)}</span>
               {format === 'standard' ? null : <Badge>{formatLabels[format]}</Badge>}
               {stopped ? <Badge tone="no">Stopped</Badge> : null}
             </p>
@@ -27,13 +27,13 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
           </div>
           <details className="fold">
             <summary>Signing secret</summary>
-            <CopyableTextBox label={`Signing secret of ${shortUrl(url)}`} text={secret} short />
+            <CopyableTextBox label={`Signing secret of ${truncateWebhookUrl(url)}`} text={secret} short />
           </details>
           <div className="flex flex-wrap items-start gap-3">
             <ActionForm action={test} fields={{ id }} className="grid gap-2">
               <SubmitButton variant="secondary" size="small">
                 Send test
-                <span className="sr-only"> to {shortUrl(url)}</span>
+                <span className="sr-only"> to {truncateWebhookUrl(url)}</span>
               </SubmitButton>
             </ActionForm>
             <ActionForm action={remove} fields={{ id }} className="grid gap-2">
@@ -45,7 +45,7 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
                 yes="Remove"
               >
                 Remove
-                <span className="sr-only">: {shortUrl(url)}</span>
+                <span className="sr-only">: {truncateWebhookUrl(url)}</span>
               </ConfirmButton>
             </ActionForm>
           </div>

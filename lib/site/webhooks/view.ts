@@ -46,7 +46,7 @@ export function webhookKindLabel(kind: string): string {
 }
 
 /** A webhook's URL, truncated for display, because many services put a secret at its end. */
-export function shortUrl(url: string): string {
+export function truncateWebhookUrl(url: string): string {
   const { host, pathname } = new URL(url)
   return pathname.length > 12 ? `${host}${pathname.slice(0, 12)}…` : `${host}${pathname}`
 }

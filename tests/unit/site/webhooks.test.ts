@@ -8,7 +8,7 @@ import {
   webhookBody,
 } from '#lib/site/webhooks/rules'
 import { webhookBody as form } from '#lib/site/webhooks/schema'
-import { shortUrl } from '#lib/site/webhooks/view'
+import { truncateWebhookUrl } from '#lib/site/webhooks/view'
 
 it('has the sentence where Slack and Discord look for it', () => {
   const body = JSON.parse(webhookBody('event.published', '2026-12-01T10:00:00Z', { a: 1 }, '<!everyone> Q&A @everyone'))
@@ -63,7 +63,7 @@ it('takes the boxes that are checked, and needs one', () => {
   const url = 'https://hooks.example.org/services/T0/B0/secret'
   expect(form.parse({ url, 'rsvp.changed': 'on', other: 'on' })).toEqual({ url, kinds: ['rsvp.changed'] })
   expect(form.safeParse({ url }).error?.issues).toMatchObject([{ path: ['kinds'] }])
-  expect(shortUrl(url)).toBe('hooks.example.org/services/T0…')
+  expect(truncateWebhookUrl(url)).toBe('hooks.example.org/services/T0…')
 })
 
 it('can be verified as the specification says', async () => {
