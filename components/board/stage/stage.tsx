@@ -54,7 +54,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
           <AuthorAvatar topic={topic} />
           <span dir="auto">{facts.filter(Boolean).join(' · ')}</span>
         </p>
-        <h2 id="stage" tabIndex={-1} dir="auto" className={titleClass(topic)}>
+        <h2 id="stage" tabIndex={-1} dir="auto" className={topicTitleClassOf(topic)}>
           {topic.title}
         </h2>
         {topic.hidden ? <HiddenContentNote id={topic.id} /> : null}
@@ -90,7 +90,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
 }
 
 /** The CSS classes of a topic's title. A long title gets a smaller font, so that the buttons stay visible. */
-function titleClass({ title, hidden }: TopicView): string {
+function topicTitleClassOf({ title, hidden }: TopicView): string {
   return cx('stage-title heading-tight', title.length > 60 && 'long', hidden && 'hidden-words')
 }
 
@@ -139,7 +139,7 @@ function NextTopic(): ReactNode {
         {anyDiscussed ? 'Up next' : 'Up first'}
         {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? manualOrderSuffix : ''}
       </p>
-      <h2 id="stage" tabIndex={-1} dir="auto" className={titleClass(next)}>
+      <h2 id="stage" tabIndex={-1} dir="auto" className={topicTitleClassOf(next)}>
         {next.title}
       </h2>
       {next.votes === undefined ? null : <p className="fact text-muted">{formatCount(next.votes, 'vote')}</p>}
