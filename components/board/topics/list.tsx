@@ -61,7 +61,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
       </div>
       {status === 'open' && ids.length > 0 ? <VotingClosedHint /> : null}
       {status === 'open' ? <HiddenTopicsHint /> : null}
-      {status === 'open' ? <IntroduceHint /> : null}
+      {status === 'open' ? <IntroduceButtonHint /> : null}
       {chips}
       {ids.length === 0 ? <EmptyState className="py-6">{empty}</EmptyState> : null}
       <ul ref={list} className={cx('topics', grid && 'topics-grid', renderedCount >= longListLength && 'topics-many')}>
@@ -74,7 +74,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
       </ul>
       {renderedCount < ids.length ? (
         <>
-          <BlockPaintUntilParsed id={`below-${status}`} />
+          <FirstPaintBlocker id={`below-${status}`} />
           <noscript id={`below-${status}`}>
             <p className="fact mt-4">
               <a href={`${allTopicsQuery}#${headingId}`} className="text-link">
@@ -110,7 +110,7 @@ function HiddenTopicsHint(): ReactNode {
 }
 
 /** Explains the "Introduce" button, which appears on topics without a known author. */
-function IntroduceHint(): ReactNode {
+function IntroduceButtonHint(): ReactNode {
   const offered = useBoard(
     (state) =>
       state.view.stage !== 'closed' && state.view.topics.some((topic) => mayVolunteerToIntroduce(state, topic)),
@@ -130,6 +130,6 @@ function VotingClosedHint(): ReactNode {
 }
 
 /** Delays the first paint until everything before this element is parsed (HTML's `rel="expect"`), so that the list does not grow visibly. */
-function BlockPaintUntilParsed({ id }: { id: string }): ReactNode {
+function FirstPaintBlocker({ id }: { id: string }): ReactNode {
   return <link rel="expect" href={`#${id}`} blocking="render" />
 }

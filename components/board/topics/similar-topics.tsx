@@ -43,7 +43,7 @@ export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: Si
         <ul className="similar-list">
           {earlier.map(({ kind, title, when, href }) => (
             <li key={`${href} ${title}`}>
-              <span className="fact text-muted">{kind === 'library' ? 'In the library' : discussedInText(when)}</span>
+              <span className="fact text-muted">{kind === 'library' ? 'In the library' : whenDiscussedText(when)}</span>
               {/* Opens in a new tab, so that the user's draft stays open. */}
               <a dir="auto" href={href} target="_blank" rel="noopener" className="wrap-anywhere">
                 {title}
@@ -68,7 +68,7 @@ export function SimilarTopicsJumpButton({ id, found: { here, earlier } }: { id: 
   )
 }
 
-function discussedInText(day: string | null): string {
+function whenDiscussedText(day: string | null): string {
   return `We talked about this${day === null ? '' : ` in ${formatMonth(new Date(day), 'UTC')}`}`
 }
 
