@@ -36,7 +36,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
             <p className="wall-word">{hands > 0 ? `${formatCount(hands, 'hand')} raised.` : null}</p>
           </>
         ) : (
-          <UpNext table={table} />
+          <NextTopicOnWall table={table} />
         )}
       </section>
       <div className="wall-side">
@@ -50,7 +50,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
 }
 
 /** A table's own wall doesn't name the next topic, as that would reveal at which table its author sits. */
-function UpNext({ table }: Pick<Props, 'table'>): ReactNode {
+function NextTopicOnWall({ table }: Pick<Props, 'table'>): ReactNode {
   const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
   const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title
   return (

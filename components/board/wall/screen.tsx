@@ -51,7 +51,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
           <span>
             <EventTimeStatus event={event} />
           </span>
-          <WallClock timeZone={event.timeZone} />
+          <WallTimeOfDay timeZone={event.timeZone} />
           <ConnectionStatus />
         </span>
       </header>
@@ -69,6 +69,6 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
   )
 }
 
-function WallClock({ timeZone }: { timeZone: string }): ReactNode {
+function WallTimeOfDay({ timeZone }: { timeZone: string }): ReactNode {
   return <time>{formatTime(new Date(useCurrentMinute()), timeZone, useHourCycle())}</time>
 }
