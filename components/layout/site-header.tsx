@@ -30,7 +30,7 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
   return (
     <header className="site-header">
       <div className="frame flex min-h-15 items-center justify-between gap-4 py-2 sm:min-h-18 sm:gap-8">
-        <Brand name={name} logoUrl={logoUrl} />
+        <SiteLogoAndName name={name} logoUrl={logoUrl} />
         <nav aria-label="Site" className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
           {pages.map(({ label, href }) => (
             <NavLink key={href} href={href}>
@@ -80,7 +80,7 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
   )
 }
 
-function Brand({ name, logoUrl }: { name: string; logoUrl: string | null }): ReactNode {
+function SiteLogoAndName({ name, logoUrl }: { name: string; logoUrl: string | null }): ReactNode {
   return (
     <Link
       href={paths.home()}
