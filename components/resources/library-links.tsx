@@ -4,7 +4,7 @@ import { type LibraryLink, linkTargetPathOf } from '#lib/resources/mentions/view
 import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'
 
-function typeName({ kind, type }: LibraryLink): string | null {
+function itemTypeLabelOf({ kind, type }: LibraryLink): string | null {
   if (kind === 'page') return isEntryKind(type) ? entryKinds[type] : null
   return resourceKinds[resourceKindOf(type)].one
 }
@@ -21,7 +21,7 @@ export function LibraryLinks({ title, links }: { title: string; links: readonly 
             kind={link.kind === 'page' ? 'page' : resourceKindOf(link.type)}
             title={link.title}
             href={linkTargetPathOf(link)}
-            facts={[typeName(link), link.author].filter(Boolean).join(' · ')}
+            facts={[itemTypeLabelOf(link), link.author].filter(Boolean).join(' · ')}
           />
         ))}
       </ul>
