@@ -69,7 +69,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const next = { ...board, topics: withEntry(board.topics, id, topic) }
       // An `authorId` equal to the topic's id means no author: the topic was imported, or it is anonymous and its
       // author was deleted (store/anonymize.ts).
-      return authorId === id ? withoutAuthor(next, topic) : next
+      return authorId === id ? withPlaceholderAuthor(next, topic) : next
     }
     case 'topic-edited': {
       const { topicId, title, details, takenBack = false } = event
@@ -169,7 +169,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'guest-claimed':
       return withParticipant(board, event.participantId, { personId: event.personId, name: event.name })
     case 'guest-merged':
-      return mergeGuest(board, event.guestId, event.participantId, event.at)
+      return mergeGuestIntoMember(board, event.guestId, event.participantId, event.at)
     case 'participant-removed':
       return withoutRolesAndVotes(
         withParticipant(board, event.participantId, { ...RESET_ON_LEAVING, removedAt: event.at }),
@@ -183,7 +183,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       const theirs = [...board.topics.values()].filter(
         ({ anonymous, authorId }) => anonymous && authorId === event.participantId,
       )
-      const apart = theirs.reduce(withoutAuthor, board)
+      const apart = theirs.reduce(withPlaceholderAuthor, board)
       const left = withParticipant(withoutSpeakerAndDeputy(apart, event.participantId), event.participantId, nameless)
       return { ...left, acts: removeRolesFromUndo(left.acts, event.participantId) }
     }
@@ -231,7 +231,7 @@ const NEW_TOPIC = {
  * Replaces an anonymous topic's author with a nameless placeholder that has the topic's id and timestamp. If all topics
  * of a deleted person shared one author or timestamp, the anonymous ones could be linked to the named ones.
  */
-function withoutAuthor(board: Board, { id, proposedAt }: Topic): Board {
+function withPlaceholderAuthor(board: Board, { id, proposedAt }: Topic): Board {
   const nobody: Participant = {
     ...NEW_PARTICIPANT,
     id,
@@ -282,7 +282,7 @@ function withItemHidden(board: Board, what: Hideable, id: Id, hidden: boolean): 
  * only if the member is on the board and has none. A member without a rating gets the guest's rating. On a closed board
  * the result is final, so if both have a ballot, both stay.
  */
-function mergeGuest(board: Board, guestId: Id, memberId: Id, at: number): Board {
+function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null
   const isFinal = board.stage === 'closed'
   const takesBallot = memberIsHere && !board.ballots.has(memberId)

@@ -16,7 +16,7 @@ export function mergeTopics(
   for (const [participantId, ballot] of board.ballots) {
     const votes = ballot.get(topicId) ?? 0
     if (votes === 0) continue
-    const movedCount = Math.min(votes, votesAllowedOn(board, participantId, intoId))
+    const movedCount = Math.min(votes, extraVotesAllowedOnTopic(board, participantId, intoId))
     movedVotes.set(participantId, { moved: movedCount, released: votes - movedCount })
     ballots = withBallot(ballots, participantId, addVotes(addVotes(ballot, topicId, -votes), intoId, movedCount))
   }
@@ -39,7 +39,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
     const left = { ...board, ballots: withBallot(ballots, participantId, addVotes(ballot, intoId, -taken)) }
     const here = board.participants.get(participantId)?.removedAt === null
     const free = Math.min(
-      votesAllowedOn(left, participantId, topicId),
+      extraVotesAllowedOnTopic(left, participantId, topicId),
       board.settings.votesEach - votesSpent(left, participantId),
     )
     const back = whole ? Math.max(0, Math.min(taken + (here ? released : 0), free)) : taken
@@ -74,7 +74,7 @@ export function withBallot(ballots: Board['ballots'], participantId: Id, ballot:
 }
 
 /** How many more votes this participant may have on a topic. */
-function votesAllowedOn({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
+function extraVotesAllowedOnTopic({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
   const topic = topics.get(topicId)
   // Authors may keep votes on their own anonymous topics, since a drop in the count would reveal the author.
   if (!settings.selfVotes && topic?.authorId === participantId && !topic.anonymous) return 0
