@@ -27,7 +27,7 @@ const maxBacklogBytes = 64 * 1024
  */
 export function viewerAccessOf(board: Board, viewer: Viewer, over: boolean): ViewerAccess {
   const { who, guest } = viewer
-  const id = who ? memberIdsOf(board).get(who.personId) : guest
+  const id = who ? participantIdsByPersonId(board).get(who.personId) : guest
   const found = id ? board.participants.get(id) : undefined
   const participant = who || found?.personId === null ? found : undefined
   const moderator = viewerModerates(board, viewer, participant)
@@ -51,7 +51,7 @@ export function isModerator({ access, viewer }: Pick<Reader, 'access' | 'viewer'
 
 const memberIds = new WeakMap<Board['participants'], ReadonlyMap<Id, Id>>()
 
-function memberIdsOf({ participants }: Board): ReadonlyMap<Id, Id> {
+function participantIdsByPersonId({ participants }: Board): ReadonlyMap<Id, Id> {
   const known = memberIds.get(participants)
   if (known) return known
   const ids = new Map<Id, Id>()
