@@ -251,7 +251,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
       return checkEndModerator(situation, command.participantId)
     case 'hide':
     case 'restore':
-      return checkHide(situation, command.what, command.targetId)
+      return checkHideItem(situation, command.what, command.targetId)
 
     case 'fresh-ballots':
     case 'change-settings':
@@ -262,7 +262,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
   }
 }
 
-function checkHide({ topic, line, person }: Situation, what: Hideable, id: Id): RefusalCode | null {
+function checkHideItem({ topic, line, person }: Situation, what: Hideable, id: Id): RefusalCode | null {
   if (what === 'topic') return topic(id) ? null : 'no-such-topic'
   if (what === 'line') return line(id) ? null : 'no-such-line'
   return person(id) ? null : 'no-such-participant'
