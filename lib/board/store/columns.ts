@@ -224,7 +224,7 @@ export const boardColumns = {
 const quoted = (name: string) => `"${name}"`
 
 /** Picks the fields of a value that are columns, with times as ISO strings, as input for `jsonb_to_record`. */
-function jsonRow(columns: SqlTypes, value: object): object {
+function columnValuesOf(columns: SqlTypes, value: object): object {
   const entries = Object.entries(value).filter(([name]) => name in columns)
   return Object.fromEntries(entries.map(([name, at]) => [name, columns[name] === 'timestamptz' ? sqlTime(at) : at]))
 }
@@ -266,7 +266,7 @@ export async function upsertRows<V extends object>(
 export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put: readonly [Id, V][]): Prisma.Sql {
   const writeOrderOf = (value: V) => table.writeOrder?.(value) ?? 0
   const sorted = put.toSorted(([a, one], [b, other]) => writeOrderOf(one) - writeOrderOf(other) || (a < b ? -1 : 1))
-  const rows = sorted.map(([, value]) => jsonRow(table.columns, table.row?.(value) ?? value))
+  const rows = sorted.map(([, value]) => columnValuesOf(table.columns, table.row?.(value) ?? value))
   const names = Object.keys(table.columns)
   const updates = names.filter((name) => !table.key.includes(name)).map((name) => `"${name}" = excluded."${name}"`)
   return Prisma.sql`
@@ -279,7 +279,7 @@ export function upsertSql<V extends object>(table: SqlTable<V>, boardId: Id, put
 
 export function boardUpdateSql(boardId: Id, board: Board): Prisma.Sql {
   const columns = { ...boardColumns.own, ...boardColumns.settings, ...boardColumns.parts }
-  const row = jsonRow(columns, { ...board, ...board.settings, ...flattenedColumnsOf(board) })
+  const row = columnValuesOf(columns, { ...board, ...board.settings, ...flattenedColumnsOf(board) })
   const updates = Object.keys(columns).map((name) => `"${name}" = r."${name}"`)
   return Prisma.sql`
     UPDATE "Board" SET ${Prisma.raw(updates.join(', '))}
