@@ -99,7 +99,7 @@ export function nextSimulatedCommand(board: Board, id: Id, random: () => number)
   return wantsToVote ? simulateVoting(board, id, random) : simulateTopicProposal(board, id, random)
 }
 
-function pick<T>(from: readonly T[], random: () => number): T | undefined {
+function pickRandom<T>(from: readonly T[], random: () => number): T | undefined {
   return from[Math.floor(random() * from.length)]
 }
 
@@ -112,7 +112,7 @@ function simulateTakeawayOrRating(board: Board, id: Id, random: () => number): S
 function simulateTopicProposal(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   if (!board.proposing || board.topics.size >= maxTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
-  const topic = pick(
+  const topic = pickRandom(
     topics.filter(([title]) => !known.has(title)),
     random,
   )
@@ -129,7 +129,7 @@ function simulateVoting(board: Board, id: Id, random: () => number): SimulatedCo
   const open = [...board.topics.values()].filter(({ status }) => status === 'open')
   const left = open.filter((topic) => board.settings.stacking || !given?.has(topic.id))
   // Prefers the first topics, so that the vote counts differ.
-  const topic = pick(left, () => random() * random())
+  const topic = pickRandom(left, () => random() * random())
   return topic ? { type: 'vote', topicId: topic.id } : null
 }
 
@@ -178,7 +178,7 @@ function simulateDiscussion(board: Board, id: Id, random: () => number): Simulat
 
 function simulateAddingLine(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
   const known = new Set([...board.lines.values()].map(({ text }) => text))
-  const line = pick(
+  const line = pickRandom(
     lines.filter(([, text]) => !known.has(text)),
     random,
   )
