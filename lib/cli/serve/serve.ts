@@ -34,7 +34,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
     NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: deriveServerActionKey(env.secret),
     NEXTAUTH_URL: env.siteUrl,
     NODE_ENV: dev ? 'development' : 'production',
-    ...(!dev && { QUORUM_BUILD: serving.build, __NEXT_PRIVATE_STANDALONE_CONFIG: nextConfigOf(serving) }),
+    ...(!dev && { QUORUM_BUILD: serving.build, __NEXT_PRIVATE_STANDALONE_CONFIG: nextjsConfigJsonOf(serving) }),
   })
   const { startServer } = await import('#lib/http/server/server')
   collectProcessMetrics()
@@ -77,7 +77,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
  * next.config.ts, which needs a compiler. All pages are preloaded only in an upgrade, where the old version answers
  * during the second or two that this takes. Otherwise each page is loaded when it is first opened.
  */
-function nextConfigOf({ build, after }: BuildToServe): string {
+function nextjsConfigJsonOf({ build, after }: BuildToServe): string {
   const { config } = JSON.parse(readFileSync(join(root, build, 'required-server-files.json'), 'utf8'))
   const experimental = { ...config.experimental, preloadEntriesOnStart: after !== null }
   return JSON.stringify({ ...config, experimental, outputFileTracingRoot: root, turbopack: { root } })
