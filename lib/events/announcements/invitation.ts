@@ -22,14 +22,14 @@ import type { InvitationView, RememberedSeat } from './view.ts'
 // Invitations get forwarded, so an invitation's link can only create an RSVP. The links that change or cancel the RSVP
 // are emailed to the guest's own address.
 
-const tokenScopeOf = (eventId: string, email: string): TokenScope => ({
+const invitationTokenScopeOf = (eventId: string, email: string): TokenScope => ({
   purpose: 'invitation',
   subject: `${eventId} ${email}`,
   generation: 0,
 })
 
 export function invitationToken(event: { id: string; endsAt: Date }, { id, email }: Recipient): string {
-  return `${event.id}.${makeToken(id, rsvpLinkExpiry(event.endsAt), tokenScopeOf(event.id, email))}`
+  return `${event.id}.${makeToken(id, rsvpLinkExpiry(event.endsAt), invitationTokenScopeOf(event.id, email))}`
 }
 
 type Invited = { eventId: string; subscriptionId: string; email: string; name: string }
@@ -42,7 +42,8 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
   const subscriber = token && (await db().subscription.findUnique({ where: { id: token.id } }))
-  if (!subscriber || checkToken(token, tokenScopeOf(eventId, subscriber.email), new Date()) === 'bad') return null
+  if (!subscriber || checkToken(token, invitationTokenScopeOf(eventId, subscriber.email), new Date()) === 'bad')
+    return null
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
