@@ -136,7 +136,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   const notified = isDeletion(removal)
     ? { notices: deletionNotices(before, situation, choices), invited: [] }
     : headline
-      ? notificationsOf({ ...choices, headline, before, after, seats }, situation)
+      ? changeMailsAndInviteesOf({ ...choices, headline, before, after, seats }, situation)
       : { notices: [], invited: [] }
   return {
     before,
@@ -173,7 +173,10 @@ function deletionNotices(
 }
 
 /** The emails about a change, and the invitees it affects. Only a new time, place, mode or status affects invitees. */
-function notificationsOf(input: NoticeInput, situation: ChangeContext): Pick<Consequences, 'notices' | 'invited'> {
+function changeMailsAndInviteesOf(
+  input: NoticeInput,
+  situation: ChangeContext,
+): Pick<Consequences, 'notices' | 'invited'> {
   const { headline: news, before, after } = input
   const notices = changeMailsPerPerson(input, situation)
   const known = eventAsGuestsLastSawIt(before)
