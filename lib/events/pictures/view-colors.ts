@@ -78,7 +78,7 @@ const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one 
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
 
 /** The site's accent color, a dark and a pale shade of it, and six other hues whose saturation follows the accent's. */
-function backgroundsOf(accent: Oklch): Oklch[] {
+function backgroundPaletteOf(accent: Oklch): Oklch[] {
   const [lightness, chroma, hue] = accent
   const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]
   const pale: Oklch = [
@@ -117,6 +117,6 @@ export function coverBackground(accent: string | null, seed: number): string {
 
 function backgroundOf(accent: string, seed: number): { hex: string; oklch: Oklch } {
   const at = seed % coverColorCount
-  const oklch = backgroundsOf(toOklch(accent))[at] ?? toOklch(accent)
+  const oklch = backgroundPaletteOf(toOklch(accent))[at] ?? toOklch(accent)
   return { hex: at === 0 ? accent : toHex(oklch), oklch }
 }
