@@ -16,7 +16,7 @@ import { openRolesPhrase, roleNames, rolesPhrase, roleWords } from './view.ts'
 type Change = MailPayloads['event-roles-changed']
 
 /** A summary of an event's current roles, for the organizers' email. Null once it is over or canceled. */
-async function readRoleSummary(eventId: string) {
+async function readEventRolesSummary(eventId: string) {
   const event = await findEvent(eventId)
   if (event?.status !== 'published' || isOver(event)) return null
   const { holders, taken } = await store.readRoles(db(), eventId)
@@ -111,7 +111,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     'event-roles-changed': async (change, to) => {
       // An organizer gets only a few of these emails an hour, so this one also reports the changes that got none.
       const changes = [change, ...(await readRateLimitedPayloads(db(), { kind: 'event-roles-changed', to }))]
-      const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readRoleSummary))
+      const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readEventRolesSummary))
       const [first, ...more] = found.filter((news) => news !== null)
       if (!first) return null
       const site = await getSite(visitor)
