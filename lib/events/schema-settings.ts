@@ -48,7 +48,7 @@ const seats = z.coerce
   .max(100_000, 'Enter a smaller number of seats.')
 
 /** The definition of a setting for how many people a role needs. A blank field means none. */
-function wantedRoleSetting(people: string) {
+function roleHeadcountSetting(people: string) {
   const words = { saved: `number of ${people}`, own: `number of ${people}` }
   return { ...count, input: integerUpTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
 }
@@ -135,10 +135,10 @@ export const eventSettings = {
     group: 'seats',
     words: { saved: 'list of questions', own: 'questions' },
   },
-  wantedModerators: wantedRoleSetting('moderators'),
-  wantedNoteTakers: wantedRoleSetting('note-takers'),
-  wantedHosts: wantedRoleSetting('hosts'),
-  wantedSpeakers: wantedRoleSetting('speakers'),
+  wantedModerators: roleHeadcountSetting('moderators'),
+  wantedNoteTakers: roleHeadcountSetting('note-takers'),
+  wantedHosts: roleHeadcountSetting('hosts'),
+  wantedSpeakers: roleHeadcountSetting('speakers'),
 } satisfies Record<string, Definition>
 
 type Definitions = typeof eventSettings
