@@ -20,7 +20,7 @@ export async function* privateFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const logo = await readLogo(tx)
   yield { path: 'site.json', content: prettyJson(site && { ...site, logo: logo && logoFileNameOf(logo.type) }) }
   if (logo) yield { path: logoFileNameOf(logo.type), content: logo.bytes }
-  yield* recordFiles(tx)
+  yield* jsonAndPictureFiles(tx)
   yield { path: 'people.csv', content: streamFileFromBatches(store.listPeople(tx), peopleCsv) }
   yield {
     path: 'subscribers.csv',
@@ -42,7 +42,7 @@ function exportFileOfDraft(name: string, staticPage: StaticPage): ExportFile {
 }
 
 /** Yields one JSON file per list of records (people.json, events.json, …), then the pictures that they refer to. */
-async function* recordFiles(tx: Tx): AsyncGenerator<ExportFile> {
+async function* jsonAndPictureFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const unused = new Map(
     (await Array.fromAsync(store.readTableInBatches(tx, 'pictures'))).flat().map((one) => [one.id, one]),
   )
