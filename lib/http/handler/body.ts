@@ -10,14 +10,14 @@ const bodyTooLargeFailure = () =>
   fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
 
 /** Reads up to `limit` bytes, counting as they arrive, so a missing or false Content-Length cannot exhaust memory. */
-async function readBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
+async function readBodyBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {
   if (Number(request.headers.get('content-length') ?? 0) > limit) return bodyTooLargeFailure()
   const chunks: Uint8Array[] = []
   let size = 0
   if (request.body) {
     const reader = request.body.getReader()
     for (;;) {
-      const { done, value } = await reader.read().catch(onDisconnect)
+      const { done, value } = await reader.read().catch(handleClientDisconnect)
       if (value === undefined) {
         if (done) break
         return unreadableBodyFailure()
@@ -34,7 +34,7 @@ async function readBytes(request: Request, limit: number): Promise<Result<Uint8A
 }
 
 /** Handles a client that disconnected while sending. This is no error of ours, so it is only logged for debugging. */
-function onDisconnect(error: unknown): { done: false; value: undefined } {
+function handleClientDisconnect(error: unknown): { done: false; value: undefined } {
   log().debug({ err: error }, 'the client disconnected while sending a body')
   return { done: false, value: undefined }
 }
@@ -51,7 +51,7 @@ export async function readBody(
   kind: 'json' | 'form',
   limit = defaultBodyLimit,
 ): Promise<Result<unknown>> {
-  const bytes = await readBytes(request, limit)
+  const bytes = await readBodyBytes(request, limit)
   if (!bytes.ok) return bytes
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes.value)
