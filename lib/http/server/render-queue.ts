@@ -20,7 +20,7 @@ export class RenderQueue {
   enqueue(turn: RenderRequest): void {
     const { response } = turn
     if (!response.socket) response.once('socket', () => this.enqueue(turn))
-    else if (this.#waiting.length >= this.#size.maxWaiting) sendOverloaded(response)
+    else if (this.#waiting.length >= this.#size.maxWaiting) sendOverloadedResponse(response)
     else {
       this.#waiting.push(turn)
       this.#next()
@@ -51,7 +51,7 @@ export class RenderQueue {
   }
 }
 
-function sendOverloaded(response: ServerResponse): void {
+function sendOverloadedResponse(response: ServerResponse): void {
   const headers = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', 'retry-after': '5' }
   response.writeHead(503, headers).end('We’re very busy right now. Try again in five seconds.\n')
 }
