@@ -80,10 +80,10 @@ export async function respondWithPicture(
   const picture = pictureCache(key, () => enqueueRender(async () => renderPreviewPng(await draw(), size)))
   return picture
     ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } })
-    : busyResponse()
+    : rendererBusyResponse()
 }
 
-function busyResponse(): Response {
+function rendererBusyResponse(): Response {
   const headers = { 'cache-control': 'no-store', 'retry-after': '10' }
   return new Response('We’re drawing too many pictures right now. Try again in ten seconds.\n', {
     status: 503,
