@@ -77,7 +77,7 @@ function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | nu
     item.status ??= 'suggested'
     return { message: 'This may be the link to a call, so it goes to Suggestions.' }
   }
-  const changes = fieldsWithoutVideoCall(item, search)
+  const changes = publicFieldsWithoutCall(item, search)
   const [first] = search.findings
   if (!first) return null
   if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
@@ -90,7 +90,7 @@ function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | nu
   return { message: `We left out what looks like the way into a call: ${quoteFoundCallDetails(search.findings)}` }
 }
 
-function fieldsWithoutVideoCall(
+function publicFieldsWithoutCall(
   item: Exclude<Item, PlannedEvent | PlannedSeries>,
   search: CallExtractor,
 ): Partial<Item> {
