@@ -49,7 +49,7 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
   }
   const now = await readDatabaseTime(tx)
   await writeGuests(tx, lists, now)
-  await markAnnounced(tx, lists, now)
+  await markEventsAnnounced(tx, lists, now)
   await writeBoards(tx, lists, now)
   await restorePrivacySettings(tx, lists.boards)
 }
@@ -100,7 +100,7 @@ async function writeGuests(tx: Tx, lists: Lists, now: Date): Promise<void> {
 }
 
 /** Marks events as announced if their invitation was sent or is due, so that the import triggers no invitations. */
-async function markAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date): Promise<void> {
+async function markEventsAnnounced(tx: Tx, { events, subscribers }: Lists, now: Date): Promise<void> {
   const invited = Map.groupBy(
     subscribers.flatMap(({ invitedTo }) => invitedTo),
     (eventId) => eventId,
