@@ -55,7 +55,7 @@ export async function importItems(
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
-  const eventTargets = await compareWithSite(tx, verdicts, problems)
+  const eventTargets = await markItemsKnownToSite(tx, verdicts, problems)
   const withdrawn = obsoleteCallWarnings(plan, eventTargets)
   const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoardsAcceptingTopics(tx, eventId) : []
   const [board] = boards
@@ -144,7 +144,7 @@ function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventT
 }
 
 /** Marks items as `known` if they were imported before or the site has them. Returns where each event is saved. */
-async function compareWithSite(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
+async function markItemsKnownToSite(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
   const imported = await store.findImportedKeys(
     tx,
     verdicts.map(({ item }) => importedKeyOf(item)),

@@ -75,7 +75,7 @@ export async function matchEventsWithSite(
   calendar.forEach(place)
   for (const event of added) byDay.set(event.date, [...(byDay.get(event.date) ?? []), event])
   others.forEach(place)
-  await markConfidentialNotes(tx, targets, byDay, problems)
+  await keepConfidentialNotesAsDrafts(tx, targets, byDay, problems)
   return targets
 }
 
@@ -83,7 +83,7 @@ export async function matchEventsWithSite(
  * Keeps notes as drafts if their event's privacy settings forbid publishing them, and reports why. The notes of a new
  * event are also checked against the other events of that day, since they may really be about one of those.
  */
-async function markConfidentialNotes(
+async function keepConfidentialNotesAsDrafts(
   tx: Tx,
   targets: EventTargets,
   byDay: Map<string, KnownEvent[]>,

@@ -39,16 +39,16 @@ export function checkOldServiceLinks(items: readonly Item[], replaces: boolean, 
   return items.flatMap((item) => {
     const messages =
       item.kind === 'text' && participationFields.test(item.field)
-        ? checkTextLinks(item, replaces)
+        ? checkOldLinksInText(item, replaces)
         : item.kind === 'event'
-          ? checkEventLinks(item, replaces, now)
+          ? checkOldLinksOfEvent(item, replaces, now)
           : []
     const code = !replaces && { code: 'old-link' as const }
     return [...new Set(messages)].map((message) => ({ file: item.file, line: item.line, message, ...code }))
   })
 }
 
-function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
+function checkOldLinksInText(item: PlannedText, replaces: boolean): string[] {
   const messages: string[] = []
   const changed = item.text.replace(link, (all, words = '', target?: string, bare?: string) => {
     const url = target ?? bare ?? ''
@@ -71,7 +71,7 @@ function checkTextLinks(item: PlannedText, replaces: boolean): string[] {
  * Reports or removes an event's links to its page on Meetup, Luma or Eventbrite. Past events from a calendar are
  * skipped: they all have such a link, and it does no harm there.
  */
-function checkEventLinks(event: PlannedEvent, replaces: boolean, now: Date): string[] {
+function checkOldLinksOfEvent(event: PlannedEvent, replaces: boolean, now: Date): string[] {
   if (event.fromCalendar && event.date < localDateOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {
     const tool = oldServiceOf(url)
