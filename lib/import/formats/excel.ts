@@ -14,13 +14,13 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const size = checkWorkbookSize(bytes)
     if (!size.ok) return size
     const sheets = await readExcelFile(bytes)
-    return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(asRow) })))
+    return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(toRowUnlessEmpty) })))
   } catch {
     return unreadableFileFailure(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
   }
 }
 
-function asRow(values: readonly unknown[], at: number): Row[] {
+function toRowUnlessEmpty(values: readonly unknown[], at: number): Row[] {
   const cells = values.map((value) => String((value instanceof Date ? value.toJSON() : value) ?? '').trim())
   return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
 }

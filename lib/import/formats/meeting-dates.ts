@@ -121,7 +121,7 @@ type DateContext = { year?: number | undefined; date?: string | undefined }
 
 const halfYear = 183 * 86_400_000
 
-function findDayInContext(text: string, { year, date }: DateContext): FoundDate | null {
+function findDateWithInferredYear(text: string, { year, date }: DateContext): FoundDate | null {
   if (year || !date) return year ? findDateWithoutYear(text, year) : null
   const isNear = (written: FoundDate | null) =>
     Math.abs(Date.parse(written?.dates[0] ?? '') - Date.parse(date)) <= halfYear
@@ -137,7 +137,7 @@ function isOnlyDate({ text, written }: DateLine): boolean {
 function dateOfSection({ title, line, blocks }: Section, above: DateContext): DateLine | null {
   const heading = { text: title, line }
   const { date, time } = findLabeledDateTimeAndPlace(blocks)
-  const withDay = (text: string) => findDate(text) ?? findDayInContext(text, above)
+  const withDay = (text: string) => findDate(text) ?? findDateWithInferredYear(text, above)
   const first = firstLineWithDate(openingLinesOf(blocks).slice(0, 1), withDay)
   const listsDates = () =>
     blocks.some((block) => /^(?:list|table)$/.test(block.type) && textOf(block).split('\n', 2).some(withDay))
@@ -145,7 +145,7 @@ function dateOfSection({ title, line, blocks }: Section, above: DateContext): Da
     firstLineWithDate([heading], findDate) ??
     firstLineWithDate([date, time], findLabeledDate) ??
     (first && isOnlyDate(first) ? first : null) ??
-    firstLineWithDate([heading, date], (text) => findDayInContext(text, above))
+    firstLineWithDate([heading, date], (text) => findDateWithInferredYear(text, above))
   const month = day
     ? null
     : (firstLineWithDate([heading], (text) => findMonthInTitle(text, above.year)) ??
