@@ -53,7 +53,7 @@ export async function parseDocument(
     ? withoutTemplateTags(written, 1, reading)
     : extractLinkDefinitions(toStandardMarkdown(written, reading), urls)
   const blocks = isHtml ? parseHtmlPage(body, reading) : []
-  const isNeeded = makeNeedsFullParsePredicate(partOf)
+  const isNeeded = makeFullParseCheck(partOf)
   for (const piece of isHtml ? [] : splitIntoChunks(body)) {
     await yieldIfBusy()
     const isWhole = isNeeded(piece)
@@ -119,7 +119,7 @@ function parseHtmlPage(html: string, reading: ReaderContext): RootContent[] {
  * Returns a test for whether the next chunk of a file must be parsed in full. A text far over the length limit is
  * refused anyway, so after that only its links matter, until a heading or date starts another text.
  */
-function makeNeedsFullParsePredicate(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
+function makeFullParseCheck(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
   let [length, inList] = [0, false]
   return ({ text }) => {
     const wasInList = inList
