@@ -98,7 +98,7 @@ function renderCoverImageRow({ url, alt, width, height }: PictureView): string {
 const dateTile = ({ month, day }: NonNullable<EventCard['tile']>, { fill, on }: Shades) =>
   `<td width="62" valign="top" aria-hidden="true"><table ${tableAttributes} width="48" style="${fontFamily};font-weight:700"><tr><td align="center" bgcolor="${fill}" style="padding:2px 0;border-radius:10px 10px 0 0;font-size:11px;line-height:16px;color:${on}">${month.toUpperCase()}</td></tr><tr><td class="page ink" align="center" style="border-radius:0 0 10px 10px;background:#eaeef5;font-size:18px;line-height:30px;color:#151c2c">${day}</td></tr></table></td>`
 
-function eventCard({ title, facts, tile, cover, canceled }: EventCard, shades: Shades): string {
+function eventCardHtml({ title, facts, tile, cover, canceled }: EventCard, shades: Shades): string {
   const heading = `<h1 style="margin:0;font-size:20px;line-height:26px;font-weight:700${canceled ? ';text-decoration:line-through' : ''}">${linesToHtml(title)}</h1>`
   const lines = facts.map((fact) => {
     const [text, inner] =
@@ -119,7 +119,7 @@ const logoImage = (url: string) =>
 
 function blockToHtml(block: MailBlock, shades: Shades): string {
   const color = shades.rim
-  if ('title' in block) return eventCard(block, shades)
+  if ('title' in block) return eventCardHtml(block, shades)
   if ('news' in block) {
     const lines = block.news.map((text) =>
       textRowHtml(text, `${body};padding:4px 0`, `<strong>${linesToHtml(text)}</strong>`),

@@ -57,7 +57,7 @@ function isRawEmailMessage(text: string): boolean {
  * Parses a raw message (RFC 5322). Anyone can send one, so a message that exceeds the parser's limits counts as empty.
  * @param detached - parts that the mail provider sent separately
  */
-async function readEmail(raw: string, detached: readonly Part[] = []): Promise<InboundEmail> {
+async function parseEmailMessage(raw: string, detached: readonly Part[] = []): Promise<InboundEmail> {
   const start = raw.slice(0, maxEmailLength).split('\n', maxLines).join('\n')
   const email = await PostalMime.parse(start, limits).catch(() => null)
   const attached = (email?.attachments ?? []).map(({ mimeType, content }) => ({
@@ -98,7 +98,7 @@ export async function parseInboundWebhookBody(body: string, contentType: string)
 }
 
 async function parseRawInboundEmail(raw: string, detached: readonly Part[] = []): Promise<InboundPost> {
-  return isRawEmailMessage(raw) ? { kind: 'email', ...(await readEmail(raw, detached)) } : unreadable
+  return isRawEmailMessage(raw) ? { kind: 'email', ...(await parseEmailMessage(raw, detached)) } : unreadable
 }
 
 const headerPairs = z.array(z.tuple([z.string(), z.unknown()])).catch([])
