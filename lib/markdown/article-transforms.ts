@@ -30,7 +30,7 @@ export function addHeadingIds(tree: Root): void {
 /** Removes the language of code blocks that are too long or in an unsupported language, so that they are not highlighted. */
 export function limitHighlighting(tree: Root): void {
   let all = 0
-  for (const code of codeBlocks(tree)) {
+  for (const code of codeBlocksIn(tree)) {
     const { length } = textOf(code)
     all += length
     const named = [code.properties.className].flat().some((name) => highlightedLanguage.test(String(name)))
@@ -38,7 +38,7 @@ export function limitHighlighting(tree: Root): void {
   }
 }
 
-function codeBlocks(tree: Root): Element[] {
+function codeBlocksIn(tree: Root): Element[] {
   const found: Element[] = []
   const waiting: (Root | RootContent)[] = [tree]
   for (let node = waiting.pop(); node; node = waiting.pop()) {

@@ -18,7 +18,7 @@ const keyOf = (node: Md.Node & Md.Association) => `${node.type.startsWith('footn
 
 /** Rewrites a syntax tree in place wherever Markdown would drop or change what the author typed. */
 export function preserveTypedText(tree: Md.Root, markdown: string, kind: TextKind): void {
-  rewriteChildrenAsTyped(tree, { markdown, kind, definitions: usedDefinitions(tree, kind), inLink: false })
+  rewriteChildrenAsTyped(tree, { markdown, kind, definitions: findUsedDefinitions(tree, kind), inLink: false })
 }
 
 function rewriteChildrenAsTyped(node: Md.RootContent | Md.Root, outer: Context): void {
@@ -87,7 +87,7 @@ function withLineBreaks(node: Md.RootContent): Md.RootContent[] {
 }
 
 /** The link and footnote definitions that the text uses. If two have the same name, the first wins. */
-function usedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition> {
+function findUsedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definition> {
   const all = new Map<string, Definition>()
   const collect = (node: Md.Nodes): void => {
     if (node.type === 'definition' || node.type === 'footnoteDefinition') {

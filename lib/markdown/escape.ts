@@ -15,7 +15,7 @@ export function escapeMarkdown(text: string): string {
   // A leading = is escaped, because it could turn the previous line into a heading, or be a spreadsheet formula.
   if (words.startsWith('=')) return escapeAllMarkdown(line)
   const start = line.length - line.trimStart().length + blockMarkupIndex(words)
-  const nested = !isBalanced(line)
+  const nested = !hasBalancedBrackets(line)
   let inTag = false
   let escaped = ''
   for (let at = 0; at < line.length; at++) {
@@ -42,7 +42,7 @@ function blockMarkupIndex(words: string): number {
 }
 
 /** Whether brackets and parentheses are balanced and nest at most three deep. Others slow down the parser. */
-function isBalanced(text: string): boolean {
+function hasBalancedBrackets(text: string): boolean {
   const open: string[] = []
   for (const [char] of text.matchAll(/[()[\]]/g)) {
     if (char === '(' || char === '[') open.push(char)

@@ -34,7 +34,7 @@ export function isTooSlowToParse(markdown: string): boolean {
     hasLongPunctuationRun(markdown) ||
     estimateSetextHeadingCost(markdown) > maxSteps ||
     masked.split(blockBoundary).reduce((sum, text) => sum + estimateBlockParseCost(text), 0) > maxSteps ||
-    bracketDepth(masked) > maxDepth ||
+    maxBracketDepthOf(masked) > maxDepth ||
     hasTooMuchNesting(markdown)
   )
 }
@@ -78,7 +78,7 @@ function estimateSetextHeadingCost(markdown: string): number {
 }
 
 /** The deepest nesting of brackets. Brackets do not span empty lines. */
-function bracketDepth(masked: string): number {
+function maxBracketDepthOf(masked: string): number {
   let most = 0
   for (const block of masked.split(/\n[ \t]*\n/)) {
     let depth = 0

@@ -36,10 +36,10 @@ const styles: Readonly<Record<string, string>> = {
 
 /** Converts sanitized Markdown to HTML for emails. Escapes text, and drops tags and attributes that aren't allowed. */
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
-  return tree.children.map((node) => htmlOf(node, siteUrl, linkColor)).join('')
+  return tree.children.map((node) => nodeToMailHtml(node, siteUrl, linkColor)).join('')
 }
 
-function htmlOf(node: RootContent | ElementContent, siteUrl: string, linkColor: string): string {
+function nodeToMailHtml(node: RootContent | ElementContent, siteUrl: string, linkColor: string): string {
   if (node.type === 'text') return escapeHtml(node.value)
   if (node.type !== 'element' || 'dataFootnoteBackref' in node.properties) return ''
   const { tagName, children, properties } = node
@@ -48,7 +48,7 @@ function htmlOf(node: RootContent | ElementContent, siteUrl: string, linkColor: 
   const inner =
     tagName === 'img'
       ? escapeHtml(String(properties.alt))
-      : children.map((child) => htmlOf(child, siteUrl, linkColor)).join('')
+      : children.map((child) => nodeToMailHtml(child, siteUrl, linkColor)).join('')
   const url = absoluteUrl(properties.href ?? properties.src, siteUrl)
   if (url)
     return `<a class="link" href="${escapeHtml(url)}" style="color:${linkColor};text-decoration:underline">${inner}</a>`
