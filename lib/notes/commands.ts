@@ -238,14 +238,14 @@ async function saveNotesAndSetStatus(
     const willBePublic = (status ?? notes.status) === 'published'
     const publishCheck = willBePublic ? checkMayPublishNotes(text.value.markdown) : ok(null)
     if (!publishCheck.ok) return invalidText(publishCheck.failure.code, publishCheck.failure.message)
-    const extras = await resolvePhotosLinksAttendance(tx, input)
+    const extras = await resolveNotesExtras(tx, input)
     if (!extras.ok) return extras
     const now = await readDatabaseTime(tx)
     const change = {
       text: text.value,
       extras: extras.value,
       now,
-      ...(status && { status, publishedAt: publishedAt(notes, status, now) }),
+      ...(status && { status, publishedAt: publishedAtForStatus(notes, status, now) }),
     }
     if (!(await updateNotesWithHistory(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
       return editConflict('saved these notes')
@@ -301,7 +301,7 @@ export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[])
 }
 
 /** The photos, links and attendance in the input, with each photo's size. Fails if a photo no longer exists. */
-async function resolvePhotosLinksAttendance(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
+async function resolveNotesExtras(tx: Tx, input: NotesInput): Promise<Result<Partial<NotesExtras>>> {
   const { recordingUrl, slidesUrl, came } = input
   const extras = {
     ...(recordingUrl !== undefined && { recordingUrl }),
@@ -330,7 +330,7 @@ function checkMayWriteNotes(actor: Actor, before: NotesStatus, after: NotesStatu
   return fail('forbidden', 'already-published', 'These notes are published. Only an organizer can change them now.')
 }
 
-function publishedAt(before: { publishedAt: Date | null }, status: NotesStatus, now: Date): Date | null {
+function publishedAtForStatus(before: { publishedAt: Date | null }, status: NotesStatus, now: Date): Date | null {
   return status === 'published' ? (before.publishedAt ?? now) : null
 }
 

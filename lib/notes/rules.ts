@@ -67,7 +67,7 @@ const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUp
  * Writes a URL as a Markdown autolink. Percent-encodes characters that could be markup, except the `~` in `#:~:text=`,
  * which browsers recognize only unencoded.
  */
-function autolink(url: string): string {
+function toMarkdownAutolink(url: string): string {
   return `<${url.replace(/(?<!#:)~|[*_`()[\]<>\\|{}^!"']/g, percentEncode)}>`
 }
 
@@ -76,10 +76,10 @@ const maxMarkupCharacters = 30
 const balancedParentheses = /^[^()]*(?:\([^()]*\)[^()]*)*$/
 
 /** A Markdown autolink for a board item that is only a URL. Percent-encodes as few characters as possible. */
-function minimalAutolink(url: string): string {
+function toMinimallyEncodedAutolink(url: string): string {
   const signs = url.match(/[*_~(!]/g)?.length ?? 0
   return signs > maxMarkupCharacters || !balancedParentheses.test(url)
-    ? autolink(url)
+    ? toMarkdownAutolink(url)
     : `<${url.replace(/[`[\]<>\\|{}^"]/g, percentEncode)}>`
 }
 
@@ -93,7 +93,7 @@ function withAutolinks(asText: (text: string) => string): Escaper {
     const withPlaceholders = text.replace(urlPattern, (found) => {
       const url = withoutTrailingPunctuation(found)
       if (!URL.canParse(url)) return found
-      links.push(autolink(url))
+      links.push(toMarkdownAutolink(url))
       return `\0${found.slice(url.length)}`
     })
     return asText(withPlaceholders)
@@ -114,7 +114,7 @@ export const lineMarkdown = (line: DraftLine, indent = ''): string =>
   toListItems([line], withAutolinks(escapeMarkdown), indent).join('')
 
 function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): string {
-  return escapeText.links && kind === 'link' && isWebUrl(text) ? minimalAutolink(text) : escapeText(text)
+  return escapeText.links && kind === 'link' && isWebUrl(text) ? toMinimallyEncodedAutolink(text) : escapeText(text)
 }
 
 function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
