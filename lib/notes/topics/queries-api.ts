@@ -18,20 +18,20 @@ const pageSize = { notes: 50, topics: 200 }
 export async function listNotesForApi(_actor: Actor, page: number): Promise<{ notes: ApiNotes[]; next?: number }> {
   const size = pageSize.notes
   const rows = await store.listPublicNotes(db(), { skip: (page - 1) * size, take: size + 1 })
-  return { notes: rows.slice(0, size).map(toNotes), ...(rows.length > size && { next: page + 1 }) }
+  return { notes: rows.slice(0, size).map(toApiNotes), ...(rows.length > size && { next: page + 1 }) }
 }
 
 /** An event's published notes in the API's format, without hidden comments. */
 export async function getNotesForApi(_actor: Actor, slug: string): Promise<Result<ApiNotes & { markdown: string }>> {
   const row = await store.readPublicNotes(db(), slug)
   if (!row) return fail('not-found', 'no-notes', 'We can’t find those notes. They may not be published yet.')
-  return ok({ ...toNotes(row), markdown: withoutHiddenComments(row) })
+  return ok({ ...toApiNotes(row), markdown: withoutHiddenComments(row) })
 }
 
 export async function listTopicsForApi(_actor: Actor, page: number): Promise<{ topics: ApiTopic[]; next?: number }> {
   const size = pageSize.topics
   const rows = await store.listTopics(db(), { skip: (page - 1) * size, take: size + 1 })
-  return { topics: rows.slice(0, size).map(toTopic), ...(rows.length > size && { next: page + 1 }) }
+  return { topics: rows.slice(0, size).map(toApiTopic), ...(rows.length > size && { next: page + 1 }) }
 }
 
 export async function getTopicForApi(actor: Actor, id: string): Promise<Result<ApiTopicDetails>> {
@@ -39,7 +39,7 @@ export async function getTopicForApi(actor: Actor, id: string): Promise<Result<A
   if (!topic) return fail('not-found', 'no-such-topic', 'We can’t find that topic.')
   const links = linksIn(topic.tree).map((link) => ({ label: textOf(link), url: String(link.properties.href) }))
   return ok({
-    ...toTopic(topic),
+    ...toApiTopic(topic),
     text: toPlainText(topic.tree, env().siteUrl),
     takeaways: takeawaysOf(topic.tree),
     links: links.filter(({ url }) => /^https?:/.test(url)),
@@ -49,18 +49,18 @@ export async function getTopicForApi(actor: Actor, id: string): Promise<Result<A
       title,
       url: linkTargetPathOf({ kind, slug }),
     })),
-    earlier: topic.earlier.map(toTopic),
-    later: topic.later.map(toTopic),
+    earlier: topic.earlier.map(toApiTopic),
+    later: topic.later.map(toApiTopic),
   })
 }
 
 const toEvent = ({ id, slug, title }: TopicItem['event']) => ({ id, slug, title, url: paths.event(slug) })
 
-function toTopic({ id, slug, title, day, event }: TopicItem): ApiTopic {
+function toApiTopic({ id, slug, title, day, event }: TopicItem): ApiTopic {
   return { id, slug, title, url: paths.topic(event.slug, slug), date: day, event: toEvent(event) }
 }
 
-function toNotes({ event, topics, publishedAt, updatedAt }: store.NotesRow): ApiNotes {
+function toApiNotes({ event, topics, publishedAt, updatedAt }: store.NotesRow): ApiNotes {
   return {
     url: paths.notes(event.slug),
     date: event.date,
