@@ -115,7 +115,7 @@ export async function readOffer(id: string): Promise<OfferView | null> {
     ...view,
     event: event && toEvent(event),
     publicTopic: offer.publicTopic,
-    emails: [...(await firstEmailToOfferAuthor(offer)), ...of('email')],
+    emails: [...(await readFirstEmailToOfferAuthor(offer)), ...of('email')],
     notes: of('note'),
   }
 }
@@ -124,7 +124,7 @@ type PlannedEvent = { id: string; title: string; startsAt: Date; timeZone: strin
 const toEvent = ({ status, ...event }: PlannedEvent) => ({ ...event, canceled: status === 'cancelled' })
 
 /** The offer's first email, if any. It is stored in the offer's own row, where earlier releases expect it. */
-async function firstEmailToOfferAuthor({ id, answer, answeredAt, answeredById }: Offer): Promise<OfferMessage[]> {
+async function readFirstEmailToOfferAuthor({ id, answer, answeredAt, answeredById }: Offer): Promise<OfferMessage[]> {
   if (answer === null || !answeredAt) return []
   const by = answeredById && (await db().person.findUnique({ where: { id: answeredById }, select: { name: true } }))
   return [{ id, text: answer, at: answeredAt, by: by ? by.name : null }]
