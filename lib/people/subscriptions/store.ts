@@ -171,7 +171,7 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
     countSubscribersWhere(where),
     countSubscribersWhere(filterConditions.subscribed),
     countSubscribersWhere(filterConditions.ended),
-    countUnconfirmed(),
+    countUnconfirmedSubscribers(),
   ])
   const pages = Math.max(1, Math.ceil(found / pageSize))
   const page = Math.min(wanted, pages)
@@ -182,7 +182,7 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
 }
 
 /** The number of email addresses that were entered in a subscribe form and never confirmed. */
-async function countUnconfirmed(): Promise<number> {
+async function countUnconfirmedSubscribers(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
     SELECT count(DISTINCT r."email")::int AS count FROM "SubscriptionRequest" r
      WHERE r."importedFrom" IS NULL AND NOT EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = r."email"
