@@ -14,12 +14,12 @@ const batchSize = 5_000
  */
 export async function purgeExpiredData(): Promise<void> {
   const errors: unknown[] = []
-  for (const rule of retentionRules) await deleteAllExpired(rule).catch((error: unknown) => errors.push(error))
+  for (const rule of retentionRules) await deleteAllExpiredRows(rule).catch((error: unknown) => errors.push(error))
   await transaction(deleteUnusedPictures).catch((error: unknown) => errors.push(error))
   if (errors.length > 0) throw errors[0]
 }
 
-async function deleteAllExpired(rule: RetentionRule): Promise<void> {
+async function deleteAllExpiredRows(rule: RetentionRule): Promise<void> {
   for (let gone = batchSize; gone === batchSize; )
     gone = await transaction((tx) => deleteExpiredRowBatch(tx, rule, batchSize))
 }
