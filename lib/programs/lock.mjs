@@ -13,7 +13,7 @@ const STALE_MS = 15_000
  */
 export async function withInstallLock(file, work) {
   let waiting = false
-  while (!tryLock(file)) {
+  while (!tryCreateLockFile(file)) {
     if (!waiting && isLockedByOtherCommand(file)) {
       printProgress('waiting for another command to finish installing')
       waiting = true
@@ -45,7 +45,7 @@ function isLockedByOtherCommand(file) {
 }
 
 /** @type {(file: string) => boolean} */
-function tryLock(file) {
+function tryCreateLockFile(file) {
   try {
     writeFileSync(file, String(process.pid), { flag: 'wx' })
     return true
@@ -63,7 +63,7 @@ function tryLock(file) {
 function removeStaleLock(file) {
   try {
     const holder = readFileSync(file, 'utf8')
-    if (isAlive(Number(holder)) && Date.now() - statSync(file).mtimeMs < STALE_MS) return
+    if (isProcessAlive(Number(holder)) && Date.now() - statSync(file).mtimeMs < STALE_MS) return
     const aside = `${file}.${process.pid}`
     renameSync(file, aside)
     if (readFileSync(aside, 'utf8') !== holder) linkSync(aside, file)
@@ -74,7 +74,7 @@ function removeStaleLock(file) {
 }
 
 /** @type {(pid: number) => boolean} */
-function isAlive(pid) {
+function isProcessAlive(pid) {
   if (!pid) return true // The lock file has no process id yet, so only its age can make it stale.
   try {
     process.kill(pid, 0)
