@@ -11,14 +11,14 @@ export function withLinkTargets(tree: Root, targets: ReadonlyMap<string, LinkTar
     const name = wikiNameOf(link)
     if (name === null) return [link]
     const target = targets.get(name)
-    if (target) return [{ ...link, properties: { href: linkTargetPathOf(target) + fragmentOf(link, target) } }]
+    if (target) return [{ ...link, properties: { href: linkTargetPathOf(target) + headingFragmentOf(link, target) } }]
     if (!markBroken) return link.children
     return [{ ...link, tagName: 'span', properties: { className: ['broken-link'], title: 'Nothing has this name' } }]
   })
 }
 
 /** The URL fragment (`#…`) for a link like `[[name#Heading]]`. The link may give the heading's text or its id. */
-function fragmentOf({ properties: { dataHeading: heading } }: Element, { kind }: LinkTarget): string {
+function headingFragmentOf({ properties: { dataHeading: heading } }: Element, { kind }: LinkTarget): string {
   if (typeof heading !== 'string' || (kind !== 'page' && kind !== 'notes')) return ''
   if (/^[sh]-\S+$/.test(heading)) return `#${heading}`
   return `#s-${kind === 'page' ? slug(heading) : topicSlugOf(heading)}`
