@@ -71,7 +71,7 @@ export async function setUpCommunity(
     // Read `logoVersion` and `revision` before deleting the sample, so that the new site's values can be higher:
     // browsers cache a logo by version, and open forms submit a revision.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
-    if (backupFolder) await deleteEverything(tx)
+    if (backupFolder) await deleteAllSiteData(tx)
 
     const { id } = (await lockOrCreatePersonByEmail(tx, email, ownName)).person
     await reinstateOrganizer(tx, id)
@@ -114,7 +114,7 @@ async function backUpSample(): Promise<Result<null>> {
   }
 }
 
-async function deleteEverything(tx: Tx): Promise<void> {
+async function deleteAllSiteData(tx: Tx): Promise<void> {
   const tables = Object.values(Prisma.ModelName).map((name) => Prisma.raw(`"${name}"`))
   await tx.$executeRaw`TRUNCATE ${Prisma.join(tables)}`
   await tx.$executeRaw`SELECT graphile_worker.complete_jobs(ARRAY(SELECT id FROM graphile_worker.jobs))`

@@ -18,15 +18,17 @@ type Times = { id: string; startsAt: Date; endsAt: Date }
 export async function seedPastEvents<S extends Seed>(tx: Tx, seeds: readonly S[]): Promise<(S & Times)[]> {
   await lockSlugs(tx)
   const taken = await readTakenSlugs(tx)
-  const events = seeds.filter(({ slug }) => !taken.has(slug)).map((seed) => ({ ...seed, ...timesOf(seed) }))
+  const events = seeds.filter(({ slug }) => !taken.has(slug)).map((seed) => ({ ...seed, ...newEventIdAndTimes(seed) }))
   await createEvents(tx, events.map(eventRowOf))
   return events
 }
 
 /** A sample event's start and end, with a new id. Without a start or end time, it lasts the whole day. */
-function timesOf({ date, startTime, endTime, timeZone }: Seed): Times {
-  const startsAt = instantOrThrow(date, startTime, timeZone)
-  const endsAt = endTime ? instantOrThrow(date, endTime, timeZone) : new Date(startsAt.getTime() + dayMs - 60_000)
+function newEventIdAndTimes({ date, startTime, endTime, timeZone }: Seed): Times {
+  const startsAt = localTimeToDateOrThrow(date, startTime, timeZone)
+  const endsAt = endTime
+    ? localTimeToDateOrThrow(date, endTime, timeZone)
+    : new Date(startsAt.getTime() + dayMs - 60_000)
   return { id: newId(), startsAt, endsAt }
 }
 
@@ -50,7 +52,7 @@ export async function seedNotes(tx: Tx, events: readonly (Times & { notes: strin
   )
 }
 
-function instantOrThrow(date: string, time: string | null, timeZone: string): Date {
+function localTimeToDateOrThrow(date: string, time: string | null, timeZone: string): Date {
   const at = localTimeToInstant({ date, time, timeZone })
   if (at === 'gap') throw new Error(`${time} on ${date} does not exist in ${timeZone}: clocks skip it.`)
   return at
