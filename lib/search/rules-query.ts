@@ -78,7 +78,7 @@ const phraseOf = (words: readonly string[]) => `(${words.map(quoted).join(' <-> 
 const kindAliases: Readonly<Record<string, string>> = { people: 'person', page: 'about', pages: 'about' }
 
 /** The query for a `kind:` or `tag:` filter. `papers`, `paper` and `Paper` are the same kind. */
-function filterQueryOf(field: string, value: string): string {
+function kindOrTagTsqueryOf(field: string, value: string): string {
   const name = wordsOf(value).join('-')
   const also = Object.hasOwn(kindAliases, name) ? kindAliases[name] : name
   const names = field === 'tag' ? [name] : [name, name.replace(/s$/, ''), `${name}s`, also]
@@ -157,7 +157,7 @@ export function parseSearchQuery(text: string): Result<Query> {
       if (!/^\d{4}(?:-\d\d(?:-\d\d)?)?$/.test(found))
         return fail('invalid', 'bad-date', `Write the date like this: ${field}:2024 or ${field}:2024-05.`)
       days[field] = found
-    } else if (field) marks.push(`${groups.not ? '!' : ''}${filterQueryOf(field, found)}`)
+    } else if (field) marks.push(`${groups.not ? '!' : ''}${kindOrTagTsqueryOf(field, found)}`)
     else if (groups.not) {
       excludedRuns.push(...runs.map((run) => `!${unspacedTextTerm(run).pairs}`))
       if (list.length > 0) without.push(phraseOf(list))

@@ -72,7 +72,11 @@ async function findTypoCorrections(tx: Tx, word: string): Promise<string[]> {
 }
 
 /** Replaces each term that matches no item with its typo corrections, or lets it match as an acronym. */
-async function correctTerms(tx: Tx, query: Query, terms: readonly CountedTerm[]): Promise<readonly CountedTerm[]> {
+async function correctUnmatchedTerms(
+  tx: Tx,
+  query: Query,
+  terms: readonly CountedTerm[],
+): Promise<readonly CountedTerm[]> {
   const unknown = terms.filter(({ plain, count }) => count === 0 && (plain?.length ?? 0) > 2).slice(0, maxCorrected)
   if (unknown.length === 0) return terms
   const guesses = new Map<CountedTerm, Term>()
@@ -122,7 +126,7 @@ export async function findClosestMatches(
   const counted = isAlone
     ? all.map((term) => ({ ...term, count: 0, isGuess: false }))
     : await countItemsPerSearchTerm(tx, query, who, all)
-  const terms = await correctTerms(tx, query, counted)
+  const terms = await correctUnmatchedTerms(tx, query, counted)
   const guesses = terms.filter(({ isGuess }) => isGuess)
   const asked = { ...exact, terms, phrases: '', stems: [...exact.stems, ...guesses.flatMap(({ spelled }) => spelled)] }
   const known = terms.filter(({ count, isGuess }) => count > 0 || isGuess)

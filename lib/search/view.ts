@@ -50,7 +50,7 @@ export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn
     kind: kind === 'about' ? 'page' : kind,
     id,
     title: kind === 'notes' ? (eventTitle ?? '') : title,
-    href: hrefOf(item, forOrganizer),
+    href: searchResultHrefOf(item, forOrganizer),
     label: kind === 'event' && label !== 'cancelled' ? null : label,
     event: kind === 'topic' ? eventTitle : null,
     date: item.date,
@@ -61,7 +61,10 @@ export function toSearchResult(item: FoundItem, forOrganizer: boolean, matchesIn
   }
 }
 
-function hrefOf({ kind, id, label, title, address, eventSlug }: FoundItem, forOrganizer: boolean): string | null {
+function searchResultHrefOf(
+  { kind, id, label, title, address, eventSlug }: FoundItem,
+  forOrganizer: boolean,
+): string | null {
   const event = eventSlug ?? ''
   switch (kind) {
     case 'event':
