@@ -39,7 +39,7 @@ const webp = [0x57, 0x45, 0x42, 0x50]
 const gif = [0x47, 0x49, 0x46, 0x38]
 
 /** The format codes ("brands") in a HEIF header, which tell AVIF from the iPhone's HEIC. Empty for other files. */
-function heifBrands(bytes: Uint8Array): string[] {
+function readHeifFormatCodes(bytes: Uint8Array): string[] {
   const box = String.fromCharCode(...bytes.subarray(4, Math.min(bytes[3] ?? 0, 64)))
   return box.startsWith('ftyp') ? (box.slice(4).match(/[\s\S]{4}/g) ?? []) : []
 }
@@ -50,7 +50,7 @@ export function pictureTypeOf(bytes: Uint8Array): PictureType | null {
   if (startsWith(bytes, jpeg)) return 'image/jpeg'
   if (startsWith(bytes, gif)) return 'image/gif'
   if (startsWith(bytes, riff) && startsWith(bytes, webp, 8)) return 'image/webp'
-  return heifBrands(bytes).some((brand) => brand === 'avif' || brand === 'avis') ? 'image/avif' : null
+  return readHeifFormatCodes(bytes).some((brand) => brand === 'avif' || brand === 'avis') ? 'image/avif' : null
 }
 
 const refuse = (use: PictureUse, kind: 'invalid' | 'too-large', code: string, message: string): Result<never> =>
@@ -63,7 +63,7 @@ export function checkPicture(bytes: Uint8Array, use: PictureUse): Result<Picture
   const type = pictureTypeOf(bytes)
   if (type) return ok(type)
   // HEIC gets its own message: its codec is patented, so we cannot decode it.
-  return heifBrands(bytes).some((brand) => /^(?:hei[cxms]|hev[cxms]|mif1|msf1)$/.test(brand))
+  return readHeifFormatCodes(bytes).some((brand) => /^(?:hei[cxms]|hev[cxms]|mif1|msf1)$/.test(brand))
     ? refuse(
         use,
         'invalid',
@@ -109,14 +109,14 @@ type Header = {
  * @param free - the free memory in bytes
  */
 export function checkPictureMemory(header: Header, free: number, use: PictureUse): Result<null> {
-  const perPixel = bytesPerPixel(header)
+  const perPixel = decodingBytesPerPixel(header)
   if (perPixel === 0 || header.width * header.height * perPixel <= free) return ok(null)
   const message = 'This server has too little memory for that picture. Make it smaller, then choose it again.'
   return refuse(use, 'too-large', `${use}-too-large`, message)
 }
 
 /** The memory per pixel that decoding needs, measured on 24 megapixels. 0 for formats that are decoded in strips. */
-function bytesPerPixel({ format, isProgressive, chromaSubsampling }: Header): number {
+function decodingBytesPerPixel({ format, isProgressive, chromaSubsampling }: Header): number {
   if (format === 'heif') return 18
   if (format === 'webp') return 4
   if (format !== 'gif' && !isProgressive) return 0
