@@ -21,7 +21,7 @@ function luminance(color: string): number {
   return 0.2126 * red + 0.7152 * green + 0.0722 * blue
 }
 
-function mix(color: string, other: string, percent: number): string {
+function mixColors(color: string, other: string, percent: number): string {
   const target = channels(other)
   const mixed = channels(color).map((value, at) => Math.round(value + (((target[at] ?? 0) - value) * percent) / 100))
   return `#${mixed.map((value) => value.toString(16).padStart(2, '0')).join('')}`
@@ -30,7 +30,7 @@ function mix(color: string, other: string, percent: number): string {
 /** Mixes in as little of the other color as is needed to reach the wanted luminance. */
 function mixColorUntilLuminance(color: string, other: string, isEnough: (luminance: number) => boolean): string {
   for (let percent = 0; percent < 100; percent += 2) {
-    const mixed = mix(color, other, percent)
+    const mixed = mixColors(color, other, percent)
     if (isEnough(luminance(mixed))) return mixed
   }
   return other
@@ -40,7 +40,7 @@ function mixColorUntilLuminance(color: string, other: string, isEnough: (luminan
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]
-  const filled = { fill: color, on, hover: mix(color, away, 16) }
+  const filled = { fill: color, on, hover: mixColors(color, away, 16) }
   // A bright accent would look muddy if darkened enough for text, so the normal text color is used instead.
   const light = luminance(color) > 0.24 ? ink : mixColorUntilLuminance(color, black, (value) => value <= 0.14)
   const dark = mixColorUntilLuminance(color, white, (value) => value >= 0.33)

@@ -42,7 +42,7 @@ function diffLinesToEdits(before: string[], after: string[]): Edit[] {
 /** A range of lines that one or both people edited. Edits that overlap, or insert at the same place, share a hunk. */
 type Hunk = { from: number; to: number; theirs: string[]; mine: string[] }
 
-function hunksOf(theirs: Edit[], mine: Edit[]): Hunk[] {
+function groupEditsIntoHunks(theirs: Edit[], mine: Edit[]): Hunk[] {
   const edits = [
     ...theirs.map((edit) => ({ ...edit, side: 'theirs' as const })),
     ...mine.map((edit) => ({ ...edit, side: 'mine' as const })),
@@ -66,7 +66,10 @@ export function mergeTexts(base: string, theirs: string, mine: string): { text: 
   const lines = linesOf(base)
   const parts: string[][] = []
   let [at, overlaps] = [0, false]
-  for (const hunk of hunksOf(diffLinesToEdits(lines, linesOf(theirs)), diffLinesToEdits(lines, linesOf(mine)))) {
+  for (const hunk of groupEditsIntoHunks(
+    diffLinesToEdits(lines, linesOf(theirs)),
+    diffLinesToEdits(lines, linesOf(mine)),
+  )) {
     parts.push(lines.slice(at, hunk.from))
     at = hunk.to
     if (containsLines(hunk.mine, hunk.theirs)) parts.push(hunk.mine)
