@@ -1,4 +1,4 @@
-import { linkPreviewResponse } from '#app/draw-preview'
+import { linkPreviewResponse } from '#app/link-preview-response'
 import { sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'

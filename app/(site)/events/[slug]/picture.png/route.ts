@@ -1,4 +1,4 @@
-import { isForLinkedInPost, linkPreviewResponse } from '#app/draw-preview'
+import { isForLinkedInPost, linkPreviewResponse } from '#app/link-preview-response'
 import { eventPreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getEvent } from '#lib/events/queries'
