@@ -23,7 +23,7 @@ import { getTurnout } from '#lib/notes/turnout'
 import { paths } from '#lib/paths'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { pageNumber } from '#lib/text'
-import { EventOverviewCard } from './event-lead.tsx'
+import { EventOverviewCard } from './event-overview-card.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
 export const metadata: Metadata = { title: 'Organize', robots: { index: false } }

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { EventOverviewCard } from '#app/organize/event-lead.tsx'
+import { EventOverviewCard } from '#app/organize/event-overview-card.tsx'
 import { CancelOrDeleteEvent, EventStatusNotice } from '#components/events/overview/event-status-notice.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
