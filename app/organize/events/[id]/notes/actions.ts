@@ -8,7 +8,7 @@ import {
   handleEditorButton,
   mergeFormAfterEditConflict,
   redirectAfterTextSave,
-} from '#app/organize/text-steps'
+} from '#app/organize/editor-action-helpers'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'

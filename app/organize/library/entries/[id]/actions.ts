@@ -6,7 +6,7 @@ import {
   handleEditorButton,
   mergeFormAfterEditConflict,
   redirectAfterTextSave,
-} from '#app/organize/text-steps'
+} from '#app/organize/editor-action-helpers'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
 import { type FormValues, formValues } from '#components/organize/form-state.ts'
 import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/library-form-values.ts'
