@@ -7,7 +7,12 @@ import { BoardSettingsFields } from '#components/site/board-settings-fields.tsx'
 import { boardSettingsFormValuesOf } from '#components/site/board-settings-form-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { changedSettings, type FieldErrors, fieldErrorsOfRefusal, validateSettingsForm } from './settings-change.ts'
+import {
+  changedSettings,
+  type FieldErrors,
+  fieldErrorsOfRefusal,
+  validateSettingsForm,
+} from './settings-form-values.ts'
 
 export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const { run, store } = useBoardLive()

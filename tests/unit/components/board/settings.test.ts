@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
+import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
 import {
   changedSettings,
   fieldErrorsOfRefusal,
   validateSettingsForm,
-} from '#components/board/dialogs/settings-change.ts'
-import { SettingsForm } from '#components/board/dialogs/settings-form.tsx'
+} from '#components/board/dialogs/settings-form-values.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
 import { parse } from '#lib/http/handler/parse'
