@@ -3,9 +3,9 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
-import { onUserGesture } from '#components/board/live/gestures.ts'
 import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
+import { onUserGesture } from '#components/board/live/user-gestures.ts'
 import { createAlertScheduler } from './alert-scheduler.ts'
 
 /** Plays the alerts for a topic's or a phase's timer, and keeps the screen on if enabled. Renders nothing. */

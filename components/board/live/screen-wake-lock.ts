@@ -1,4 +1,4 @@
-import { onUserGesture } from './gestures.ts'
+import { onUserGesture } from './user-gestures.ts'
 
 /**
  * Keeps the screen on with a wake lock, where supported. Requests it again as needed: browsers release it when the page
