@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard } from '#components/board/live/context.tsx'
-import { topicsLeftToDiscussOf } from '#components/board/live/waiting-topics.ts'
+import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
