@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
-import { OwnerAndDueDateLabel } from '#components/board/topics/action-assignment.tsx'
+import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
