@@ -12,7 +12,7 @@ import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
 import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
-import { readActionOwnerAndDueDate } from './read-assignment.ts'
+import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
 import { type LineDraft, useLineDraft } from './use-line-draft.ts'
 
 const kinds = Object.keys(noteKindLabels) as LineKind[]
