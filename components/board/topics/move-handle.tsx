@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
-import { beginDrag, type Drag } from './drag.ts'
+import { beginDrag, type Drag } from './drag-topic-card.ts'
 import type { Move } from './reorder-topics.ts'
 import { useMoveTopic } from './use-move-topic.ts'
 

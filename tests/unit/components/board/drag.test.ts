@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { beginDrag } from '#components/board/topics/drag.ts'
+import { beginDrag } from '#components/board/topics/drag-topic-card.ts'
 
 beforeEach(() => {
   for (const [name, value] of Object.entries({ scrollY: 0, innerHeight: 800, scrollBy: () => undefined }))
