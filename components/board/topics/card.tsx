@@ -16,10 +16,10 @@ import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { MergedTopics } from './merged-topics.tsx'
 import { TopicNotes } from './notes.tsx'
-import { TopicOrigin } from './origin.tsx'
 import { OwnTopicButtons } from './own-topic-buttons.tsx'
 import { TopicButtons } from './topic-buttons.tsx'
 import { IntroduceTopicButton, introducerTextOf } from './topic-introducer.tsx'
+import { TopicOrigin } from './topic-origin.tsx'
 import { TopicVoters, TopicVotes } from './votes.tsx'
 
 /** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */

@@ -11,7 +11,7 @@ import { Button } from '#components/ui/button.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { EarlierTopic } from '#lib/board/view/topic-origin'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
-import { TopicHistoryText } from './origin.tsx'
+import { TopicHistoryText } from './topic-origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
 const initialCount = 4
