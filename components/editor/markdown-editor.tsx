@@ -9,8 +9,8 @@ import type { TextRef } from '#lib/notes/rules-editor'
 import { unreachableFailure, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
+import { pictureTypes, usePictureUpload } from './use-picture-upload.ts'
 import { useTextTypedBeforeHydration } from './use-text-typed-before-hydration.ts'
-import { pictureTypes, usePictureUpload } from './use-upload.ts'
 
 type Props = Omit<FieldProps, 'label'> & {
   label: string

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { setFieldValue, watchField } from '#components/editor/field-value.ts'
-import { pictureTypes, usePictureUpload } from '#components/editor/use-upload.ts'
+import { pictureTypes, usePictureUpload } from '#components/editor/use-picture-upload.ts'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, TextArea } from '#components/ui/field.tsx'
