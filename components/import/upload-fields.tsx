@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { TextArea } from '#components/ui/field.tsx'
-import { SupportedFormats } from './formats.tsx'
+import { SupportedFormats } from './supported-formats.tsx'
 
 const peopleFiles = {
   hint: 'CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.',
