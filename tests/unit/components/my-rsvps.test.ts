@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { UpcomingRsvps } from '#components/people/my-rsvps.tsx'
+import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
 
 const going = {
   slug: 'a',
