@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { paths } from '#lib/paths'
 import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-organizers'
-import { ListSearchForm } from './list-filter.tsx'
+import { ListSearchForm } from './list-search-form.tsx'
 
 const filterLabels: Record<PeopleFilter, string> = {
   everybody: 'Everyone',

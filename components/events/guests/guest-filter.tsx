@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
-import { ListSearchForm } from '#components/search/list-filter.tsx'
+import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import {
   type GuestListFilter,
   type GuestListOptions,

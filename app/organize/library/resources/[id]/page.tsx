@@ -9,7 +9,7 @@ import { resourceFormValuesOf } from '#components/resources/library-form-values.
 import { ResourceMergeTargets } from '#components/resources/merge-choices.tsx'
 import { ResourceForm } from '#components/resources/resource-form.tsx'
 import { UrlLookupForm, UrlLookupNotice } from '#components/resources/url-lookup-form.tsx'
-import { ListSearchForm } from '#components/search/list-filter.tsx'
+import { ListSearchForm } from '#components/search/list-search-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { Member } from '#lib/auth/actor'
