@@ -8,9 +8,9 @@ import type { Presence } from '#lib/board/write/presence'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
+import { CachedBoard } from './cached-board.ts'
 import { Channel } from './channel.ts'
 import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type StreamEndReason } from './frames.ts'
-import { CachedBoard } from './live-board.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
 
 /**
