@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
-import { describeStartsInGuestZones } from '#lib/events/guests/queries-zones'
+import { describeStartsInGuestZones } from '#lib/events/guests/queries-time-zones'
 import { mayEditEvents } from '#lib/events/policy'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
