@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { getSite } from '#lib/site/queries'
-import { describeStartsForGuests, type LocalStartSummary, type ZoneCount } from './rules-zones.ts'
+import { describeStartsForGuests, type LocalStartSummary, type ZoneCount } from './rules-time-zones.ts'
 
 /** Describes the new start times of these events in their guests' time zones. Empty except for organizers. */
 export async function describeStartsInGuestZones(

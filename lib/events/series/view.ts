@@ -1,6 +1,6 @@
 import type { Series } from '#lib/db/generated/client'
 import type { Confirmation } from '#lib/events/changes/view'
-import type { LocalStartSummary } from '#lib/events/guests/rules-zones'
+import type { LocalStartSummary } from '#lib/events/guests/rules-time-zones'
 import { type ApiSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
 import { type Pattern, patternOf } from './rules.ts'
 import type { OwnSetting } from './rules-settings.ts'
