@@ -22,7 +22,7 @@ import {
   noSession,
   type RsvpActionResult,
   saveGuestNameAndTopic,
-} from './commands-link-holder.ts'
+} from './commands-name-and-topic.ts'
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
 type ConfirmInput = GuestProfileInput &

@@ -25,7 +25,7 @@ import {
   notApproved,
   type RsvpActionResult,
   saveGuestNameAndTopic,
-} from './commands-link-holder.ts'
+} from './commands-name-and-topic.ts'
 import { hasPrivilegedRole } from './store.ts'
 
 /** Runs the action that a person chose on the page of their RSVP link. Idempotent. */
