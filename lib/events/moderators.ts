@@ -16,7 +16,7 @@ import { getSite } from '#lib/site/queries'
 import { eventCard, eventMailSubjectOf, isOver } from './mail-parts.ts'
 import { mayEditEvents } from './policy.ts'
 import { meetingUrlOf, noSuchEvent } from './rules.ts'
-import { wrongField } from './rules-row.ts'
+import { wrongField } from './rules-event-row.ts'
 import { addModerator, findEvent, lockSeats, removeModerator } from './store.ts'
 
 /** Deletes the invitation of a moderator who has not signed in yet. Idempotent. */

@@ -16,7 +16,7 @@ import { findPersonalMeetingPath } from './meeting-links.ts'
 import { mayEditEvents } from './policy.ts'
 import type { RsvpLinkView } from './queries.ts'
 import { noSuchEvent } from './rules.ts'
-import { wrongField } from './rules-row.ts'
+import { wrongField } from './rules-event-row.ts'
 import { findEvent } from './store.ts'
 import { readVenue, saveVenueRow } from './store-venue.ts'
 

@@ -1,6 +1,6 @@
 import { localTimeToInstant } from '#lib/dates'
 import type { Tx } from '#lib/db/client'
-import { mergeSettings } from '#lib/events/rules-row'
+import { mergeSettings } from '#lib/events/rules-event-row'
 import { type CompleteEvent, createEvents } from '#lib/events/store'
 import { lockSlugs, readTakenSlugs } from '#lib/events/store-slugs'
 import { newId } from '#lib/ids'

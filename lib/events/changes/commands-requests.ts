@@ -7,7 +7,7 @@ import {
   eventRowFromInput,
   mergeSettings,
   wrongField,
-} from '#lib/events/rules-row'
+} from '#lib/events/rules-event-row'
 import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-status'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'

@@ -5,7 +5,7 @@ import { getCoverForForm, getCovers, getVenuePhoto } from '#lib/events/pictures/
 import type { CoverOwner } from '#lib/events/pictures/schema'
 import { findCover, updateCoverSeed } from '#lib/events/pictures/store'
 import { type CoverSpec, coverSpecOf } from '#lib/events/pictures/view'
-import { wrongField } from '#lib/events/rules-row'
+import { wrongField } from '#lib/events/rules-event-row'
 import { saveVenueRow } from '#lib/events/store-venue'
 import { getVenue } from '#lib/events/venue'
 import { paths } from '#lib/paths'

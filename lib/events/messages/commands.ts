@@ -4,7 +4,7 @@ import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from
 import type { GuestMessage } from '#lib/db/generated/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
-import { checkDaylightSavingTimes, startAndEndInstantsOf, wrongField } from '#lib/events/rules-row'
+import { checkDaylightSavingTimes, startAndEndInstantsOf, wrongField } from '#lib/events/rules-event-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'

@@ -1,5 +1,5 @@
 import type { Event } from '#lib/db/generated/client'
-import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#lib/events/rules-row'
+import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#lib/events/rules-event-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'

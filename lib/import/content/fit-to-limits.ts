@@ -1,5 +1,5 @@
 import { isValidDateString, localDateOf } from '#lib/dates'
-import { startAndEndInstantsOf } from '#lib/events/rules-row'
+import { startAndEndInstantsOf } from '#lib/events/rules-event-row'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'

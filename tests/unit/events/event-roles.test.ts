@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { unfilledRoleCountsOf } from '#lib/events/roles/rules'
 import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
-import { mergeSettings } from '#lib/events/rules-row'
+import { mergeSettings } from '#lib/events/rules-event-row'
 import { eventBody } from '#lib/events/schema'
 import { applySeriesSettings, findChangedSettings } from '#lib/events/series/rules-settings'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { recurrenceDays } from '#lib/calendar/recurrence'
-import { mergeSettings } from '#lib/events/rules-row'
+import { mergeSettings } from '#lib/events/rules-event-row'
 import type { Repeat, Weekday } from '#lib/events/series/rules'
 import {
   describePattern,
