@@ -15,7 +15,7 @@ import {
   isOffered,
   poolsJson,
   totalSeats,
-} from '#lib/events/seats/store-pools'
+} from '#lib/events/seats/store-counts-and-modes'
 import { type Answer, questionsOf } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'

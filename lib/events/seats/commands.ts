@@ -7,7 +7,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { computeWaitlistPromotions, offerDeadline, selectPartiesToSeat, type WaitingParty } from './rules.ts'
-import { markApproved } from './store-pools.ts'
+import { markApproved } from './store-counts-and-modes.ts'
 import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
 export type LockedSeats = store.Seats
