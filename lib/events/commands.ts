@@ -13,6 +13,7 @@ import { findChangedSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOfEvent, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { storeEventUids } from './calendar-uids.ts'
 import { findUnusedEventSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
 import { calendarHost } from './queries-calendar.ts'
@@ -20,7 +21,6 @@ import { noSuchEvent } from './rules.ts'
 import { checkDaylightSavingTimes, checkHasTimeAndPlace, eventRowFromInput } from './rules-event-row.ts'
 import type { AnyEventInput, EventInput } from './schema.ts'
 import * as store from './store.ts'
-import { storeEventUids } from './uids.ts'
 
 /** Creates a draft. `copyOf` is the id of an event to copy the cover picture and privacy settings from. */
 export async function createEvent(

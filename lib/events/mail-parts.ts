@@ -10,6 +10,7 @@ import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail 
 import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
+import { storeEventUids } from './calendar-uids.ts'
 import { directionsAndQrCodeBlocks } from './mail-venue.ts'
 import { personalMeetingUrlOf } from './meeting-links.ts'
 import {
@@ -20,7 +21,6 @@ import {
   manageRsvpUrl,
 } from './queries-calendar.ts'
 import * as store from './store.ts'
-import { storeEventUids } from './uids.ts'
 
 export type RsvpForMail = NonNullable<Awaited<ReturnType<typeof store.findRsvpForMail>>>
 

@@ -25,7 +25,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
     }
     await scheduleUpcomingSampleEvents()
   }
-  const { storeAllEventUids } = await import('#lib/events/uids')
+  const { storeAllEventUids } = await import('#lib/events/calendar-uids')
   await storeAllEventUids()
   if (env.organizerEmail) {
     const { ensureFirstOrganizer } = await import('#lib/people/commands-make-organizer')
