@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { z } from 'zod'
 import { questionSlots } from '#lib/events/rules-questions'
 import { rsvpActionBody } from '#lib/events/schema'
-import { fieldNames } from '#lib/http/handler/fields'
+import { fieldNames } from '#lib/http/handler/form-field-names'
 import { signInBody } from '#lib/people/schema'
 
 it('finds the fields of objects, unions and wrapped schemas', () => {
