@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { streamProgressResponse } from '#lib/http/handler/progress'
+import { streamProgressResponse } from '#lib/http/handler/progress-stream'
 import { ok, organizersOnly, type Result } from '#lib/result'
 
 it.each([
