@@ -4,7 +4,7 @@ import { isDiskFull } from '#lib/db/disk'
 import { outageMessage } from '#lib/db/outage'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
-import { limitServerActions, limitUploads } from './limits.ts'
+import { limitServerActions, limitUploads } from './rate-limits.ts'
 
 /**
  * Runs a server action's command for the signed-in person, with a rate limit. Past the limit, the form shows an error

@@ -15,7 +15,7 @@ export type Furnishing = { people: number; topics?: number; settings?: object }
 const AT_ONCE = 32
 const TOPICS = 24
 /**
- * Below the limit of guests per board and address (lib/http/limits.ts). All come from one address here, so the count is
+ * Below the limit of guests per board and address (lib/http/rate-limits.ts). All come from one address here, so the count is
  * reset after each group.
  */
 const FROM_ONE_ADDRESS = 500

@@ -3,7 +3,7 @@ import { disconnect } from '#lib/db/client'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
 import { readEnv, setEnv } from '#lib/env'
-import { closeRateLimiters } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/rate-limits'
 import { installClock } from '#tests/season/clock'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
 

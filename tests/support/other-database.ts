@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest'
 import { disconnect } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
-import { closeRateLimiters } from '#lib/http/limits'
+import { closeRateLimiters } from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'

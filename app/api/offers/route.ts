@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitEmailRequests } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { offerSomething } from '#lib/people/api'
 import { submitOffer } from '#lib/people/offers/commands'

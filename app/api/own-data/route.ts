@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { limitDataExports } from '#lib/http/limits'
+import { limitDataExports } from '#lib/http/rate-limits'
 import { readOwnData } from '#lib/privacy/api'
 import { getOwnData } from '#lib/privacy/queries'
 import { ok } from '#lib/result'

@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitConductReports } from '#lib/http/limits'
+import { limitConductReports } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { sendReport } from '#lib/people/api'
 import { submitConductReport } from '#lib/people/conduct-reports'

@@ -1,6 +1,6 @@
 import { hasSignedInBefore } from '#lib/auth/known-browser'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitEmailRequests } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { askForSignIn } from '#lib/people/api'
 import { requestSignIn } from '#lib/people/commands'

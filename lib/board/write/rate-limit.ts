@@ -22,7 +22,7 @@ export class CommandRateLimiter {
 
   /**
    * Counts a request, or refuses it. Retries of accepted commands (`isRetry`) are counted separately, so that a client
-   * over its limit still gets its answers. Joining is limited by IP address (lib/http/limits.ts).
+   * over its limit still gets its answers. Joining is limited by IP address (lib/http/rate-limits.ts).
    */
   async admit(boardId: Id, request: BoardRequest, isRetry: boolean): Promise<Result<null>> {
     if (request.type === 'due' || request.type === 'claim') return ok(null)

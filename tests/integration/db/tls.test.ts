@@ -10,7 +10,7 @@ import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/s
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable } from '#lib/db/migrate/preconditions'
 import { env, setEnv } from '#lib/env'
-import { closeRateLimiters, limitEmailRequests } from '#lib/http/limits'
+import { closeRateLimiters, limitEmailRequests } from '#lib/http/rate-limits'
 import { startWorker } from '#lib/jobs/worker'
 import { listener } from '#lib/realtime/listener'
 import { workers } from '#lib/wire'

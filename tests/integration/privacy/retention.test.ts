@@ -8,7 +8,7 @@ import {
   limitConductReports,
   limitEmailRequests,
   limitRejectedFormSaves,
-} from '#lib/http/limits'
+} from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'

@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { closeRateLimiters, limitExternalFetches } from '#lib/http/limits'
+import { closeRateLimiters, limitExternalFetches } from '#lib/http/rate-limits'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { getOwnData } from '#lib/privacy/queries'
 import { addResource, dismissSuggestedUrl } from '#lib/resources/commands-resources'

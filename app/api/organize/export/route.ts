@@ -1,7 +1,7 @@
 import { exportCommunity } from '#lib/export/api'
 import { exportAsZip } from '#lib/export/community/commands'
 import { handle } from '#lib/http/handler/handle'
-import { limitDataExports } from '#lib/http/limits'
+import { limitDataExports } from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 
 /** The whole community as a ZIP file, for organizers. */

@@ -1,6 +1,6 @@
 import { findProvider, startOAuth } from '#lib/auth/oauth'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitProviderSignIns } from '#lib/http/limits'
+import { limitProviderSignIns } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { startProviderSignIn } from '#lib/people/api'
 import { providerUnreachableError } from '#lib/people/rules-sign-in-providers'

@@ -5,7 +5,12 @@ import { guestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle'
-import { countWrongJoinCode, limitBoardJoins, limitGuestsPerNetwork, limitJoinCodeAttempts } from '#lib/http/limits'
+import {
+  countWrongJoinCode,
+  limitBoardJoins,
+  limitGuestsPerNetwork,
+  limitJoinCodeAttempts,
+} from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */

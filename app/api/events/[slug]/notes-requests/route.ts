@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitEmailRequests } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/rate-limits'
 import { askForNotes } from '#lib/notes/api-requests'
 import { requestNotesByEmail } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'

@@ -2,7 +2,7 @@ import { askForSeat } from '#lib/events/api'
 import { requestRsvp } from '#lib/events/rsvp/commands'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitEmailRequests } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

@@ -1,7 +1,7 @@
 import { askForLink } from '#lib/events/api'
 import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { limitEmailRequests } from '#lib/http/limits'
+import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

@@ -2,7 +2,7 @@ import { exportGuests } from '#lib/export/api'
 import { getGuestListCsv, getGuestsWorkbook } from '#lib/export/queries'
 import { excelType } from '#lib/export/schema'
 import { handle } from '#lib/http/handler/handle'
-import { limitDataExports } from '#lib/http/limits'
+import { limitDataExports } from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 
 /** The guest list as a file, for organizers. */
