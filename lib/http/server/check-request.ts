@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http'
 import { posix } from 'node:path'
 import type { Env } from '#lib/env'
-import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request'
 import { checkLocalModeHost, checkUrlPath, type Verdict } from './host-and-path-checks.ts'
 

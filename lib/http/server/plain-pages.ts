@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '#lib/html'
 import { findRequestContext } from '#lib/http/context'
 import { problemType, serializeProblemJson, statusOf } from '#lib/http/handler/problem'
-import type { HeaderOf } from '#lib/http/origin'
+import type { HeaderOf } from '#lib/http/origin-check'
 import { headerOf, isApiUrl } from '#lib/http/request'
 import type { Failure } from '#lib/result'
 

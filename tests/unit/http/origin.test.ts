@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { ownOrigins, passesOriginCheck } from '#lib/http/origin'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 
 const site = 'https://meet.example.org'
 const check = (origin: string | null, fetchSite: string | null) => {
