@@ -3,7 +3,7 @@ import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
 import { signWithSiteKey } from '#lib/auth/site-key'
 import { newPool } from '#lib/db/connection'
 import { env } from '#lib/env'
-import { rateLimitKeyOf } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
 
 type Limiters = { pool: pg.Pool; of: Record<Limit, RateLimiterPostgres> }

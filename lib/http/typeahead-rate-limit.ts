@@ -1,5 +1,5 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
-import { rateLimitKeyOf } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
 
 /** The limit on search-as-you-type requests per person and minute; more than anyone types. */

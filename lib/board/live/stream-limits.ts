@@ -1,4 +1,4 @@
-import { rateLimitKeyOf } from '#lib/http/server/address'
+import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
 import type { Viewer } from './reader.ts'
 
