@@ -1,9 +1,9 @@
 import { IncomingMessage, ServerResponse } from 'node:http'
 import { Socket } from 'node:net'
 import { expect, it } from 'vitest'
+import { correctNextErrorStatuses } from '#lib/http/next-error-statuses'
 import { bufferPage } from '#lib/http/server/buffer-page'
 import { outagePage } from '#lib/http/server/outage-page'
-import { correctNextErrorStatuses } from '#lib/http/status'
 
 /** What reaches Next's compression when Next sends these bytes in two chunks. */
 function sent(type: string, text: string, cut: number): string[] {
