@@ -7,7 +7,7 @@ import { boardQueues } from '#lib/board/write/queue'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse'
-import { countBoardCommand } from '#lib/metrics/meters'
+import { countBoardCommand } from '#lib/metrics/prometheus-metrics'
 import { fail, type Result } from '#lib/result'
 import type { Claim } from './identity.ts'
 

@@ -1,7 +1,7 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
-import { type Meters, sharedMetrics } from '#lib/metrics/meters'
+import { type Meters, sharedMetrics } from '#lib/metrics/prometheus-metrics'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { runHealthChecks } from './queries.ts'
 import { checkNames } from './rules.ts'
