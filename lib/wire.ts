@@ -36,7 +36,7 @@ import { sendQueuedThankYouEmailsNow, thankGuests } from '#lib/notes/commands-th
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/email-requests'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
-import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { rerenderAllStoredMarkdown } from '#lib/notes/rerender-markdown'
 import { reportMails } from '#lib/people/conduct-reports'
 import { peopleMails } from '#lib/people/mail'

@@ -9,7 +9,7 @@ import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
-import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { paths } from '#lib/paths'
 import { announce } from './actions.ts'
 

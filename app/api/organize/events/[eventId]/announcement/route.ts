@@ -3,7 +3,7 @@ import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
-import { teaserMailBlocks } from '#lib/notes/queries-warm-up'
+import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { ok } from '#lib/result'
 
 export const GET = handle(readAnnouncement, async ({ actor, params }) => {
