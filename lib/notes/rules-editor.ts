@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { id, optional, prose, revisionNumber } from '#lib/text'
 import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
-import { filterTextsContainedIn } from './rules-quotes.ts'
+import { filterTextsContainedIn } from './rules-text-matching.ts'
 
 /** These remove lines withdrawn on the board from earlier texts of the notes, unless the saved notes have them too. */
 export type WithdrawnLineFilters = {

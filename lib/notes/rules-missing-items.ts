@@ -7,7 +7,7 @@ import {
   lineMarkdown,
   notReachedHeading,
 } from './rules.ts'
-import { normalizeForMatching } from './rules-quotes.ts'
+import { normalizeForMatching } from './rules-text-matching.ts'
 
 /** A board item that the notes lack: a topic, its note, link, takeaway or action, or a closing round's takeaway. */
 export type MissingItem = { topic: DraftTopic; line: DraftLine | null } | { topic: null; line: DraftLine }

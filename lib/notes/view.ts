@@ -5,7 +5,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
 import type { MissingItem } from './rules-missing-items.ts'
-import { filterTextsContainedIn } from './rules-quotes.ts'
+import { filterTextsContainedIn } from './rules-text-matching.ts'
 
 export { excerptOf } from '#lib/markdown/excerpt'
 
