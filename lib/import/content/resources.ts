@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import type { PlannedResource, Verdict } from '#lib/import/model'
-import { guessResourceKind } from '#lib/resources/rules-kind'
+import { guessResourceKind } from '#lib/resources/rules-guess-kind'
 import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'
 import { addManySuggestions, deleteSuggestionsNowInLibrary } from '#lib/resources/suggestions'

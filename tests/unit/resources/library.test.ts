@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { paths } from '#lib/paths'
-import { guessResourceKind } from '#lib/resources/rules-kind'
+import { guessResourceKind } from '#lib/resources/rules-guess-kind'
 import { parsePageMetadata } from '#lib/resources/rules-suggestions'
 import { resourceBody } from '#lib/resources/schema'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
