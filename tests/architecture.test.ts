@@ -54,7 +54,7 @@ describe('the file tree', () => {
   it('has tests that wait for hydration and explain their skips', () =>
     expect(all(check.testsWithoutHelpers)).toEqual([]))
   it('decides by `overAt` whether an event is over', () => expect(all(check.comparedEnds)).toEqual([]))
-  it('gets the names of guests from `personJoinSql`', () => expect(all(check.guestNames)).toEqual([]))
+  it('gets the names of guests from `joinPersonVisibleToViewerSql`', () => expect(all(check.guestNames)).toEqual([]))
   it('has no barrel files', () => expect(all(check.barrels)).toEqual([]))
 })
 

@@ -159,9 +159,10 @@ describe('after any history', () => {
       for (const event of events ?? []) {
         if (event.type !== 'guest-merged') continue
         for (const row of [...after.topics.values(), ...after.lines.values()])
-          expect(Object.values(row), 'add the field to mergeGuest in lib/board/evolve/evolve.ts').not.toContain(
-            event.guestId,
-          )
+          expect(
+            Object.values(row),
+            'add the field to mergeGuestIntoMember in lib/board/evolve/evolve.ts',
+          ).not.toContain(event.guestId)
       }
     })
   })
