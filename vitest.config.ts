@@ -53,15 +53,19 @@ const longUnit = [
   'markdown/{fuzz,limits}',
 ].map((name) => `tests/unit/${name}.test.ts`)
 const longIntegration = [
+  'board/carry',
   'cli/*',
   'db/{backup,embedded,embedded-accounts,releases,time-zone}',
-  'events/{messages,removal,series}',
+  'events/{api,guest-states,messages,organize,removal,season,series}',
   'export/{community,round-trip}',
-  'import/writing',
+  'health/checks',
+  'import/{files,writing}',
+  'mail/{inbound,send}',
+  'notes/versions',
   'privacy/forget',
   'sample/sample',
-  'search/half-remembered',
-  'site/pictures',
+  'search/{forgiving,half-remembered}',
+  'site/{pictures,webhooks}',
 ].map((name) => `tests/integration/${name}.test.ts`)
 
 export default defineConfig({

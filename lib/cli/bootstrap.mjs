@@ -42,7 +42,7 @@ const COMMANDS = [
  * The duration of each test command on two cores, including the installation.
  * @type {Record<string, number>}
  */
-const TEST_MINUTES = { test: 10, 'test-slow': 30 }
+const TEST_MINUTES = { test: 8, 'test-slow': 30 }
 const root = fileURLToPath(new URL('../..', import.meta.url))
 
 process.env.QUORUM_STARTED_AT = String(Date.now())
