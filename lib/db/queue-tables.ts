@@ -23,7 +23,7 @@ export const queueStatsSql = `
 /** A subquery for the ids of emails whose job has been attempted and has not succeeded yet. */
 export const attemptedMailIdsSql = `SELECT (payload->>'mailId')::uuid FROM graphile_worker._private_jobs WHERE attempts > 0`
 
-/** The table, column and condition of the job times that lib/db/migrate/correct-time-zone-shift.ts corrects. */
+/** The table, column and condition of the job times that lib/db/migrate/shifted-times.ts corrects. */
 export const shiftedJobTimes = [
   'graphile_worker._private_jobs',
   'run_at',

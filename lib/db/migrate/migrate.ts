@@ -28,7 +28,7 @@ export async function migrate(
     if (!isNew && pending.length > 0) await before(pending)
     if (!isNew && pending.includes(utcMigration)) {
       // Import this module only when it is needed, because its time zone data is large.
-      const { correctShiftedTimes } = await import('./correct-time-zone-shift.ts')
+      const { correctShiftedTimes } = await import('./shifted-times.ts')
       await correctShiftedTimes(client, await readServerDefaultTimeZone(databaseUrl))
     }
     const applied = pending.length > 0 ? await applyMigrations(databaseUrl) : []
