@@ -29,7 +29,7 @@ export function tagSlug(name: string): string {
   return name.replace(/[ /-]+/g, '-').replace(/[A-Z]+/g, (capitals) => capitals.toLowerCase())
 }
 
-/** A tag as a path segment. "." and ".." get a trailing space (trimmed at lookup), or browsers would resolve them. */
+/** Encodes a tag for a URL path. "." and ".." would be relative paths, so they get a space, which lookups trim. */
 const tagPathSegment = (name: string) => encodePart(tagSlug(name).replace(/^\.\.?$/, '$& '))
 
 /** Decodes a path parameter, which Next leaves encoded. Returns an empty string if it is malformed. */
@@ -99,7 +99,7 @@ export const paths = {
   storedPicture: (id: string) => `/pictures/${encodePart(id)}`,
   search: (typed = '', page = 1) => `/search${queryString({ q: typed, page })}`,
   getInvolved: () => '/get-involved',
-  /** For a talk, `side` is `learn` if the person wants to hear it rather than give it. `topic` prefills the form. */
+  /** The URL of a form for offers. `side: 'learn'` requests a talk instead of offering one; `topic` prefills it. */
   getInvolvedAs: (
     kind: string,
     { side, ...params }: { side?: string | undefined; topic?: string; said?: 'sent' | 'kept' } = {},

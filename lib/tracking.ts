@@ -1,6 +1,6 @@
-// The tracking parameters that social networks, ads and newsletters add to links. The SQL function `url_key`
-// (prisma/sql/links.sql) also ignores `anySite` and `largeSites`, which a test checks. Changing those two needs a
-// migration, because the results of `url_key` are stored.
+// This file removes the tracking parameters that social networks, ads and newsletters add to links. The SQL function
+// `url_key` (prisma/sql/links.sql) repeats the patterns `anySite` and `largeSites`, and a test checks that they agree.
+// Changing either pattern needs a migration, because the database stores the results of `url_key`.
 
 /** Patterns of tracking parameters, grouped by the sites on which they can be removed safely. */
 export const trackingNames = {

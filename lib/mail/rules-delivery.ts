@@ -40,7 +40,7 @@ export type MailFailure = {
 
 const certificate = /CERT|SELF_SIGNED|ALTNAME|LEAF_SIGNATURE/
 const noLogin = /authentication (?:is )?(?:required|needed)|not authenticated|must (?:authenticate|log ?in)/i
-/** Microsoft 365's response when password sign-in is off. Its codes, 5.7.30 and 5.7.139, have other meanings too. */
+/** Matches Microsoft 365's response when password sign-in is off. Its codes 5.7.30 and 5.7.139 are ambiguous. */
 const noPasswords = /basic authentication is (?:not supported|disabled)/i
 const quota = /quota|limit(?:s|ed)?\b|\brate\b|throttl|too many (?:e-?mails|mails|messages|requests)/i
 const fullMailbox = /mailbox (?:is )?(?:full|over ?quota|quota|size)/i
@@ -62,8 +62,8 @@ export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   if (code === 'EAUTH') return responseCode < 500 ? 'busy' : 'password'
   if (responseCode === 530 || noLogin.test(response)) return 'login'
   const permanent = responseCode >= 500
-  // Blame the recipient only for a failure at RCPT TO. After later SMTP commands, the same words can be about the
-  // sender: that is when Microsoft 365 reports that our own mailbox is full.
+  // Blame the recipient only for a failure at RCPT TO. Later in the SMTP session, the same error text can be about the
+  // sender: Microsoft 365 reports at that stage that our own mailbox is full.
   if (command === 'RCPT TO') {
     if (permanent && isDeadAddress({ status: '', reason: response })) return 'dead-address'
     const isFull = detail === '2.2' || fullMailbox.test(response)

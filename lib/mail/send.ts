@@ -25,7 +25,7 @@ import { deliverMail, mailServerFor } from './transport.ts'
  * failure throws, so that the job is retried. After the last attempt, the email appears in the organizers’ list.
  */
 export async function sendQueuedMail(templates: MailTemplates, mailId: string, { last }: Attempt): Promise<void> {
-  // Record the attempt before sending. On a read-only database this throws, so no retry sends the email twice.
+  // Record the attempt first: a read-only database throws here, before we send an email that retries would repeat.
   const mail = await beginDeliveryAttempt(mailId)
   if (!mail) return
   if (mail.recipient.endsWith(`@${sampleGuestDomain}`)) return recordFinalMailStatus(mail, { dropped: true })
@@ -50,8 +50,8 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     if (final) await recordFinalMailStatus(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })
     log().warn({ mailId, kind: mail.kind, final, code: (error as { code?: string }).code }, 'a mail was not accepted')
-    // Block an address that doesn't exist, unless the email was requested in a form: anyone can type any address there,
-    // and that must have no effect on its owner (rule 4).
+    // Block an address that doesn't exist, unless someone requested this email through a form. Anyone can type another
+    // person's address into a form, so such a request must never get the address blocked (rule 4).
     if (failure.errorCause === 'dead-address' && !isUserRequestedMail(mail.kind))
       await transaction((tx) => suppressRecipient(tx, mailId, failure.lastError))
     if (final) return

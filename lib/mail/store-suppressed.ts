@@ -31,7 +31,7 @@ export async function suppressRecipient(tx: Tx, mailId: string, reason: string):
   await tx.subscription.updateMany({ where: { email, endedAt: null }, data })
 }
 
-/** Also resumes a subscription paused by a bounce, but not one the person ended. Returns whether anything changed. */
+/** Unblocks an address, and resumes its subscription if a bounce paused it. Returns whether anything changed. */
 export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean> {
   const allowed = await tx.suppressedAddress.deleteMany({ where: { email } })
   const data = { endedAt: null, undeliverable: false }
@@ -41,7 +41,7 @@ export async function unsuppressAddress(tx: Tx, email: string): Promise<boolean>
 
 export type SuppressedRecipient = { email: string; reason: string; createdAt: Date }
 
-/** The addresses to which we no longer send, latest first. Earlier releases paused some subscriptions without a reason. */
+/** Lists blocked addresses, latest first. Subscriptions that earlier releases paused may get a default reason. */
 export async function listSuppressedAddresses(): Promise<SuppressedRecipient[]> {
   return db().$queryRaw<SuppressedRecipient[]>`
     SELECT "email", coalesce(a."reason", 'The mail server refused an email to this subscriber.') AS "reason",

@@ -2,8 +2,8 @@ import type { Tx } from '#lib/db/client'
 import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
 
 /**
- * The emails of these kinds about an RSVP that were queued after the last sent one, oldest first. The email that
- * replaces them must report their changes too.
+ * Finds the emails about an RSVP that were queued since the last one was sent, oldest first and only of `kinds`. A new
+ * email that replaces these unsent ones must also report the changes that they describe.
  */
 export async function readUnsentMails(
   tx: Tx,

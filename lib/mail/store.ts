@@ -149,7 +149,7 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
   }))
 }
 
-/** At most this many emails wait for a send slot. A slot further ahead comes from a wrong clock and is ignored. */
+/** The most send slots that can be reserved ahead. A slot beyond them is ignored: a wrong clock caused it. */
 const maxReservedSlots = 200
 
 /**

@@ -13,7 +13,7 @@ const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTim
 /** Reuse SMTP connections, as opening one costs more than sending an email. Microsoft 365 allows three at once. */
 const pooling = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
 
-/** True if a password crosses a network, since an attacker could remove STARTTLS from the server's greeting. */
+/** Requires TLS if a password would cross a network. If TLS were optional, an attacker could strip STARTTLS. */
 function needsTls(url: URL): boolean {
   const loopback = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url.hostname)
   return url.protocol === 'smtp:' && url.password !== '' && !loopback && !url.searchParams.has('ignoreTLS')

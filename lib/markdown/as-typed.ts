@@ -111,8 +111,8 @@ function findUsedDefinitions(tree: Md.Root, kind: TextKind): Map<string, Definit
 }
 
 /**
- * Turns a link or external picture into a link, because pages load nothing from other sites. Stored pictures stay
- * pictures. Something that only looks like a link, such as `handlers[i](event)`, stays text.
+ * Converts a link or picture for display. A picture from another site becomes a link, because our pages load nothing
+ * from other sites. Something that only looks like a link, such as `handlers[i](event)`, stays text.
  */
 function toLinkOrLiteralText(node: Link, context: Context): Md.RootContent[] {
   const target = 'url' in node ? node : context.definitions.get(keyOf(node))

@@ -2,8 +2,8 @@ import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
 const maxDepth = 24
-// The limit for the parser's estimated backtracking steps, which grow with the number of punctuation characters times
-// the number of searches. 4 million steps take up to 0.4 s.
+// The most steps that the parser may need for a text, by our estimate; 4 million take up to 0.4 s. The steps grow with
+// the number of punctuation characters times the number of searches for matching markup.
 const maxSteps = 4_000_000
 const maxBrackets = 4_000
 const maxCells = 3_000
@@ -107,8 +107,8 @@ function hasTooMuchNesting(markdown: string): boolean {
 }
 
 /**
- * Whether a tree is too large to store; this is the last check before storing it. Every table row counts with the
- * header's width, because missing cells are filled in. URLs count by their length, because references repeat them.
+ * The last check before a tree is stored: whether it is too large. A table row counts as wide as the header, because
+ * the renderer fills in missing cells. Long URLs count extra, because reference links can repeat one many times.
  */
 export function hasTooManyNodes(tree: TreeNodes | SourceNodes): boolean {
   let nodes = 0

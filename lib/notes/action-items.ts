@@ -78,8 +78,8 @@ export async function getActionsForBoard(_actor: Actor, { startsAt }: { startsAt
 const maxNotes = 53
 
 /**
- * The notes of the 12 months before `before` that may have action items, latest first. Trees are large, so `tree` is
- * loaded only if the Markdown may have hidden comments.
+ * The notes of the 12 months before `before` that may have action items, latest first. The rendered `tree` is large and
+ * only serves to detect hidden comments, so it is null if the Markdown has no comment syntax.
  */
 async function readRecentNotes(
   tx: Tx,

@@ -25,10 +25,10 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
 }
 
 /**
- * The names of everyone who may have attended an event, apart from its guests with a seat. People can speak without
- * using the board, so this includes everyone with a role, and everyone who took part on the board, joined it before the
- * end, or wrote on it. Under the Chatham House Rule, someone who never opened the board is left out, because their name
- * would reveal that they proposed a topic.
+ * Lists the names of possible attendees other than the guests with a seat. The list is broad, because people can speak
+ * without using the board: it has walk-ins, people with a role, and the board's participants.
+ * Under the Chatham House Rule, it omits participants who never opened the board. They are only there because they
+ * proposed a topic, which listing them would reveal.
  */
 async function listOtherAttendeeNames(eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`

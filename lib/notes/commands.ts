@@ -96,7 +96,7 @@ async function emailNotesReviewRequest(
   )
 }
 
-// Ever simpler formats for the draft, tried in order, because users’ text can exceed the limits of lib/markdown.
+// Formats for the draft, each simpler than the last. The next is tried if a draft exceeds the Markdown limits.
 const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
 const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
 
@@ -120,8 +120,8 @@ type DraftRefresh = {
 }
 
 /**
- * Regenerates the notes from their closed board, unless someone has saved them. While the board is open the draft is
- * empty, because it would not reflect what moderators hide there.
+ * Regenerates the draft notes from the closed board, unless someone has saved them. If the board was reopened, the
+ * draft is emptied, because it could otherwise keep text that moderators now hide on the board.
  * @param startedByEditor - creates the notes even without a closed board
  */
 async function regenerateDraft(tx: Tx, eventId: string, startedByEditor: boolean): Promise<DraftRefresh> {
@@ -260,7 +260,7 @@ async function saveNotesAndSetStatus(
 
 const versionOwnerOf = (notesId: string) => ({ notesId, entryId: null })
 
-/** Updates notes, and stores their old and new text as versions. False if their revision is no longer `before`'s. */
+/** Updates notes and stores the old and new text as versions. False if the notes have changed since `before`. */
 export async function updateNotesWithHistory(
   tx: Tx,
   eventId: string,

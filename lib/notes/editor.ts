@@ -72,7 +72,7 @@ async function storeAutosave(
   })
 }
 
-/** For a saved or discarded form. The actor's autosaves from other tabs move to the version history. Idempotent. */
+/** Deletes a saved or discarded form's autosaves. Those from other tabs move to the version history. Idempotent. */
 export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosaves): Promise<Result<null>> {
   return transaction(async (tx) => {
     const text = await loadEditableText(tx, actor, ref)
@@ -95,7 +95,7 @@ export async function restoreVersion(
   if (!found.ok) return found
   const text = await loadEditableText(db(), actor, ref)
   const isInHistory = text.ok && text.value.owner && (await hasVersion(db(), text.value.owner, typed.markdown))
-  // Use a new form id, because the form's next autosave would otherwise replace this one.
+  // Store the current text under a new form id, or the form's next autosave would overwrite it.
   const stored = isInHistory ? ok(null) : await storeAutosave(actor, ref, { ...typed, formId: newId() }, true)
   return stored.ok ? ok(found.value.markdown) : stored
 }
@@ -134,7 +134,7 @@ async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: Text
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
-/** The filters remove from notes what was hidden or withdrawn on their board. Without a board, they change nothing. */
+/** Builds filters that remove text hidden or withdrawn on the notes' board. Without a board, they do nothing. */
 async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Promise<WithdrawnLineFilters> {
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null

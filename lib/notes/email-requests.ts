@@ -23,8 +23,8 @@ import { notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 
 /**
- * Stores a request to get an event's notes, and emails a link to confirm it (rule 4). The stored rows, the email and
- * the response are alike for every address. Exceeding the hourly limit doesn't change the response.
+ * Stores a request to get an event's notes, and emails a link to confirm it (rule 4). It treats known and unknown
+ * addresses alike, and returns success even if the hourly limit dropped the email.
  */
 export async function requestNotesByEmail(
   slug: string,
@@ -167,8 +167,8 @@ async function markNotesRequestConfirmed(tx: Tx, id: string, now: Date): Promise
 }
 
 /**
- * Marks the confirmed requests for published notes as sent, and returns one per email address to send to. Each address
- * gets the notes once, so this skips guests who got the thank-you email and requests that were already served.
+ * Marks an event's confirmed requests as sent if its notes are published, and returns the addresses to email. It omits
+ * addresses that already got the notes, in a thank-you email or through an earlier request.
  */
 async function markDueNotesRequestsSent(tx: Tx, eventId: string): Promise<{ requestId: string; email: string }[]> {
   return tx.$queryRaw`

@@ -86,7 +86,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const { siteUrl } = env()
     const scope = feedbackTokenScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
-    // Attendance was counted but this guest wasn't checked in. They may still have come, so the email asks them.
+    // If attendance was counted without checking this guest in, the email asks whether they came: they may have.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent =
       thankedAt !== null && (await wereNotesSentBefore(db(), { eventId: event.id, email: to }, thankedAt))

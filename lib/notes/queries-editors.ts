@@ -18,8 +18,8 @@ export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolea
 }
 
 /**
- * Checks that a person may edit an event's draft notes as its note-taker. Any member can claim that role, and the draft
- * contains the board's notes. So if those are private, someone who claimed the role must also have taken part.
+ * Checks that a person may edit an event's draft notes as its note-taker. Any member can claim that role, so if the
+ * board's notes are private, a self-appointed note-taker must have taken part in the event to see the draft.
  */
 export async function checkMayEditAsNoteTaker(tx: Tx, eventId: string, personId: string): Promise<Result<null>> {
   const role = await findNoteTakerRole(tx, eventId, personId)

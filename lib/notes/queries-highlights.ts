@@ -36,8 +36,8 @@ export async function getHighlights(_actor: Actor, eventId: string): Promise<Hig
 }
 
 /**
- * The highlights of the event before this one, in the same series if possible. Null if that event has no published
- * notes: an older event's would be wrong, because the page says "last time".
+ * The highlights of the previous event, in the same series if possible. Null if it has no published notes. There is no
+ * fallback to an older event, because the page labels the highlights "last time".
  */
 export async function getPreviousEventHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   const last = (among: Prisma.Sql) => Prisma.sql`(

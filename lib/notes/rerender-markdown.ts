@@ -43,7 +43,7 @@ export type StoredText = { markdown: string; tree: Root }
 
 const quoted = (name: string) => Prisma.raw(`"${name}"`)
 
-/** Notes are sorted by date, so that a link to a topic binds to its earliest discussion. */
+/** Notes are listed oldest first: a link to a topic then binds to the first event that discussed it. */
 async function listRowKeysWithMarkdown({ table, key, markdown }: TextTable): Promise<string[]> {
   const rows = await db().$queryRaw<{ key: string }[]>`
     SELECT ${quoted(key)} AS "key" FROM ${quoted(table)} WHERE ${quoted(markdown)} <> ''

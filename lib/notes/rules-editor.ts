@@ -3,7 +3,7 @@ import { id, optional, prose, revisionNumber } from '#lib/text'
 import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
 import { filterTextsContainedIn } from './rules-text-matching.ts'
 
-/** These remove lines withdrawn on the board from earlier texts of the notes, unless the saved notes have them too. */
+/** Filters that remove withdrawn board text from older texts of the notes. Lines in the saved notes are kept. */
 export type WithdrawnLineFilters = {
   /** Filters the text being typed: removes lines that came from earlier drafts and are no longer on the board. */
   fromTyped: (markdown: string) => string
@@ -28,8 +28,8 @@ export function buildWithdrawnLineFilters(
   { topics, closing }: BoardNotes,
   { drafts, hidden, saved }: { drafts: readonly string[]; hidden: readonly string[]; saved: string },
 ): WithdrawnLineFilters {
-  // Generate the current draft twice, with all topics as discussed and as not discussed. That way a topic's lines don't
-  // look withdrawn just because its status has changed.
+  // Generate the current draft twice: with every topic marked as discussed, and with none. The two are formatted
+  // differently, and a topic's lines must not count as withdrawn just because its status has changed.
   const now = [1, null].map((discussedOrder) =>
     buildNotesDraftMarkdown(
       topics.map((topic) => ({ ...topic, discussedOrder })),

@@ -21,9 +21,9 @@ const withoutMarker = (line: string) =>
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
 /**
- * Returns a function that tells whether a board item is in the notes. The item's words must be bounded by punctuation
- * or line ends: "Ship on Fridays" is not in "We don't ship on Fridays". One or two words can match by chance, so they
- * must also start the line.
+ * Returns a function that tells whether a board item is in the notes. Only a whole phrase matches: "Ship on Fridays" is
+ * not found in "We don't ship on Fridays". An item of one or two words must also start its line, or it could match by
+ * chance.
  */
 export function createIsItemInNotesCheck(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown

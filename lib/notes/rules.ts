@@ -189,8 +189,8 @@ export type DraftStyle = { longest: number; links: boolean; left?: string }
 export const defaultDraftStyle: DraftStyle = { longest: 36_000, links: true }
 
 /**
- * The draft of the notes as Markdown: discussed topics in order, with votes, time, question and entries; then the closing round;
- * then the other topics, by votes. Empty if there is none of these.
+ * Builds the draft notes as Markdown: first the discussed topics with their votes, time, details and items, then the
+ * closing round, then the undiscussed topics by votes. Returns an empty string if there is no content.
  * @param topics - in the order in which they were proposed
  * @param closing - the takeaways of the closing round
  */
@@ -209,7 +209,7 @@ export function buildNotesDraftMarkdown(
       ...closingRoundBlocks(closing, escapeText),
       ...undiscussedTopicBlocks(rest, escapeText, style.left ?? notReachedHeading),
     ]
-    // If the draft is too long, drop the topics' details before any notes, starting with undiscussed topics.
+    // Shorten a long draft by dropping the details of undiscussed topics, then all details, and only then notes.
     const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]
     const blocks =
       withQuestions.find((all) => all.join('\n\n').length + 2 <= style.longest) ??
@@ -217,7 +217,7 @@ export function buildNotesDraftMarkdown(
     return blocks.length > 0 ? `${blocks.join('\n\n')}\n` : ''
   }
   const draft = write(escapeMarkdown)
-  // Even brackets that aren't markup slow down the parser. If there are many, escape everything.
+  // Brackets slow down the parser even if they aren't markup. If the draft would parse too slowly, escape all markup.
   return isTooSlowToParse(draft) ? write(escapeAllMarkdown) : draft
 }
 

@@ -194,8 +194,8 @@ export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise
 }
 
 /**
- * Whether each event has the Chatham House Rule or private notes. The events need not exist yet. For an event without a
- * board, the site's default for the Chatham House Rule also counts, because no one knows whether it applied.
+ * Reads whether each event has the Chatham House Rule or private notes; the events need not exist yet. Without a board,
+ * no one knows whether the Rule applied, so it is also assumed to apply if it is the site's default.
  */
 export async function readConfidentiality(
   tx: Tx,

@@ -68,9 +68,10 @@ async function readPastEventsPage(wanted: number): Promise<{ ids: string[]; page
 type Counts = { id: string; returning: number; first: number; topics: number | null; comparable: boolean }
 
 /**
- * Counts returning and first-time guests. A guest is returning if they are known to have attended an earlier event, and
- * new if not. Guests who had a seat at an earlier event without check-ins may be neither. `comparable` is true for the
- * first event, and if attendance was counted at an earlier one; without that, all regulars would look new.
+ * Counts the returning and first-time guests of each event. A guest is returning if they are known to have attended an
+ * earlier event. A guest whose only earlier seats were at events without check-in counts as neither.
+ * `comparable` says that attendance was counted at this event and at an earlier one, if there is any. Without earlier
+ * records, every guest would look new.
  */
 async function readTurnoutCounts(ids: readonly string[]): Promise<Map<string, Counts>> {
   const rows = await db().$queryRaw<Counts[]>`

@@ -62,7 +62,7 @@ export const startProviderSignIn = operation({
   params: providerParams,
   body: providerBody,
   examples: [{ to: '/events' }],
-  // A request from an HTML form gets a page that forwards the browser to the provider (`externalRedirectPage`).
+  // An HTML form is answered with a page that forwards to the sign-in provider (`externalRedirectPage`).
   answers: { 200: { files: { 'application/json': z.strictObject({ to: z.url() }), 'text/html': 'text' } } },
   refusals: { 409: ['provider-down'], 429: ['too-many'] },
 })

@@ -28,7 +28,7 @@ export async function findCalendarOwner(tx: Tx, text: string): Promise<string | 
   return checkToken(token, calendarTokenScope(token.id, generation), new Date()) === 'good' ? token.id : null
 }
 
-/** The expiry of calendar tokens is far away: the URL should work until it is replaced, but a token needs one. */
+/** Every token needs an expiry, but a calendar URL should work until it is replaced, so this date is far away. */
 const calendarExpiry = new Date('2200-01-01T00:00:00Z')
 
 function calendarTokenScope(personId: string, generation: number): TokenScope {

@@ -10,7 +10,7 @@ import { emailAddress } from '#lib/text'
 import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
-/** The browser hash of command-line sign-in requests. No browser matches it, so only their link works, not the code. */
+/** Stands in for the browser hash in command-line sign-ins. No browser has it, so only the link works, not the code. */
 const commandLineBrowser = 'the command line'
 
 /**

@@ -6,7 +6,7 @@ import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-organizers.ts'
 
-/** Fails if the person's stored tags differ from `seen`, the comma-joined tags that the form showed. Idempotent. */
+/** Saves a person's tags, unless they changed since the form showed them as `seen` (comma-joined). Idempotent. */
 export async function setPersonTags(
   actor: Actor,
   change: { personId: string; tags: string[]; seen?: string },

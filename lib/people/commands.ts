@@ -111,9 +111,9 @@ async function applyRoleChange(tx: Tx, actor: Member, person: Person, role: Pers
 }
 
 /**
- * Sends a sign-in email. Behaves the same whether or not the address has an account, so as not to reveal that. The link
- * works in any browser, and the code only in this one.
- * @param known - whether this browser has signed in with the email address before, which gives it its own rate limit
+ * Sends a sign-in email, without revealing whether the address has an account. The email's link works in any browser,
+ * but its code works only in `browser`.
+ * @param known - whether this browser has signed in with this address before; if so, a separate rate limit applies
  */
 export async function requestSignIn(
   input: { email: string; to?: string | undefined },
@@ -131,7 +131,7 @@ export async function requestSignIn(
       payload: { requestId: id },
       limit: known ? 'sign-in-known' : 'sign-in',
     })
-    // Over the hourly limit no email is sent, so the previous request stays valid and the form asks for its code.
+    // If the hourly limit dropped the new email, keep the previous sign-in request open and ask for that one's code.
     const last = await store.findLatestSignInRequestId(tx, { email, browser, except: id, now })
     const activeRequestId = (dropped && last) || id
     await store.endSignInRequests(tx, { email, browser, except: activeRequestId, now })
@@ -151,8 +151,8 @@ export async function signInByCode(
     const request = await store.lockSignInRequest(tx, attempt.request)
     const now = await readDatabaseTime(tx)
     if (!request || request.browser !== browser || !isSignInRequestOpen(request, now)) return signInRequestEndedError()
-    // Reject even the right code if the rate limit dropped its email. Otherwise an attacker could get more guesses by
-    // making more sign-in requests.
+    // Reject even the right code if the rate limit dropped its email. Each sign-in request allows a few guesses, so an
+    // attacker could otherwise keep guessing by making requests beyond the limit.
     const unsent = await wasMailDropped(tx, { kind: 'sign-in', to: request.email, payload: { requestId: request.id } })
     if (!isSignInCodeFor(request.id, attempt.code) || unsent) {
       await store.recordWrongCode(tx, request.id)

@@ -14,8 +14,8 @@ import type { ReportAnswer, ReportBody } from './schema-conduct-reports.ts'
 import { listOrganizerEmails } from './store-organizers.ts'
 
 /**
- * Files a report under the code of conduct. It is anonymous: the actor is not saved. Organizers get an email without
- * its text. Over the hourly limit, one delayed email covers all further reports.
+ * Files an anonymous report under the code of conduct, and notifies organizers by email without quoting it. Once the
+ * hourly limit for these emails is reached, one delayed email announces all further reports.
  */
 export async function submitConductReport(_actor: Actor, report: ReportBody): Promise<Result<null>> {
   const { what, place = null, contact = null } = report

@@ -22,8 +22,7 @@ import { deleteOtherSessions, lockPerson } from './store.ts'
 
 /**
  * Starts a change of the actor's email address, and cancels any earlier request. Nothing changes until the old and the
- * new address have both confirmed. The rows, emails and response are the same if the new address is taken, so that no
- * one learns who has an account.
+ * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account.
  */
 export async function requestAddressChange(actor: Actor, input: { email: string }): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -103,7 +102,7 @@ async function applyEmailChangeAnswer(
     return ok(null)
   }
   if (await isEmailTaken(tx, change.newEmail)) {
-    // Reveal that the new address is taken only to its owner, or to the actor after that owner has confirmed.
+    // Report that the new address is taken only to its owner, or to the old address once that owner has confirmed.
     if (link.side === 'new' || change.newConfirmedAt) return emailTakenError()
   }
   const agreed = await markEmailChangeSideConfirmed(tx, change.id, link.side, now)
@@ -157,7 +156,7 @@ const addressSpecificMailKinds: MailKind[] = [
   'address-changed',
 ]
 
-/** Replaces the address everywhere that it is stored, even in RSVP requests, whose links are signed with it. */
+/** Replaces a person's address wherever it is stored. That includes RSVP requests, whose links are signed with it. */
 async function replaceEmailAddress(tx: Tx, change: AddressChange): Promise<void> {
   const { personId, oldEmail, newEmail } = change
   await tx.person.update({ where: { id: personId }, data: { email: newEmail } })

@@ -196,7 +196,7 @@ export async function setPersonRole(tx: Tx, personId: string, role: 'member' | '
   if (role === 'organizer') await deleteRsvpLinkSessions(tx, personId)
 }
 
-/** An RSVP link can be forwarded, so the sessions that were started by one must not gain organizer rights. */
+/** Ends the sessions that RSVP links started. Those links can be forwarded, so must not give organizer rights. */
 async function deleteRsvpLinkSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
 }

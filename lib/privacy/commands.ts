@@ -39,8 +39,8 @@ export async function deleteOwnAccount(actor: Actor, input: { email: string; wor
     if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
     return checkNotLastOrganizer(person, organizers)
   }
-  // The audit entry has no actor, since the person no longer exists. It keeps their id as the subject, so that they can
-  // be deleted again after a backup is restored.
+  // Log the deletion without an actor, because the person no longer exists. The audit entry still has their id, which
+  // tells whom to delete again if restoring a backup brings their data back.
   return deletePerson(actor.id, input.words, checkAllowed, visitor)
 }
 
@@ -69,9 +69,9 @@ function checkNotLastOrganizer(person: Person, organizers: readonly string[]): R
 }
 
 /**
- * Deletes a person. First erases their data on each board in a separate transaction, so that no board is blocked for
- * long. A last transaction locks the organizers and the person, checks the permission again, gives their seats to the
- * waitlist, and deletes their rows. If it is interrupted, a second request completes the deletion.
+ * Deletes a person in several transactions: one for each of their boards, which keeps board locks short, and a final
+ * one that checks the permission again, frees their seats and deletes their rows. If the deletion is interrupted,
+ * requesting it again completes it.
  */
 async function deletePerson(
   personId: string,
@@ -104,8 +104,8 @@ async function deletePerson(
     const still = await checkAllowed(tx)
     if (!still.ok) return still
     const person = still.value
-    // Lock the Site row, because this person may be the site's contact. Do so before locking any event, in the same
-    // order as saving the settings does.
+    // Lock the Site row, which changes if this person is the site's contact. Lock it before any event: saving the
+    // settings locks in that order too, so the two can't deadlock.
     await lockSite(tx)
     const seats = await deleteUpcomingRsvps(tx, personId)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
@@ -130,7 +130,8 @@ async function erasePersonFromBoard(
   copies?: string[],
 ): Promise<void> {
   await anonymizePersonOnBoard(tx, boardId, personId, words, copies)
-  // Regenerate the draft in a job, because notes must be locked before their board, which is already locked here.
+  // Regenerate the draft later, in a job. Notes must be locked before their board, but we already hold the board's
+  // lock.
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 

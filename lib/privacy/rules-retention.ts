@@ -34,7 +34,7 @@ export const retentionRules: readonly RetentionRule[] = [
     why: 'to limit how many requests one address or person can make, without storing who it is',
     seconds: day,
     table: 'RateLimit',
-    // The row stores only when its window ends, so count from a day before that. No window may exceed a day.
+    // The row stores only the end of its rate limit window. No window may exceed a day, so count from a day earlier.
     since: `to_timestamp("expire" / 1000.0) - interval '1 day'`,
   },
   {
@@ -129,7 +129,7 @@ export const retentionRules: readonly RetentionRule[] = [
     since: '"createdAt"',
   },
   {
-    // Kept a day longer than the email delivery records, since confirming the change can take a day.
+    // An email change is kept a day longer than email delivery records, because confirming it can take a day.
     what: 'A change of your email address: the old one and the new one',
     why: 'so we can also delete the delivery records for the old one when you delete your account',
     seconds: 31 * day,

@@ -28,7 +28,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.delete({ where: { id } })
 }
 
-/** Includes all rows with the person's email addresses. `afterDeletion` (rules-after-deletion.ts) lists what stays. */
+/** Deletes all rows with a person's id or addresses, except those in `afterDeletion` (rules-after-deletion.ts). */
 export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await listEmailAddressesOfPerson(tx, id, email)
   await tx.localMail.deleteMany({ where: { recipient: { in: addresses } } })
@@ -53,7 +53,8 @@ export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<v
   })
   await tx.textVersion.deleteMany({ where: { authorId: id, formId: { not: null } } })
   await tx.auditEntry.updateMany({ where: { actorId: id }, data: { actorId: null } })
-  // Delete emails last: the statements above wait for any transaction that is still queuing one about the person.
+  // Delete emails last. Another transaction may still be queuing an email about the person, and the statements above
+  // wait for it to commit.
   await tx.outgoingMail.deleteMany({ where: { recipient: { in: addresses } } })
   await tx.$executeRaw`
     DELETE FROM "OutgoingMail" m USING "AddressChange" c

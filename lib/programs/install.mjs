@@ -1,5 +1,5 @@
-// Installs Node and PostgreSQL from conda-forge. Plain JavaScript without packages, because the bootstrap needs Node before
-// it installs any.
+// Installs Node and PostgreSQL from conda-forge. This file is plain JavaScript without dependencies, because it runs
+// before any npm packages are installed.
 import { spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -18,8 +18,8 @@ export class ProgramError extends Error {
 const windows = process.platform === 'win32'
 
 /**
- * The programs that can be installed, each from version `since` up to, but excluding, `before`. If a release raises
- * `since`, the program is installed again next to the old one, which may still be running.
+ * The programs that can be installed, with their allowed versions: at least `since`, and below `before`. When `since`
+ * is raised, the new version is installed beside the old one, because the old one may still be running.
  */
 const programs = {
   nodejs: { title: 'Node 24', since: '24.16', before: '25', file: windows ? 'node.exe' : 'bin/node' },

@@ -34,9 +34,8 @@ class Listener {
   }
 
   /**
-   * Whether the subscribers have been notified of everything that was committed before this call. PostgreSQL sends
-   * pending notifications before it answers a query, so this sends an empty one. Callers share that query until it is
-   * sent.
+   * Whether subscribers have received the notifications of all earlier commits. It runs an empty query, because
+   * PostgreSQL delivers pending notifications before it answers. Calls made while that query is queued share it.
    */
   async caughtUp(): Promise<boolean> {
     const client = this.#listening

@@ -88,7 +88,7 @@ async function insertEntry(tx: Tx, entry: EntryToStore, authorId: string | null)
   return slug
 }
 
-/** Stores the old and new text as versions. Returns the page's slug, or null if it changed since `before` was read. */
+/** Updates a page and stores its old and new text as versions. Returns its slug, or null on an edit conflict. */
 async function updateLibraryPageWithHistory(
   tx: Tx,
   before: EntryForEditor & { updatedAt: Date },
@@ -104,8 +104,8 @@ async function updateLibraryPageWithHistory(
 }
 
 /**
- * Renaming a published page adds the old title to `formerTitles`. A page that was never published gets a new slug and
- * no former titles, so that its earlier titles stay private.
+ * Decides a library page's slug and former titles after a rename. A published page adds its old title to
+ * `formerTitles`. A page that was never published gets a new slug and drops its old titles, which were never public.
  */
 async function slugAndTitlesAfterRename(
   tx: Tx,
@@ -117,8 +117,8 @@ async function slugAndTitlesAfterRename(
     return isRenamed
       ? { formerTitles: [...new Set([...before.formerTitles, before.title])].slice(-maxFormerTitles) }
       : {}
-  // A never-published draft with former titles gets a new slug and loses those titles even without a rename, because
-  // earlier releases kept drafts' old slugs and titles.
+  // Earlier releases kept the old slug and titles of a renamed draft. So if a never-published draft has former titles,
+  // reset its slug and titles even if this save doesn't rename it.
   if ((!isRenamed && before.formerTitles.length === 0) || (await store.wasPublished(tx, before.id))) return {}
   return { slug: await store.findFreeEntrySlug(tx, before.id, librarySlugOf(title)), formerTitles: [] }
 }

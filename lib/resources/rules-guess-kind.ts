@@ -15,7 +15,7 @@ const kindNouns: readonly [RegExp, ResourceKind][] = [
   [/^ask hn$/, 'discussion'],
 ]
 
-/** These mark a resource as a tool only in its description: in a title, they usually mean an article about a tool. */
+/** These nouns mark a tool only if they are in the description. In a title they usually mean an article about one. */
 const toolNouns = /(?:^|\s)(?:tool|toolkit|library|framework)$/
 
 /** The opening noun phrase of a text, up to the first preposition. Empty if it is a clause, like "Writing a book". */

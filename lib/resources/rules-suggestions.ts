@@ -51,7 +51,7 @@ function decodeHtmlBytes(bytes: Uint8Array, contentType: string): string {
   }
 }
 
-/** Limited because the parser's time grows faster than the number of unclosed tags. A real <head> has far fewer. */
+/** The most HTML tags to parse, since many unclosed tags make the parser very slow. A real <head> has far fewer. */
 const maxTags = 2_000
 
 function parseHtmlTitleAndMetaTags(html: string): { title: string; meta: Map<string, string[]> } {

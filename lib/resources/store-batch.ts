@@ -21,7 +21,7 @@ export type NewResource = {
 
 type ResourceRef = { id: string; slug: string }
 
-/** For each item, the existing resource that it matches (`known`), and a key that its duplicates share (`same`). */
+/** Matches each item to an existing resource (`known`). Items that duplicate each other get an equal `same` key. */
 async function matchExistingResources(
   tx: Tx,
   items: readonly NewResource[],

@@ -39,8 +39,8 @@ const common = Prisma.sql`"id", "slug", "title", "author", "tags", "revision", "
 type Row = Omit<LibraryItem, 'kind' | 'page'> & { kind: string; words: number | null; draft: boolean }
 
 /**
- * Lists resources and library pages, of all kinds unless `kinds` is given. Sorting by latest mention counts a page's
- * own date as a mention, so that a new page is near the top.
+ * Lists resources and library pages, of all kinds unless `kinds` is given. When sorting by latest mention, a library
+ * page's own date counts as a mention. Otherwise a new page, which nothing links to yet, would come last.
  */
 export async function listLibraryItems(
   tx: Tx,

@@ -46,7 +46,7 @@ export async function approveSuggestion(actor: Actor, id: string): Promise<Resul
   const { title, url, kind, author, year, line, tags } = suggestion
   const fields = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
   const added = await addResource(actor, fields)
-  // An import or edit has added the same URL in the meantime, so the suggestion is no longer needed.
+  // If adding failed, an import or edit has added the same URL in the meantime, so delete the suggestion.
   if (!added.ok) await deleteSuggestionsByUrl(db(), url)
   return ok(null)
 }

@@ -1,4 +1,4 @@
-/** The keys are saved in the database, where earlier releases saved `silent` for every failed request. */
+/** The label for each link problem. The keys are stored; in old rows, `silent` can mean any failed request. */
 export const linkProblems = {
   gone: 'The page is gone',
   'no-site': 'The site doesn’t exist',

@@ -30,7 +30,7 @@ export type Discussion = {
   day: string
 }
 
-/** A section of a tag's page, with the first items of one or more kinds. The library filter `kind` shows them all. */
+/** A section of a tag's page, with its first few items. `kind` is the library filter for seeing the rest. */
 export type TagShelf = { title: string; kind: LibraryKind | undefined; items: LibraryItem[]; hasMore: boolean }
 
 export type TagPage = { tag: TagView; discussions: Discussion[]; shelves: TagShelf[] }

@@ -68,8 +68,8 @@ export async function setUpCommunity(
     await lockFirstOrganizerCreation(tx)
     const still = await getSetupFormData(actor, local, tx)
     if (!still.ok) return still
-    // Read `logoVersion` and `revision` before deleting the sample, so that the new site's values can be higher:
-    // browsers cache a logo by version, and open forms submit a revision.
+    // The new site's `logoVersion` and `revision` must exceed the sample's, so read those before deleting it. Otherwise
+    // browsers could show the sample's cached logo, and a form opened earlier could overwrite the new settings.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
     if (backupFolder) await deleteAllSiteData(tx)
 

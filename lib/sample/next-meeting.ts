@@ -33,9 +33,9 @@ const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 const minLeadTimeMs = 86_400_000
 
 /**
- * Keeps three sample events scheduled, on second Thursdays from 18:00 to 19:00 Pacific, one of them in person. The next
- * one gets guests and topics, unless someone has used its board. Idempotent. Does nothing in production or without the
- * sample.
+ * Keeps three sample events scheduled on second Thursdays, 18:00 to 19:00 Pacific, one of them in person. Adds guests
+ * and topics to the next event, unless someone has already used its board. Idempotent. Runs only in local mode with the
+ * sample community.
  */
 export async function scheduleUpcomingSampleEvents(now: Date = new Date()): Promise<void> {
   if (env().mode !== 'local') return

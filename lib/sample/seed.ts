@@ -19,7 +19,7 @@ import { seedNotes, seedPastEvents } from './past-event.ts'
 import { seedPastMeetings } from './past-meetings.ts'
 import * as store from './store.ts'
 
-/** Never runs in production. Existing rows (by their natural keys) stay unchanged, so it is safe to run again. */
+/** Loads the sample community, but never in production. Rows that exist stay unchanged, so it can run again. */
 export async function seedSample(now: Date = new Date()): Promise<void> {
   if (env().mode === 'production') throw new Error('The sample community cannot be loaded in production.')
   // The timeout is long because loading takes about a second, but many times as long on a busy machine.

@@ -26,8 +26,8 @@ async function parseSearchAndResolveDates(text: string, now: Date): Promise<Resu
 }
 
 /**
- * Whether to look for partial matches: if nothing matched exactly, or if a sentence had under 5 exact matches, which
- * may be long texts that contain its words by chance.
+ * Whether to look for partial matches too: yes if nothing matched exactly. Also yes if the search is a sentence with
+ * fewer than 5 exact matches, because those may just be long texts that contain its words by chance.
  */
 function needsPartialMatches(query: Query, found: number): boolean {
   if (found === 0) return hasWords(query)

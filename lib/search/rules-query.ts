@@ -68,7 +68,7 @@ export function resolveTimeExpressions(query: Query, calendar: Calendar): Query 
     ...{ typed, whole: literal, start: literal, spelled: times.flatMap(({ name, year }) => name ?? year ?? []) },
     ...scoredDateTokensOf(times, calendar, hintWeight.time(isSentence)),
   }
-  // Put the time term first, because the last term is matched as a prefix: the user may still be typing it.
+  // Put the time term first: the last term matches as a prefix, and must stay the word that is being typed.
   return { ...query, times: [], terms: [term, ...query.terms] }
 }
 
@@ -85,7 +85,7 @@ function kindOrTagTsqueryOf(field: string, value: string): string {
   return anyWordQuery([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
-/** Parses a search's unquoted words and drops filler words, unless nothing would remain and `needsWords` is set. */
+/** Parses a search's unquoted words, dropping filler words. With `needsWords`, keeps them if nothing else is left. */
 function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = separateUnspacedScripts(text)
   const words = parseSearchWords(spaced)

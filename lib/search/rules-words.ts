@@ -18,7 +18,7 @@ export type Term = {
   hints: readonly Hint[]
   /** Date tokens that raise the score but don't count as a match, such as the month before the one that was typed. */
   near: Hint | null
-  /** For highlighting: `spelled` has all spellings of the word, and `needle` is highlighted wherever it occurs. */
+  /** For highlighting: `spelled` lists the word's spellings; `needle` is text to mark even inside other words. */
   spelled: readonly string[]
   needle: string | null
   /** The normalized word, used to find typo corrections and acronyms. Null if the term gets neither. */
@@ -95,7 +95,7 @@ export function unspacedTextTerm(run: string): Term {
 /** A word of a search. `key` is its normalized form, with `_` for punctuation inside it, as in `vue_js`. */
 export type Word = { key: string; typed: string; isName: boolean }
 
-/** Names such as C++ that `normalizeSearchText` would garble, with the words that SQL's `search_names` indexes for them. */
+/** Names such as C++ that normalizing would garble, each with the word that SQL's `search_names` indexes instead. */
 const names: readonly [RegExp, string][] = [
   [/^c\+\+$/i, 'cplusplus'],
   [/^([a-z])#$/i, '$1sharp'],
@@ -171,7 +171,7 @@ export function acronymTokensOf({ typed, plain }: Term): string[] {
   return letters && /^(?!\d+$)[a-z\d]{3,8}$/.test(letters) ? [`initials:${letters}`, `phrase:${letters}`] : []
 }
 
-/** Lets a term also match these acronym tokens (`marks`). Such a match scores less than the word in a short text. */
+/** Lets a term also match the acronym tokens in `marks`. An acronym match scores 0.6 for a title, otherwise 0.4. */
 export function withAcronymTokens(term: Term, marks: readonly string[]): Term {
   const hints = marks.map((mark) => ({ marks: [mark], worth: mark.startsWith('initials:') ? 0.6 : 0.4 }))
   return { ...term, hints: [...term.hints, ...hints], initials: marks[0]?.split(':')[1] ?? null }

@@ -1,4 +1,4 @@
-// The fallback when no item has every word: it corrects typos, tries initials, and allows missing words.
+// This file is the search's fallback if no item has every word. It corrects typos, tries initials and omits words.
 
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
@@ -28,7 +28,7 @@ import {
 const maxTerms = 12
 const maxCorrected = 6
 
-/** How many of a search's common words are left out in turn to find partial matches. Each costs an index lookup. */
+/** Partial matching leaves out one frequent search word at a time, for at most this many. Each costs a lookup. */
 const maxDropped = 4
 
 /** Partial matches that score less than this fraction of the best match's score are left out. */
@@ -99,8 +99,8 @@ function searchTermWeightOf({ count, isGuess }: CountedTerm): number {
 }
 
 /**
- * Builds the index queries that find candidates for partial matches. Common words match too many items to score them
- * all, so the items with all common words, or all but one, get queries of their own.
+ * Builds the index queries that find candidates for partial matches. A frequent word matches more items than we can
+ * score, so extra queries find the likeliest ones: items with all the frequent words, or with all but one.
  */
 function partialMatchQueries(terms: readonly CountedTerm[]): string[] {
   const rare = terms.filter(({ count }) => count < maxRanked).map(tsqueryOfTerm)
@@ -110,8 +110,8 @@ function partialMatchQueries(terms: readonly CountedTerm[]): string[] {
 }
 
 /**
- * Finds the closest matches for a search: items with all words after correcting typos, or else with the rarest words.
- * Quotes are ignored; filters still apply. Needs its own transaction, because it changes planner settings.
+ * Finds the closest matches for a search. First tries all words with typos corrected, then partial matches, where rare
+ * words count most. Ignores quotes, but not filters. Changes planner settings, so it needs its own transaction.
  */
 export async function findClosestMatches(
   tx: Tx,

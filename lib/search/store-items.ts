@@ -64,8 +64,8 @@ function matchesQuerySql(query: string): Prisma.Sql {
 }
 
 /**
- * Compiles a search for the index: each word as written, as a prefix, or by its English stem. This is a separate
- * statement, so that the planner sees the resulting queries as constants.
+ * Compiles a search into `tsquery` texts that match each word as written, as a prefix, or by its English stem. This
+ * runs before the search's own SQL statement, which lets PostgreSQL plan that one with the texts as constants.
  */
 export async function compileQuery(
   tx: Tx,
@@ -124,8 +124,8 @@ const mentionDayInRangeSql = (query: Query) => Prisma.sql`CASE WHEN s."mentioned
  * and that the searcher may see.
  */
 function matchingRowsSql(query: Query, who: Searcher, where: Prisma.Sql): Prisma.Sql {
-  // The `::int = 1` below makes the planner expect few rows from the date filter. Otherwise it would scan the table,
-  // expecting to reach the LIMIT early.
+  // The `::int = 1` below makes PostgreSQL's planner assume that few rows pass the date filter. Otherwise it would skip
+  // the index and scan the table, expecting to reach the LIMIT early.
   const date = Prisma.sql`coalesce(e."date", ${mentionDayInRangeSql(query)}, s."day")`
   return Prisma.sql`
     FROM "SearchItem" s LEFT JOIN "Event" e ON e."id" = s."ownerId" WHERE ${where} AND ${isVisibleSql(who)} AND (${isWithinDates(query, date)})::int = 1`
@@ -154,8 +154,8 @@ export function candidatesToScoreSql(query: Query, who: Searcher, compiled: stri
 }
 
 /**
- * SQL queries: the newest items, for a search with only a date filter. All items match equally well, so `candidatesToScoreSql`
- * would miss the newest. Each query reads in date order and stops early, instead of sorting all items.
+ * SQL queries for the newest items, used if a search has only a date filter. `candidatesToScoreSql` would pick
+ * arbitrary items and could miss the newest. Each query reads in date order and stops early, without sorting all items.
  */
 function newestItemsSql(query: Query, who: Searcher, most: number): Prisma.Sql[] {
   const columns = Prisma.sql`s."kind", s."ownerId", s."id"`

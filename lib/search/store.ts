@@ -4,11 +4,12 @@ import { commonWords } from './rules.ts'
 import { typoCandidates } from './rules-words.ts'
 
 /**
- * SQL condition: whether a title is similar to these keywords. Either it contains most of them (`%>`, word similarity
- * of at least 0.6), or both are similar as a whole (`%`, at least 0.3), as when the typed text is longer than the
- * title. Both are pg_trgm's default thresholds, and both use the GIN index. Tested on the sample's 120 titles: at 0.6
- * "distributd systms", "at least once delivery" and "consistancy" find the right ones; at 0.55 "remote work" finds
- * "Remote procedure calls", at 0.5 "tea" finds "Do you test failure on purpose?".
+ * SQL condition: a title is similar to these keywords. It must contain most of them (`%>`, at least 0.6), or resemble
+ * them as a whole (`%`, at least 0.3), which helps if more was typed than the title has. Both thresholds are pg_trgm's
+ * defaults, and both operators use the GIN index.
+ * On the sample's 120 titles, 0.6 finds the right ones for "distributd systms", "at least once delivery" and
+ * "consistancy". Lower values find wrong ones: "Remote procedure calls" for "remote work" at 0.55, and "Do you test
+ * failure on purpose?" for "tea" at 0.5.
  */
 export function isSimilarTitle(title: Prisma.Sql, words: string): Prisma.Sql {
   return Prisma.sql`(${title} %> ${words} OR ${title} % ${words})`

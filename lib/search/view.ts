@@ -30,8 +30,8 @@ const charsBeforeMatch = 60
 export type Matcher = (text: string) => { index: number; length: number }[]
 
 /**
- * Removes notes from the results if one of their topics is there too; the topic moves up if the notes ranked higher.
- * With `wantsNotes`, the notes replace their topics instead.
+ * If the results have both an event's notes and a topic from them, keeps only the topic, at the better of the two
+ * positions. With `wantsNotes`, keeps the notes instead.
  */
 export function withoutDuplicateNotes(items: readonly FoundItem[], wantsNotes: boolean): FoundItem[] {
   const [stays, goes] = wantsNotes ? ['notes', 'topic'] : ['topic', 'notes']

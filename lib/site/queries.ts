@@ -17,7 +17,7 @@ export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
   return stage === 'sample' && env().mode === 'local'
 }
 
-/** For link previews, feeds and calendars, which lack the notice that pages show if the site is the sample. */
+/** The site's name, marked if it is the sample. For link previews, feeds and calendars, which show no sample notice. */
 export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>): string {
   return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
 }

@@ -36,7 +36,7 @@ function mixColorUntilLuminance(color: string, other: string, isEnough: (luminan
   return other
 }
 
-/** Both themes' shades of a #rrggbb color. Only luminance affects contrast, so the limits meet WCAG AA for any hue. */
+/** The light and dark theme's shades of a #rrggbb color. The luminance limits give WCAG AA contrast for any hue. */
 export function accentShades(accent: string | null): { light: Shades; dark: Shades } {
   const color = accent ?? defaultAccent
   const [on, away] = luminance(color) <= 0.18 ? [white, black] : [black, white]

@@ -23,7 +23,7 @@ const linesOf = (text: string): string[] => (text === '' ? [] : text.split('\n')
 type Edit = { from: number; to: number; lines: string[] }
 
 function diffLinesToEdits(before: string[], after: string[]): Edit[] {
-  // Diffing takes quadratic time, so texts with more changes than this count as completely rewritten.
+  // Diffing takes quadratic time, so a text with over 1,000 changed lines counts as completely rewritten.
   const changes: ArrayChange<string>[] | undefined = diffArrays(before, after, { maxEditLength: 1_000 })
   if (!changes) return [{ from: 0, to: before.length, lines: after }]
   const edits: Edit[] = []

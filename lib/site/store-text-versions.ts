@@ -91,7 +91,7 @@ export async function deleteVersionsUnlessBeingEdited(tx: Tx, owner: VersionOwne
   if (unsaved === 0) await tx.textVersion.deleteMany({ where: { ...owner, formId: null } })
 }
 
-/** Each autosave gets a new id, so that a form that deletes its older autosave by id never deletes a newer one. */
+/** Stores an autosave, always under a new id. A form that deletes an old autosave by id then can't hit newer text. */
 export async function createAutosave(
   tx: Tx,
   owner: VersionOwner,

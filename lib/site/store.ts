@@ -120,7 +120,7 @@ export async function lockLogo(tx: Tx): Promise<number> {
   return row?.logoType ? row.logoVersion : 0
 }
 
-/** Null removes the logo. Bumps the version in its URL so browsers reload it. False if the site has no settings yet. */
+/** Saves the logo (null removes it) under a new version, so browsers reload it. False if there are no settings yet. */
 export async function saveLogo(
   tx: Tx,
   logo: { bytes: Uint8Array<ArrayBuffer>; type: string } | null,

@@ -8,12 +8,12 @@ export type SavedTopic = { id: string; slug: string; formerSlugs: string[]; titl
 export type TopicWithSlug = Section & { id?: string; slug: string; formerSlugs: string[] }
 
 const maxFormerSlugs = 20
-/** At most this many changed topics are compared with this many saved ones, because every pair is compared. */
+/** Limits both the changed and the saved topics that are compared for similarity, as every pair takes time. */
 const maxCompared = 100
 
 /**
- * Gives each topic of the notes its slug. A topic keeps its id when it is moved, renamed or rewritten. Its slug follows
- * its title, so that a name removed from the title also leaves the URL. The old slug redirects only if it was public.
+ * Assigns each topic its slug. A topic keeps its id when it is moved, renamed or rewritten. A new title gives a new
+ * slug, so a person's name that is cut from a title also leaves the URL. The old slug redirects if it was public.
  */
 export function assignTopicSlugs(
   sections: readonly Section[],

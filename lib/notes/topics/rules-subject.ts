@@ -1,5 +1,5 @@
-// Two topics have the same subject if one title has all the word stems of the other. A single stem matches only short
-// titles: "Raft" matches "Raft in production", but "Go" doesn't match "Where does all our build time go?".
+// Two topics have the same subject if one title has all the word stems of the other. A title with one stem matches only
+// titles of up to this many: "Raft" matches "Raft in production", but "Go" not "Where does all our build time go?".
 const maxStemsForSingleStemMatch = 3
 const maxStems = 8
 

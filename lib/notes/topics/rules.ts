@@ -39,8 +39,8 @@ export function topicSectionsOf(tree: Root): Section[] {
   const all = headingsOf(tree)
   const end = tree.children.findLastIndex((node) => !isFootnotes(node)) + 1
   const below = all.filter((heading, at) => !isParentHeadingOfTopics(heading, at, all))
-  // Find the topics' heading level. "## Topics", "### Raft", "## Actions" gives level 3. "## Actions", "### Ana" gives
-  // no topics.
+  // Topics are the headings of the top level. Under a parent heading such as "## Topics", ignore others such as "##
+  // Actions", so that "### Raft" is a topic. Without a parent, "### Ana" under "## Actions" is not one.
   const headings = below.length < all.length ? below.filter(isTopicHeading) : below
   const level = Math.min(...headings.map((heading) => heading.level))
   const starts = all.filter((heading) => heading.level <= level)

@@ -33,7 +33,7 @@ export async function listTopicHeadings(tx: Tx, eventId: string): Promise<{ slug
 /** The row limit when searching for topics whose titles contain all the word stems of a subject. */
 const maxLongerMatches = 300
 
-/** The topics at earlier or later events, nearest in time first. Omits those hidden or withdrawn on the board. */
+/** Earlier or later topics on the same subject, nearest in time first. Omits hidden and withdrawn board topics. */
 export async function listSameSubjectDiscussions(
   tx: Tx,
   of: TopicRow,

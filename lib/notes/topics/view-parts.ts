@@ -61,7 +61,7 @@ function partKindOfTitle(block: Element, next: Element | undefined): NotesPart['
   return blockTextOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(blockTextOf(block))
 }
 
-/** The end index of the part whose title is at `at`: after its last list, or else at the next heading of its level. */
+/** Where the part titled by block `at` ends: after its last list, or if it has none, where its section ends. */
 function endOfPart(blocks: readonly Element[], at: number): number {
   const { tagName: title = 'p' } = blocks[at] ?? {}
   if (title === 'p') return at + 2

@@ -64,8 +64,8 @@ async function emailOfferAuthor(tx: Tx, offer: Offer, text: string, by: string):
 }
 
 /**
- * Publishes a talk's topic, or unpublishes it if `topic` is null. To detect a concurrent edit, `seen` is the published
- * topic that the organizer's page showed, or empty. Idempotent.
+ * Publishes a talk's topic, or unpublishes it if `topic` is null. Idempotent. `seen` is the published topic that the
+ * organizer's page showed (empty if none), and is used to detect a concurrent edit.
  */
 export async function publishTalkTopic(
   actor: Actor,

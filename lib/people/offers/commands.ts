@@ -18,8 +18,8 @@ function offerFormAnswersOf(input: OfferInput): Record<string, string> {
 }
 
 /**
- * Submits an offer to help, speak or host. Organizers see a member's offer immediately. Anyone else must first confirm
- * their email address (rule 4), and always gets the same response, even if the hourly limit dropped the email.
+ * Submits an offer to help, speak or host. Organizers see a member's offer immediately; anyone else must first confirm
+ * it by email (rule 4). The response doesn't reveal whether the hourly limit dropped that email.
  */
 export async function submitOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input
@@ -62,8 +62,8 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
 const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer works. Links work for 7 days.')
 
 /**
- * Emails the organizers that an offer has arrived, without its text. Each gets at most three such emails an hour. The
- * last of them is delayed and also covers later offers, so that none goes unnoticed.
+ * Tells organizers by email that an offer has arrived, without quoting it. Each organizer gets at most three such
+ * emails an hour. A fourth is delayed until the limit allows it, and also announces the offers that arrive meanwhile.
  */
 async function notifyOrganizers(tx: Tx, offerId: string): Promise<void> {
   for (const to of await listOrganizerEmails(tx))

@@ -28,8 +28,8 @@ export async function getOffer(actor: Actor, id: string): Promise<Result<OfferVi
 }
 
 /**
- * Matches between people who want to learn a topic and people who can explain it: all matches of `offerId`, or else the
- * pairs that organizers haven't introduced to each other yet. Empty unless the actor is an organizer.
+ * Lists matches between people who want to learn a topic and people who can explain it; empty for non-organizers. With
+ * `offerId`, lists all matches of that offer. Without it, lists the pairs that are not yet introduced.
  */
 export async function getTalkMatches(actor: Actor, offerId: string | null = null): Promise<TalkMatch[]> {
   return isOrganizer(actor) ? listTalkMatches({ offerId, limit: 10 }) : []

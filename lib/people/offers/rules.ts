@@ -27,8 +27,8 @@ export function noSuchOfferEvent(): ReturnType<typeof fail> {
 }
 
 /**
- * Checks that the organizer has read all `sent` emails about an offer; `seen` is how many they have read. Returns
- * `again` if an unread email has the same text, which means that the request is a repeat.
+ * Refuses an organizer's new email about an offer if they have read only `seen` of the `sent` emails. If an unread one
+ * has the same text as the new one, the form was submitted twice, and the result is `again`.
  */
 export function checkMaySendOfferEmail(
   sent: readonly string[],

@@ -64,8 +64,8 @@ async function confirmSubscription(text: string): Promise<Result<null>> {
 }
 
 /**
- * The id in an unsubscribe token: that of a subscription, which may have been deleted, or of a past guest who gets
- * emails without a subscription. Null if the token is invalid.
+ * Reads the id from an unsubscribe token; null if the token is invalid. The id belongs either to a subscription, which
+ * may have been deleted, or to a past guest who gets emails without having subscribed.
  */
 function idFromUnsubscribeToken(text: string): string | null {
   const token = readToken(text)

@@ -5,8 +5,8 @@ import { fail } from '#lib/result'
 export const confirmationDays = 7
 
 /**
- * How many days people on an imported list have to confirm a subscription. It is longer than usual, because they don't
- * expect the email. No one is asked to subscribe twice in that time.
+ * How many days people on an imported list have to confirm a subscription; they are not asked again in that time. They
+ * get longer than people who used a form, because they don't expect the email.
  */
 export const importRequestDays = 90
 

@@ -35,8 +35,8 @@ export type ConsentProof = {
 }
 
 /**
- * Creates or resumes a subscription. One that is already active keeps its first proof of consent, unless that proof was
- * only an organizer's statement in an import.
+ * Creates or resumes a subscription. An active subscription keeps its original proof of consent, unless it was
+ * imported: then the new proof replaces the organizer's statement that the person agreed.
  */
 export async function upsertSubscription(tx: Tx, agreement: ConsentProof): Promise<void> {
   await tx.subscription.createMany({ data: [{ id: newId(), ...agreement }], skipDuplicates: true })
@@ -122,8 +122,8 @@ export async function deleteSubscriptionsOf(tx: Tx, emails: readonly string[]): 
 export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEmail: string }): Promise<void> {
   const { oldEmail, newEmail } = change
   const emails = [oldEmail, newEmail]
-  // Delete the subscriptions of both addresses, so that a database trigger turns ended ones into opt-outs. The new
-  // address's row is created below.
+  // Delete both addresses' subscriptions; the one to keep is recreated below. If its owner had unsubscribed, deleting a
+  // subscription makes a database trigger save an opt-out, which `deleteOptOuts` then returns.
   const rows = await tx.$queryRaw<Subscription[]>`DELETE FROM "Subscription" WHERE "email" = ANY(${emails}) RETURNING *`
   const optOuts = await deleteOptOuts(tx, emails)
   const formerIds = [
@@ -137,7 +137,7 @@ export async function moveSubscription(tx: Tx, change: { oldEmail: string; newEm
     return
   }
   const endedAt = optOut && optOut.endedAt >= latest.confirmedAt ? optOut.endedAt : null
-  // Clear any bounce, because the new address has just received its confirmation link.
+  // Clear the bounce flag: the new address works, since its owner has just received the confirmation link.
   await tx.subscription.create({ data: { ...latest, email: newEmail, endedAt, undeliverable: false, formerIds } })
 }
 
@@ -195,7 +195,7 @@ export async function listSubscribers(): Promise<Subscriber[]> {
   return db().$queryRaw`SELECT * FROM ${subscribers} ORDER BY "confirmedAt" DESC, "id"`
 }
 
-/** Searches the people asked to subscribe who haven't confirmed. Returns their count and up to 500 email addresses. */
+/** Searches the imported people who haven't confirmed a subscription. Returns their count and up to 500 addresses. */
 export async function listUnconfirmedImportedPeople(search: string): Promise<UnconfirmedImports> {
   const rows = await db().$queryRaw<{ email: string; count: number }[]>`
     SELECT r."email", count(*) OVER ()::int AS count FROM "SubscriptionRequest" r

@@ -98,7 +98,7 @@ export async function getLibraryItemsLinkedByTopic(_actor: Actor, topicId: strin
   return listLibraryItemsLinkedByTopic(db(), topicId, listLimits.linked)
 }
 
-/** Also finds a resource by the slug of one merged into it. Null if not found. `page` is the page of its mentions. */
+/** Reads a resource by its slug or that of one merged into it; null if none. `page` paginates its backlinks. */
 export async function getResourcePage(actor: Actor, slug: string, page = 1): Promise<ResourcePage | null> {
   const [target] = (await store.findLinkTargets(db(), [paths.resource(sanitizeName(slug))])).values()
   const resource = target?.kind === 'resource' ? await readResource(db(), target.id) : null

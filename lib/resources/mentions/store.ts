@@ -101,9 +101,10 @@ export async function upsertWikiLinkTargets(
 }
 
 /**
- * Public link targets whose title contains all these words. Titles that begin with the first word come first, then
- * pages, resources, notes and topics, latest first. `byTitle` is true if `[[title]]` is unambiguous: no text has a
- * different target saved for that title, and no other event has it.
+ * Finds public link targets whose title contains all `words`. Titles that begin with the first word come first; then
+ * the order is pages, resources, notes and topics, each latest first.
+ * `byTitle` is true if writing `[[title]]` can only mean this target: no text links that title to another target, and
+ * (for an event or topic) no other event has that title.
  */
 export async function searchLinkTargetsByTitle(
   tx: Tx,

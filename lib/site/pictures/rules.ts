@@ -12,7 +12,7 @@ export function srcsetOf({ url, width, height }: PictureView): string {
   return small === width ? `${url} ${width}w` : `${url}?size=small ${small}w, ${url} ${width}w`
 }
 
-/** A form's `coverSeen` value, to detect concurrent edits. It works since a picture's URL changes with its content. */
+/** A cover's version, which forms send as `coverSeen` to detect concurrent edits. A new picture has a new URL. */
 export const coverVersion = (cover: { url: string; alt: string } | null): string =>
   cover ? `${cover.url} ${cover.alt}` : ''
 

@@ -34,12 +34,12 @@ const uses = Prisma.sql`
   UNION ALL SELECT false, o."notesId" FROM "TextVersion" o WHERE ${refersToPicture('o."markdown"')}`
 
 /**
- * A picture's file and who may see it. `isEdited` is true if the reader may need it to edit notes: they are a moderator
- * or note-taker, and the picture is in their event's notes or is not used yet.
+ * A picture's file and who may see it. `isEdited` is true if the reader may need the picture to edit notes. That holds
+ * for a moderator or note-taker if the picture is in their event's notes, or is not used anywhere yet.
  */
 type StoredPicture = { bytes: Uint8Array<ArrayBuffer>; isPublic: boolean; isEdited: boolean }
 
-/** The file and who may see it. Null for an unused picture, unless it was uploaded in the editor or an event's form. */
+/** Reads a picture and who may see it. Null for an unused one, unless it came from the editor or an event's form. */
 export async function readPicture(
   tx: Tx,
   id: string,

@@ -26,7 +26,7 @@ import { maxWebhooks } from './view.ts'
 
 const wrongUrl = (code: string, message: string) => fail('invalid', code, message, { fields: { url: [message] } })
 
-/** The host name is not resolved here: DNS can change, so each delivery checks that the IP address is public. */
+/** Adds a webhook without resolving its host. DNS can change, so each delivery checks that the IP is public. */
 export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,
@@ -85,7 +85,7 @@ export async function sendWebhook(deliveryId: string, { last }: Attempt): Promis
   if (!(await store.postponeDelivery(deliveryId))) await attemptDelivery(deliveryId, last)
 }
 
-/** The limit on delivery attempts. They are counted in the delivery's row, since postponing a job resets its count. */
+/** The most attempts per delivery. The delivery's row counts them, because the job's count resets when postponed. */
 const maxTries = 12
 
 async function attemptDelivery(deliveryId: string, last: boolean): Promise<void> {

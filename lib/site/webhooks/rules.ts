@@ -28,7 +28,7 @@ export function describeDeliveryError(error: unknown): string {
     : `The request failed${code ? ` (${code})` : ''}.`
 }
 
-/** Discord and Slack send this with a 404 for a deleted webhook. Other 404s may be temporary, as in a deployment. */
+/** Matches the body of Discord's and Slack's 404 for a deleted webhook. Other 404s may be temporary. */
 const deletedWebhookText = /Unknown Webhook|^no_service$/
 
 /** Returns `sent` for 2xx, `gone` for 410 or a deleted webhook's 404, and otherwise `failed`. */
