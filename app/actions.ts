@@ -6,7 +6,7 @@ import { runAction } from '#lib/http/run-action'
 import { setActionDone } from '#lib/notes/action-items'
 import { actionChange } from '#lib/notes/rules-action-items'
 
-/** Checks off an action item, or reopens it. The page is not refreshed, so the item stays and can be unchecked. */
+/** Checks off or reopens an action item. It skips the page refresh, so a checked item stays listed for undoing. */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
   const change = parse(actionChange, values)

@@ -5,7 +5,7 @@ import { ErrorView } from '#components/layout/error-view.tsx'
 import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/form-recovery.ts'
 import { Button } from '#components/ui/button.tsx'
 
-// Form recovery restores typed text after a submit throws. It starts here because every page loads this file.
+// Start the code that restores typed text after a failed submit. It starts here because every page loads this file.
 startFormRecovery()
 
 type Props = { error: Error & { digest?: string }; reset: () => void }
@@ -13,7 +13,8 @@ type Props = { error: Error & { digest?: string }; reset: () => void }
 export default function ErrorPage({ error, reset }: Props): ReactNode {
   const [typed, setTyped] = useState<TypedField[]>([])
   useEffect(() => setTyped(storeFailedForm()), [])
-  // A form opened before a site upgrade works again only after a reload, which also restores the typed text.
+  // If a form failed, "Try again" reloads the page, which restores the typed text. A form that was opened before a site
+  // upgrade works only after a reload.
   const retry = typed.length > 0 ? () => location.reload() : reset
   return <ErrorView code={error.digest} typed={typed} action={<Button onClick={retry}>Try again</Button>} />
 }

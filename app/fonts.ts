@@ -10,7 +10,7 @@ const headingLatin = localFont({
   weight: '200 800',
   display: 'swap',
   preload: true,
-  // Next sizes its fallback for a normal-width font, but this one is condensed. Ours is in components/ui/tokens.css.
+  // Next's fallback font is too wide for this condensed font. components/ui/tokens.css defines our own fallback.
   adjustFontFallback: false,
   declarations: [{ prop: 'font-stretch', value: '75% 100%' }],
 })
@@ -34,7 +34,7 @@ const textLatin = localFont({
   weight: '400 700',
   display: 'swap',
   preload: true,
-  // Next's fallback font needs Arial, which Android and Linux lack. Ours is in components/ui/tokens.css.
+  // Next's fallback font needs Arial, which Android and Linux lack. components/ui/tokens.css defines our own fallback.
   adjustFontFallback: false,
 })
 
@@ -88,7 +88,7 @@ const proseLatin = localFont({
   variable: '--font-prose-latin',
   display: 'swap',
   preload: false,
-  // Next's serif fallback is always Times New Roman, and ignores italics. Ours is in components/ui/tokens.css.
+  // Next's serif fallback is always Times New Roman and ignores italics. components/ui/tokens.css defines our own.
   adjustFontFallback: false,
 })
 

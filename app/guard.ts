@@ -9,8 +9,8 @@ import { setResponseStatus } from '#lib/http/context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 
-// A page that cannot show its content returns the result of a `…Page` function below. These functions set the HTTP
-// status, and what they render needs no JavaScript.
+// When a page cannot show its content, it returns an error page from a function below, such as `refusedPage`. These
+// functions set the HTTP status, and their error pages work without JavaScript.
 
 /** The signed-in member. Redirects a visitor to sign in, and from there to `returnTo`. */
 export async function requireMember(returnTo: string): Promise<Member> {

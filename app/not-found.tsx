@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** Keep this short: Next embeds it twice in every page. Unknown URLs show `(site)/[...path]/page.tsx` instead. */
+/** Next embeds this component twice in every page, so keep it short. The real 404 page is `(site)/[...path]`. */
 export default function NotFound(): ReactNode {
   return <p>We can’t find that page.</p>
 }

@@ -6,7 +6,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import type { Failure, Result } from '#lib/result'
 
-/** Someone else saved first. Holds a message per differing field, and form values that let the next save succeed. */
+/** An edit conflict (someone else saved first): a message for each differing field, and values for the next save. */
 type Conflict = { fields?: Record<string, string[]>; values: FormValues }
 
 type FormActionSteps<Input, Value> = {

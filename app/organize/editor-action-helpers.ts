@@ -71,7 +71,7 @@ export async function handleEditorButton(
 }
 
 /**
- * Handles a save after someone else has saved: merges their changes into the form, which can then be saved again.
+ * Handles an edit conflict (someone else saved first): merges their changes into the form, ready to be saved again.
  * @param saved - the form's values for the version that is saved now
  * @param conflictOf - merges the fields other than the text
  */
@@ -93,8 +93,8 @@ export async function mergeFormAfterEditConflict(
 }
 
 /**
- * The form's values after unpublishing, which adds a revision. The form gets that revision number only if no one else
- * saved in between. Otherwise it keeps the old one, so that its next save detects the conflict.
+ * Unpublishing raises the text's revision number by one, so this updates the number in the form's values. If someone
+ * else also saved in between, the form keeps its old number, so that its next save is detected as an edit conflict.
  */
 export function formValuesAfterUnpublishing(values: FormValues, saved: { revision: number } | null): FormValues {
   const revision = Number(values.revision) + 1

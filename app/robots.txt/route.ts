@@ -5,7 +5,7 @@ import { paths } from '#lib/paths'
 // Generate robots.txt per request. At build time, the site's URL and database are unknown.
 export const dynamic = 'force-dynamic'
 
-/** Keeps crawlers out of the API and Organize. Other private pages say `noindex`, which crawlers must be able to read. */
+/** Blocks crawlers from the API and Organize. Other private pages stay open, so crawlers can see their `noindex`. */
 export function GET(request: Request): Promise<Response> {
   const lines = [
     'User-agent: *',

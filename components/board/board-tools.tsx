@@ -21,7 +21,7 @@ export function ModeratorToolButtons({
 }): ReactNode {
   const choosing = useBoard(({ view }) => view.phase === 'collecting' || view.phase === 'voting')
   const voting = useBoard((state) => state.view.voting)
-  // While votes are hidden, this client cannot count them, so it assumes that there are some.
+  // Whether any votes were cast. Hidden votes cannot be counted here, so assume that there are some.
   const votes = useBoard((state) => state.view.votesHidden || visibleVoteCount(state) > 0)
   const before = useBoard((state) => state.view.stage === 'before')
   const split = useBoard(({ view }) => view.tables !== undefined)

@@ -166,7 +166,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   )
 }
 
-/** Scrolls up when the discussion starts or the board closes, as the layout changes, but not while the user types. */
+/** Scrolls to the top when the discussion starts or the board closes (the layout changes), unless the user types. */
 function useScrollToTopOnPhaseChange(phase: Phase): void {
   const last = useRef(phase)
   useEffect(() => {
@@ -190,7 +190,7 @@ function useJoinDialog(slug: string, idea: string): void {
 
 type ProposeAndVoteLayoutProps = { idea: string; isCancelled: boolean; actions: ReactNode }
 
-/** The layout for proposing and voting. The sidebar precedes the topics in the HTML, as there may be hundreds. */
+/** The layout for proposing and voting. The sidebar is first in the HTML, as there may be hundreds of topics. */
 function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayoutProps): ReactNode {
   const proposing = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const hidden = useBoard((state) => state.view.votesHidden)

@@ -17,7 +17,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   const member = useBoard((state) => state.viewer.member)
   const refused = useBoard(({ view, viewer }) => checkAdmission(view, viewer.member === null, viewer))
   const lead = useBoard(({ view }) => joinFormLeadTextOf(view, idea))
-  // `idea` is a prefilled topic title, which the page may have truncated in the middle of an emoji.
+  // `idea` (a prefilled topic title) may be cut off in the middle of an emoji. `toWellFormed` makes it safe for a URL.
   const withIdea = paths.proposeIdea(slug, idea.toWellFormed())
   // The sign-in page ignores a return path of more than 200 characters. If it is longer, leave out `idea`.
   const signIn = paths.signIn(idea && withIdea.length <= 200 ? withIdea : paths.board(slug))

@@ -42,8 +42,8 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
       },
       stop,
     )
-    // Cancel on submit, so that no autosave arrives after the real save. If the form stays on the page, React resets it
-    // after the response, which restarts autosaving.
+    // Cancel the pending autosave on submit, so that it cannot arrive after the real save. If the form is still shown
+    // after the response, React fires `reset`, and the second listener restarts autosaving.
     form.addEventListener('submit', saver.cancel, stop)
     form.addEventListener('reset', () => isTyped && saver.changed(), stop)
     form.addEventListener('focusout', saver.flush, stop)

@@ -74,7 +74,7 @@ export type Editor = {
   destroy: () => void
 }
 
-/** The nonce of the initial page load, whose CSP still applies. Scripts from later navigations have other nonces. */
+/** The CSP nonce of the initial page load. Later navigations bring other nonces, which the browser won't accept. */
 function documentNonce(): string {
   return document.querySelector<HTMLScriptElement>('body > script[nonce]:not([src])')?.nonce ?? ''
 }
@@ -87,8 +87,8 @@ export function mountCodeMirror(
 ): Editor {
   const attributes = new Compartment()
   const marks = new Compartment()
-  // The positions at which pictures are inserted once they are uploaded. While `hasCursor` is true, the cursor moves
-  // below the inserted picture. Typing or moving the cursor during the upload sets it to false.
+  // Where each picture is inserted once its upload ends. `hasCursor` means that the cursor then moves below the
+  // picture. It becomes false if the user types or moves the cursor during the upload.
   const places: { at: number; hasCursor: boolean }[] = []
   const view = new EditorView({
     parent,
@@ -96,7 +96,7 @@ export function mountCodeMirror(
     selection: { anchor: field.selectionStart, head: field.selectionEnd },
     extensions: [
       history(),
-      // `markdown()` is avoided because it would bundle parsers for HTML, CSS and JavaScript.
+      // Don't use CodeMirror's `markdown()` here: it would add parsers for HTML, CSS and JavaScript to the bundle.
       markdownLanguage,
       pasteURLAsLink,
       syntaxHighlighting(highlighting),

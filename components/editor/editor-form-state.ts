@@ -4,7 +4,7 @@ import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { Merge } from '#lib/notes/editor'
 import type { DiffBlock, TextHistory, VersionItem } from '#lib/site/rules-text-versions'
 
-/** The state that the server returns to the editor form for notes or a page, after any submit but a successful save. */
+/** What the server returns to the editor of notes or a library page. A successful save redirects instead. */
 export type TextFormState = Omit<FormState, 'confirmation'> & {
   /** The rendered preview, for browsers without JavaScript. */
   preview?: Root

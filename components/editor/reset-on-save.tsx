@@ -3,8 +3,8 @@
 import { Fragment, type ReactNode, useState } from 'react'
 
 /**
- * Remounts its children after each save, which puts a new `at` parameter into the URL. Using `at` directly as the `key`
- * wouldn't work: it is removed from the URL afterward, so the next refresh would remount the form and lose its state.
+ * Remounts its children after each save. A save puts a new timestamp `at` into the URL, which is removed again later.
+ * So the `key` is the last `at` seen. With `at` itself as the key, its removal would remount the form and lose state.
  */
 export function ResetOnSave({ at, children }: { at: string | string[] | undefined; children: ReactNode }): ReactNode {
   const [last, setLast] = useState(at)

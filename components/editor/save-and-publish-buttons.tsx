@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
-/** The `intent` value that the Save button submits. The server refuses "draft" if the text has been published since. */
+/** The `intent` that the Save button submits. The server refuses "draft" if someone published the text meanwhile. */
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')
 
 type Props = { isPublished: boolean; mayPublish?: boolean; unpublish: string }

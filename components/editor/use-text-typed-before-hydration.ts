@@ -2,7 +2,7 @@ import { useLayoutEffect, useState, useSyncExternalStore } from 'react'
 
 const noSubscription = () => () => undefined
 
-/** Keeps what the user typed into the textarea `id` before hydration, when React resets it to the server's text. */
+/** Hydration resets the textarea `id` to the server's text. This hook puts back what the user had typed by then. */
 export function useTextTypedBeforeHydration(id: string): void {
   const isHydrating = useSyncExternalStore(
     noSubscription,

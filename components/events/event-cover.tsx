@@ -66,7 +66,7 @@ export function EventCover({
   )
 }
 
-/** Tints the page's top with the cover's colors. It takes no space, and goes anywhere outside positioned elements. */
+/** Tints the top of the page in the cover's colors. It takes no space. Don't put it inside a positioned element. */
 export function CoverTint({ event }: { event: EventWithCover }): ReactNode {
   const background = event.cover ? `url("${event.cover.url}?size=small") center / 100% 100%` : coverBackgroundOf(event)
   return (

@@ -10,7 +10,7 @@ const attendanceModes = {
   hybrid: 'https://schema.org/MixedEventAttendanceMode',
 } as const
 
-/** Splits "Corner Café, 12 Main Street". A first part with a digit may be the street, so the address keeps it too. */
+/** Splits "Corner Café, 12 Main Street". If the name has a digit, it may be a street, so it stays in the address. */
 function splitVenueNameAndAddress(place: string): { name: string; address?: string } {
   const [name = place, ...rest] = place.split(',')
   const address = /\d/.test(name) ? place : rest.join(',').trim()

@@ -20,9 +20,9 @@ type Props = {
 /** On wide screens, the cover, `people` and `aside` form a side column. Phones show the parts in the props' order. */
 export function EventPageLayout({ event, compact = false, kicker, facts, people, children, aside }: Props): ReactNode {
   const { cover, title, status } = event
-  // The box takes an upload's aspect ratio, within limits, so common ratios are not letterboxed.
+  // The cover's box takes the uploaded picture's aspect ratio, within limits, so that common ratios fill it exactly.
   const ratio = cover ? Math.min(2.5, Math.max(2 / 3, cover.width / cover.height)) : 1
-  // On phones, a square or tall cover goes beside the title. Above it, the cover would be tiny, with gaps around it.
+  // On phones, a square or tall cover goes beside the title. Above the title, it would be tiny, with gaps around it.
   const beside = compact || (cover !== null && ratio < 1.3)
   return (
     <div className={cx('poster', beside && 'poster-compact')} style={{ '--ratio': ratio.toFixed(3) } as CSSProperties}>

@@ -8,7 +8,7 @@ import { UploadedPicture } from './uploaded-picture.tsx'
 
 type Props = { event: { mode: EventMode; place: string | null }; words: string; map: boolean }
 
-/** An event's location beside an icon. `words` is the label, which begins with `place`. `map` adds a map link. */
+/** An event's location beside an icon. `words` is the text to show, starting with the place. `map` adds a map link. */
 export function LocationRow({ event: { mode, place }, words, map }: Props): ReactNode {
   const [name, separator, rest] = splitPlaceLabel(words, place)
   return (

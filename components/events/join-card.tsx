@@ -17,7 +17,7 @@ type Props = { token: string; link: JoinView; now: Date; failure: Failure | unde
 /** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
 export function JoinOnlineMeetingCard({ token, link, now, failure }: Props): ReactNode {
   const { barrier, name, details, overAt } = link
-  // Some meetings have only a dial-in number, and others get their link late. So show the details and keep polling.
+  // The event has no call link. Show its details, such as a dial-in number, and keep checking in case a link is added.
   if (barrier === 'no-address' && details)
     return (
       <Card as="section" className="grid gap-5">

@@ -30,7 +30,7 @@ import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
 
 function redirectToSettingsSection(part: string): never {
-  // Without a refresh, a redirect that changes only the hash would show stale content.
+  // The redirect below changes only the URL's hash, which reloads nothing. Refresh, or the page would show old data.
   refresh()
   redirect(`${paths.settings()}#${part}`)
 }

@@ -17,7 +17,7 @@ export const GET = handle(api.readHealth, async ({ request }) => {
   })
 })
 
-/** Only requests from localhost and from organizers get details. While the database is down, only localhost does. */
+/** Localhost and organizers may see the health details. While the database is down, only localhost may. */
 async function maySeeHealthDetails(request: Request): Promise<boolean> {
   if (requireRequestContext().loopback) return true
   return isOrganizer(await actorOfCookieHeader(request.headers.get('cookie')).catch(() => visitor))

@@ -12,7 +12,7 @@ export async function POST(request: Request): Promise<Response> {
   }
 }
 
-/** Without a GET handler, Next would answer 405 even in production, where the route must not exist. */
+/** Outside local mode this route must answer 404. Without a GET handler, Next would answer 405 and so reveal it. */
 export function GET(): Response {
   return requireLocalRequest().ok ? new Response(null, { status: 405, headers: { allow: 'POST' } }) : notFound()
 }

@@ -19,7 +19,7 @@ export async function move(_before: FormState, form: FormData): Promise<FormStat
   })
 }
 
-/** Emails the two people whose offers match. */
+/** Emails both people of a match: one offers a talk, and the other wants to learn about its topic. */
 export async function match(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, offerPair, {
     command: emailTalkMatchToBothSides,

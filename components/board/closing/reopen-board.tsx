@@ -6,8 +6,8 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 
 /**
- * The moderator's button that reopens a closed board. Pass `until`, the event's planned end, only if the notes are
- * published: until that time, a hint says that they stay published.
+ * The moderator's button that reopens a closed board.
+ * @param until - the event's planned end, only if notes are published. Until then, a hint says they stay published.
  */
 export function ReopenBoardButton({ className, until }: { className?: string; until?: string | undefined }): ReactNode {
   const { pageTime } = useBoardLive()

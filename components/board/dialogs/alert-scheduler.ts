@@ -9,8 +9,8 @@ export type WatchedTimer = { id: Id; endsAt: Instant | null; lengthMs: number }
 const maxAlertDelayMs = 10_000
 
 /**
- * Schedules a timer's "one minute left" and "time's up" alerts. Each gets its own timeout, because in hidden tabs
- * browsers run chained timeouts only once a minute.
+ * Schedules a timer's "one minute left" and "time's up" alerts. Both timeouts are set up front: in a hidden tab,
+ * browsers run timeouts that were set by other timeouts only once a minute.
  */
 export function createAlertScheduler(
   clock: Pick<BoardClock, 'now' | 'subscribe'>,

@@ -41,7 +41,7 @@ const dialogsWithoutForm: readonly DialogKind['kind'][] = ['people', 'acts', 'in
 
 type Props = { dialog: DialogKind; onClose: () => void; liveRegionRef: Ref<HTMLDivElement> }
 
-/** `liveRegionRef` gets an element for screen reader announcements, because the page behind the dialog is inert. */
+/** The board's modal dialog. It makes the page inert, so screen reader announcements go into `liveRegionRef`. */
 export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const titleId = useId()

@@ -36,7 +36,8 @@ export function handleShortcut(
 }
 
 function findVisibleControl(within: ParentNode | null, act: string): HTMLElement | undefined {
-  // Safari before 17.4 lacks `checkVisibility`. The content of a closed `<details>` may still have a layout box.
+  // Test visibility by hand, since Safari before 17.4 lacks `checkVisibility`. A layout box is not proof enough: the
+  // content of a closed `<details>` may have one.
   const shown = (one: HTMLElement) => one.getClientRects().length > 0 && !one.closest('details:not([open])')
   return [...(within?.querySelectorAll<HTMLElement>(`[data-key="${act}"]`) ?? [])].find(shown)
 }

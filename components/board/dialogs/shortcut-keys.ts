@@ -118,7 +118,7 @@ export function findShortcut({
 }
 
 const storageKey = 'quorum board keys'
-/** Whether shortcuts are on. This variable is read only in browsers without localStorage. */
+/** The on/off setting for shortcuts, used only in browsers without localStorage. */
 let enabledInMemory = true
 
 /** Whether shortcuts are on in this browser. Voice control may trigger them, so they can be turned off (WCAG 2.1.4). */

@@ -71,7 +71,7 @@ export async function setAlertEnabled(alertKind: AlertKind, on: boolean): Promis
   return true
 }
 
-/** Asks for notification permission and tests it, because Chrome on Android has the API but throws when it is used. */
+/** Asks for notification permission, then tests a notification: Chrome on Android has the API, but it throws. */
 async function requestNotificationPermission(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false

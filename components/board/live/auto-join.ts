@@ -45,8 +45,8 @@ export function createAutoJoin(
   }
 
   /**
-   * Adds the member to the board's list of people once the event has started. This is needed under the Chatham House
-   * Rule, where the list omits a member who has only proposed a topic.
+   * Puts the member on the board's list of people once the event has started, by sending another join request. Only
+   * boards under the Chatham House Rule need this: their list leaves out members who have only proposed a topic.
    */
   async function addToPeopleList(): Promise<void> {
     const { view, me, meeting } = store.get()
@@ -60,9 +60,9 @@ export function createAutoJoin(
   }
 
   /**
-   * Joins a signed-in member to the board: a moderator at any time, and others if they have the board open during the
-   * event. At other times, members join when they start typing (`writing`), because joining just before posting an
-   * anonymous topic would reveal its author. An automatic join does not count as taking part.
+   * Joins a signed-in member to the board automatically, which does not count as taking part. Moderators join at any
+   * time, and others when they have the board open during the event. Outside the event, a member joins on starting to
+   * type (`writing`). If they joined only on posting, their name would appear together with their anonymous topic.
    */
   async function join(writing = false): Promise<void> {
     const { view, viewer, joined, me, meeting } = store.get()
@@ -84,7 +84,7 @@ export function createAutoJoin(
 
   return {
     join,
-    /** Returns the refusal to show. Also signs out if the session has ended, or joins if the code is `join-first`. */
+    /** Returns the refusal to show. Also signs out a member whose session has ended, and joins after `join-first`. */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isSessionEnded({ code, message })) endSession()
       if (code === justJoinedRefusal.code) {

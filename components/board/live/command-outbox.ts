@@ -33,7 +33,7 @@ export type OutboxOptions = {
   onSaved(pending: PendingCommand): void
   /** Storage that survives a reload. */
   storage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> | null
-  /** The storage keys for unsent commands: all are read, only the first is written. Empty until a visitor joins. */
+  /** The storage keys for unsent commands. The outbox reads all, and writes the first. Empty until a visitor joins. */
   keys(): readonly string[]
 }
 

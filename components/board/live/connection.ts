@@ -13,7 +13,7 @@ export type EventStream = {
 }
 
 export type StreamConnectionOptions = {
-  /** The stream position at which the server rendered the page. */
+  /** The board's version and kind of view when the server rendered the page. The first stream resumes from there. */
   place: string
   /** Opens a stream that resumes after `since`, or starts with a snapshot if `since` is null. */
   open(since: string | null): EventStream
@@ -26,7 +26,7 @@ export type Connection = ReturnType<typeof createEventStreamConnection>
 
 /** A stream without a frame for this long counts as dead. The server sends a heartbeat every 15 s. */
 export const silenceTimeoutMs = 40_000
-/** A stream counts as stalled once it has missed two `pulse` heartbeats and then stays silent for twice this long. */
+/** A stream counts as stalled when it is silent for two `pulse` heartbeat intervals plus twice this grace period. */
 const stallGraceMs = 500
 /** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
 const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
@@ -38,7 +38,7 @@ const wakeRetries = { attempts: 4, apartMs: 400 }
  * up on some HTTP statuses, never notices a stalled connection, and makes all clients reconnect at the same moment.
  */
 export function createEventStreamConnection(port: StreamConnectionOptions) {
-  /** One stream while connected. While reconnecting, up to two new ones plus the stalled one, which may yet respond. */
+  /** The open streams: normally one. While reconnecting, up to two new attempts plus the stalled stream. */
   let streams: EventStream[] = []
   let since: string | null = port.place
   let tries = 0
@@ -88,7 +88,8 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
       port.onState('reconnecting')
       runAfter(Math.random() * spreadMs, () => replaceStalledStream(stream, spreadMs, 1_000))
     }
-    // Use two chained timers: after the main thread was blocked, the first may fire before waiting frames are handled.
+    // Wait in two steps. If the main thread was blocked, the first timeout may fire while received frames are still
+    // queued. The second gives them time to be handled.
     runAfter(2 * nextMs + stallGraceMs, () => runAfter(stallGraceMs, onStalled))
   }
 
@@ -152,7 +153,7 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
       if (withSnapshot) since = null
       restart()
     },
-    /** Closes the stream. The retry waits, because one made at once could connect and stall. */
+    /** Closes the stream when the browser goes offline. Retries after a delay, as an instant retry could stall. */
     handleOffline(): void {
       if (streams.length > 0) closeAndRetry()
     },

@@ -6,8 +6,8 @@ import type { DisconnectionTracker, LastSeen, SeenView } from './missed-changes.
 export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }
 
 /**
- * Stores the board as this tab last saw it (ids and statuses only). Phones unload hidden pages, and after the reload
- * the tab uses this to show what the user missed.
+ * Stores the board as this tab last saw it (ids and statuses only). When a phone has unloaded the hidden page, the
+ * reloaded page compares the stored board with the current one to show what the user missed.
  */
 export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)

@@ -71,7 +71,8 @@ export function createBoardLive(
   const connection = createEventStreamConnection({
     place: formatStreamPosition({ version: view.version, kind: initialViewKind }),
     open: (since) => {
-      // Canceling an event changes the view but not its version, so a canceled board always asks for a snapshot.
+      // Canceling an event does not raise the board's version, so a resumed stream could miss such a change. A canceled
+      // board therefore always asks for a snapshot.
       const whole = since === null || store.server().view.cancelled
       return server.open(whole ? null : since)
     },
@@ -152,7 +153,7 @@ export function createBoardLive(
       for (const read of frames) read()
     })
     const { version } = store.server().view
-    // The viewer's own state (the `me` frame) may arrive a moment later, so keep the optimistic update until then.
+    // Drop the saved commands after a short delay, since the viewer's own state (the `me` frame) may still be coming.
     if (outbox.list().length > 0) setTimeout(() => outbox.dropConfirmed(version), settleDelayMs)
     void membership.join()
   }
@@ -171,11 +172,12 @@ export function createBoardLive(
         break
       case 'presence':
         store.setPresence(frame as Frames['presence'])
-        // `presence` is the last message that a new stream starts with, so the view is now up to date.
+        // A new stream sends `presence` as the last of its initial messages, so the view is now up to date.
         gap.close(store.atTable())
         break
       case 'pulse':
-        // A stalled stream that recovers doesn't repeat its initial messages, so a heartbeat also ends the outage.
+        // A heartbeat also ends the disconnected period, because a stalled stream that recovers sends no new
+        // `presence`.
         gap.close(store.server().view)
         break
       case 'beat':
@@ -250,15 +252,16 @@ export function createBoardLive(
         ({ here }) => store.setHere(here),
         () => undefined,
       ),
-    /** Joins a member as they start typing, since joining just before posting an anonymous topic reveals its author. */
+    /** Joins a member when they start typing. Joining only on posting would reveal who wrote an anonymous topic. */
     joinOnTyping: (): void => void membership.join(true),
-    /** Joins again, so that someone who came early or only watched counts as taking part and gets the private notes. */
+    /** Sends a join that counts as taking part. It unlocks private notes for someone who came early or only watched. */
     takePart: (name: string): Promise<Outcome> =>
       server.join({ id: newId(), name, ...(store.get().viewer.member && { member: true as const }) }),
     /** Joins as a guest or with the board's code, then runs the command that prompted the user to join. */
     async join(name: string, code?: string): Promise<Outcome> {
       guestId ??= newId()
-      // The server's first response sets a cookie, which lets it recognize a retried join after a lost response.
+      // Contact the server once before joining, to get the browser's id cookie. If the response to the join is lost,
+      // the server recognizes the retry by that cookie.
       if (!hasReachedServer) await refetchBoard()
       const { member } = store.get().viewer
       const who = member ? { name: member.name, member: true as const } : { name }

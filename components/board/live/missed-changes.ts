@@ -134,7 +134,7 @@ export function createDisconnectionTracker(onMissed: (lines: MissedLine[]) => vo
   let lastFrameAt = now()
   let lastSeen: LastSeen | null = null
   return {
-    /** Takes the state that an earlier page load in this tab stored, so that the time since counts as an absence. */
+    /** Restores what the user last saw before a reload of this tab. The time since then counts as an absence. */
     resume(earlier: LastSeen | null): void {
       lastSeen ??= earlier
     },
@@ -155,7 +155,7 @@ export function createDisconnectionTracker(onMissed: (lines: MissedLine[]) => vo
       const away = gap ? now() - gap.at : 0
       lastFrameAt = now()
       const lines = gap && away >= minAbsenceMs ? summarizeMissedChanges(gap.view, view) : []
-      // Report nothing if nothing was missed, so that the unread notice about an earlier disconnection stays.
+      // Skip an empty report, since it would replace a still unread notice about an earlier disconnection.
       if (lines.length > 0) onMissed(lines)
     },
   }

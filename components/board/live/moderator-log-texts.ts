@@ -3,7 +3,7 @@ import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardIndex } from './board-index.ts'
 import { bidiIsolate } from './texts.ts'
 
-/** The text for each kind of log entry. It follows the name of who acted, and `…` stands for the topic or person. */
+/** The text for each kind of log entry. The person's name goes before it, and `…` stands for a topic or person. */
 const logTemplates = {
   'phase-collecting': 'went back to collecting topics',
   'phase-voting': 'started voting',

@@ -12,7 +12,7 @@ export function paperVoteCountsOf({ paperVoters, topics }: Pick<BoardView, 'pape
   return { voters: paperVoters, votes: new Map(open.map(({ id, paperVotes = 0 }) => [id, paperVotes])) }
 }
 
-/** The commands that set the form's paper votes, based on the current board, which may be newer than the form. */
+/** The commands that turn the board's current paper votes (maybe newer than the form) into the typed ones. */
 export function paperVoteCommandsFromForm(
   board: Pick<BoardView, 'paperVoters' | 'topics'>,
   typed: Pick<FormData, 'get'>,

@@ -71,7 +71,7 @@ function phaseTimerAnnouncement({ clock: was, phase }: BoardView, { clock: is, p
   return was && !is && phase === now ? 'The timer was stopped.' : null
 }
 
-/** Announces the result or a stopped countdown, such as "Thumbs: 3 more time, 1 either, 2 move on. …" */
+/** Announces a thumb vote's result ("Thumbs: 3 more time, …"), or that the countdown to its effect was stopped. */
 function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): string | null {
   const { round: is, current } = after
   if (!is || is.open || was?.id !== is.id) return null

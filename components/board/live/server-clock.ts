@@ -1,7 +1,7 @@
 /** One clock measurement, in ms: the local times of the request and the response, and the server's time. */
 export type ClockSample = { asked: number; answered: number; server: number }
 
-/** The server's offset from the local clock, by the fastest sample. It is accurate to half of that round trip. */
+/** The server clock's offset from the local one, taken from the fastest sample. Accurate to half its round trip. */
 export function clockOffsetOf(samples: readonly ClockSample[]): number | null {
   let best: ClockSample | null = null
   for (const sample of samples) if (!best || sample.answered - sample.asked < best.answered - best.asked) best = sample
@@ -21,11 +21,11 @@ export type BoardClock = {
 }
 
 const samplesPerMeasurement = 5
-/** The clock is measured again if it is further than this from a server timestamp. Less may be only network delay. */
+/** Measure again if our estimate is more than this off a server timestamp. A smaller gap may be network delay. */
 const maxDriftMs = 1_500
 const noticeableChangeMs = 40
 
-/** `fetchTime` fetches the server's time, `local` reads this device's, and `server` is when the page was rendered. */
+/** Estimates the server's clock. `local` reads this device's time. `server` is the server's time at page render. */
 export function createServerClock(fetchTime: () => Promise<number>, local: () => number, server: number): BoardClock {
   const listeners = new Set<() => void>()
   let offset = server - local()

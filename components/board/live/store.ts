@@ -22,7 +22,7 @@ import type { ConnectionState } from './connection.ts'
 import type { MissedLine } from './missed-changes.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
-/** A member joins the board automatically on their first command or keystroke. A visitor must first join as a guest. */
+/** Who is looking at the board. Members join on their first command or keystroke; visitors must join as guests. */
 export type Viewer = {
   member: { id: Id; name: string } | null
   /** The name of a visitor who RSVPed through an invitation in this browser. */
@@ -181,8 +181,8 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       const about = refused.get(place)
       if (!about) return false
       const verdict = predictRefusalCode(about.command, shown)
-      // Keep the error while the browser's own check of the command gives the same result as before, because the change
-      // that made the server refuse it may not have reached this page yet.
+      // The server may have refused the command because of a change that has not reached this page yet. So keep the
+      // error until the browser's own check of the command gives a different result than before.
       const stillApplies = verdict === code || verdict === about.verdict
       about.verdict = verdict
       return !stillApplies

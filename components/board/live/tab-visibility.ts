@@ -11,11 +11,11 @@ export type TabVisibilityCallbacks = { onVisible(): void; onSleep(): void }
 type TabMessage = { boardId: Id; wall: boolean; front: boolean }
 
 /**
- * Decides when a hidden tab closes its event stream, since over HTTP/1.1 all tabs share six connections to a site. A
- * hidden tab closes it after a minute, or at once when another board becomes visible. A tab opened in the background
- * opens no stream. A hidden tab stays connected in two cases:
- * - Its sounds or notifications are on, and the same board is not visible in another tab.
- * - Its projector view is visible in another tab, because that view does not count the user as present.
+ * Decides when a hidden tab closes its event stream, since over HTTP/1.1 all tabs share six connections to a site. The
+ * stream closes after a minute, or at once when another board becomes visible. A background tab starts without one.
+ * A hidden tab stays connected in two cases:
+ * - Sound or notifications are on, and no other tab shows the same board.
+ * - Another tab shows this board's projector view. Only the hidden tab's stream then counts the user as present.
  */
 export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisibilityCallbacks, wall = false) {
   let timer: ReturnType<typeof setTimeout> | undefined

@@ -24,7 +24,7 @@ export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): 
   return `Vote on another ${durationText(nextExtensionSeconds(view))}.`
 }
 
-/** Explains how a thumb vote is decided. From the last configured timebox on, one thumb down ends the topic. */
+/** Explains how a thumb vote is decided. Once a topic reaches its last configured timebox, one thumb down ends it. */
 export function thumbVoteRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
     ? 'From here on, one thumb down moves us on.'

@@ -26,9 +26,9 @@ function isCommandFromDraft(command: BoardCommand, draft: CommandDraft): boolean
 }
 
 /**
- * A button that runs one command optimistically and is busy until it is saved. It ignores the second click of a double
- * click, unless `repeatable` is set. With `once` it ignores all clicks while busy, for buttons whose command changes
- * after each click.
+ * A button that runs one command optimistically, and looks busy until the command is saved.
+ * @param repeatable - also accepts the second click of a double click, which is otherwise ignored
+ * @param once - ignores all clicks while busy. Use it if the button's command changes after each click.
  */
 export function CommandButton({
   command: draft,

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 
-/** The note under content that a moderator hid. Moderators see that it is hidden, and its author sees the original. */
+/** The notice under content that a moderator hid. It tells moderators so, and shows the author their own text. */
 export function HiddenContentNote({ id }: { id: Id }): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const own = useBoard(({ me }) => me?.hidden?.find((words) => words.id === id))

@@ -50,7 +50,7 @@ export function createLazyModuleHook<Code extends object>(
       )
     }, [missingAt, store])
     if (awaited === true) first ??= load().catch(() => undefined)
-    // Call `use` even after the module has loaded: React replays a suspended render and expects the same call.
+    // Call `use` even if the module has loaded by now: when React retries a suspended render, it expects the same call.
     if (awaited && first) use(first)
     return wanted ? code : null
   }

@@ -4,12 +4,12 @@ import { Ellipsis } from 'lucide'
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 
-/** A dropdown, not a native popover: iOS has those only since 17, and closes them on an outside tap only since 18.3. */
+/** A dropdown menu. It avoids native popovers, which need iOS 17, and iOS 18.3 to close on an outside tap. */
 export function MoreMenu({ name, children }: { name: string; children: ReactNode }): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
-  // `side` is null until the menu is first opened. The items render only then, as a board may have hundreds of menus.
+  // `side` is null until the menu is first opened. No items render before that, as a board may have hundreds of menus.
   const [side, setSide] = useState<'above' | 'below' | null>(null)
 
   useEffect(() => {

@@ -15,7 +15,7 @@ export const useModeratorControls = createLazyModuleHook(
     const [phases, menus] = await Promise.all([
       import('#components/board/phase-bar.tsx'),
       import('#components/board/topics/moderator-menus.tsx'),
-      // Load the timer buttons in parallel, so that hydration waits only once.
+      // Moderators also need the timer buttons. Load them in parallel, so that hydration waits only once.
       useDiscussionControls.load(),
     ])
     return { ...phases, ...menus }

@@ -16,7 +16,7 @@ export function PersonAvatar({ id }: { id: Id | undefined }): ReactNode {
   return name ? <Avatar name={name} size="small" /> : null
 }
 
-/** A person's avatar and name. `marksGuests` labels every guest, not only a guest who has a member's name. */
+/** A person's avatar and name. Guests are labeled as such if they share a member's name, or with `marksGuests`. */
 export function PersonName({ person, marksGuests = false }: { person: PersonView; marksGuests?: boolean }): ReactNode {
   const name = useBoard(({ index }) => (!marksGuests && index.people.get(person.id)?.name) || person.name)
   return (

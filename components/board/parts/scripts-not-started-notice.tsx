@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 
-/** Warns that the board's JavaScript has not started. not-started.css sets when it shows; hydration removes it. */
+/** Warns that the board's JavaScript has not started. not-started.css decides when the warning appears. */
 export function ScriptsNotStartedNotice(): ReactNode {
   if (useAfterHydration()) return null
   return (

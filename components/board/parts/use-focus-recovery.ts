@@ -4,8 +4,8 @@ import { type RefObject, useEffect } from 'react'
 import { useBoardLive } from '#components/board/live/context.tsx'
 
 /**
- * Restores the focus when the focused element is removed. The focus goes to the element whose id is in the `data-home`
- * attribute of the removed element's closest ancestor, or else to the one with the id `fallback`.
+ * Moves the focus elsewhere when the focused element is removed. An ancestor can name the target's id in its
+ * `data-home` attribute, and the closest such ancestor wins. Without one, the element with the id `fallback` gets it.
  */
 export function useFocusRecovery(board: RefObject<HTMLElement | null>, fallback: string): void {
   const { store } = useBoardLive()

@@ -10,7 +10,7 @@ import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
 import { NoteButton } from './notes.tsx'
 import { ThumbVoteBar } from './thumb-vote-bar.tsx'
 
-/** A button bar whose bottom row never changes: new buttons appear above it, so that no one taps them by accident. */
+/** The button bar during a topic. New buttons appear above its bottom row, so that no one taps them by accident. */
 export function DiscussionActionBar({ current }: { current: Current }): ReactNode {
   const joined = useBoard((state) => ownParticipantId(state) !== null)
   const runs = useBoard(mayRunDiscussion)

@@ -22,7 +22,7 @@ function useTimeIsUp({ timebox }: Current): boolean {
   return useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
 }
 
-/** The Next speaker, Pause and Next topic buttons. When time is up, more buttons appear above, so these don't move. */
+/** The Next speaker, Pause and Next topic buttons. They never move: at time's up, extra buttons appear above them. */
 export function MainDiscussionButtons({ current }: { current: Current }): ReactNode {
   const next = useBoard((state) => moveOnLabel(state.view))
   const over = useTimeIsUp(current)
@@ -101,7 +101,7 @@ function NextSpeakerButton({ topicId }: { topicId: Id }): ReactNode {
   )
 }
 
-/** Reloads who is connected when raised hands or people change, so that no one who has left is called on. */
+/** Refetches who is connected when raised hands or people change, so that no one calls on a person who has left. */
 function usePresenceRefresh(): void {
   const { refreshPresence: reloadPresence } = useBoardLive()
   const present = useBoard((state) => state.present)

@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
 
-/** Replaces private notes for someone who has not taken part. Its button joins the discussion, which reveals them. */
+/** Shown instead of private notes to someone who has not taken part. "Join the discussion" reveals the notes. */
 export function PrivateNotesNotice(): ReactNode {
   const { takePart, clock } = useBoardLive()
   const name = useBoard(({ me }) => (me && !me.removed ? me.name : null))

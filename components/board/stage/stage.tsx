@@ -116,7 +116,7 @@ function NextTopic(): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   const anyDiscussed = useBoard((state) => state.view.topics.some((topic) => topic.status === 'discussed'))
-  // Show the last thumb vote only if it ended the previous topic. Otherwise it would seem to be about the next one.
+  // Show the last thumb vote only if its result was "move on". Any other result would seem to be about the next topic.
   const round = useBoard(({ view }) => (view.round?.outcome === 'move-on' ? view.round : null))
   if (!next)
     return (

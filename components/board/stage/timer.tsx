@@ -12,7 +12,7 @@ import { useSecondsLeft } from './use-countdown.ts'
 export function TopicTimer({ current }: { current: Current }): ReactNode {
   const { timebox } = current
   const seconds = useSecondsLeft(timebox)
-  // Connections aren't counted by table, so everyone at a table is shown as present.
+  // In a split room, everyone seated at the table counts as present, because connections aren't counted per table.
   const seated = useBoard(({ view, table }) => view.tables?.[(table ?? 1) - 1]?.people)
   const people = useBoard((state) => seated ?? Math.max(state.view.counts.people, state.present))
   const present = useBoard((state) => seated ?? state.present)

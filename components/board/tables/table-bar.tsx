@@ -85,7 +85,7 @@ function useRestoreTableControls(): void {
   }, [name, store])
 }
 
-/** Moves the viewer to the table whose QR code they scanned. Returns its number until they have joined, then null. */
+/** Moves the viewer to the table whose QR code they scanned. Returns its number while they have yet to join. */
 function useJoinTableFromQrCode(): number | null {
   const { run } = useBoardLive()
   const count = useBoard(({ view }) => view.tables?.length ?? 0)

@@ -42,7 +42,8 @@ export function EarlierTopics(): ReactNode {
         open={opened}
         data-home={headId}
         onToggle={(event) => {
-          // Join the board now, because joining right before one's anonymous topic appears would reveal its author.
+          // Join as soon as the list opens. If the viewer joined only on adding their anonymous topic, the timing would
+          // reveal them as its author.
           if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) joinEarly()
         }}
       >

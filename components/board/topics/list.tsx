@@ -89,7 +89,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
   )
 }
 
-/** False for topics hidden until voting and, during the discussion, for other tables' topics (listed separately). */
+/** The list leaves out topics hidden until voting. During the discussion, other tables' topics get their own list. */
 const isListed = ({ secret, elsewhere }: TopicView, { phase }: BoardView) =>
   !secret && !(elsewhere && phase === 'discussing')
 

@@ -39,7 +39,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
     setTimeout(() => document.getElementById(`topic-${into.id}`)?.focus())
   }
 
-  // Show nothing while merging, because the topic may leave the board before the server's response arrives.
+  // The merged topic may leave the board before the server answers. Show nothing then, instead of the error below.
   if (!topic && merging) return null
   if (!topic || topic.merged || others.length === 0)
     return (

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 import { TopicLines } from './lines.tsx'
 
-/** A topic's notes in a collapsed section of its card. If there are none, only a discussed topic offers the form. */
+/** A topic's notes, in a collapsed section of its card. An open topic without notes gets no section and no form. */
 export function TopicNotes({ topicId, title, open }: { topicId: Id; title: string; open: boolean }): ReactNode {
   const count = useBoard((state) => state.index.linesOf.get(topicId)?.length ?? 0)
   const mayWrite = useBoard(

@@ -9,11 +9,11 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
 
-/** A second click within `confirmWindowMs` confirms the removal, unless it comes within `doubleClickMs`. */
+/** A second click within `confirmWindowMs` confirms removing a note. One within `doubleClickMs` is ignored. */
 const confirmWindowMs = 5_000
 const doubleClickMs = 400
 
-/** Removing one's own note is confirmed with a second click, and someone else's in a dialog. */
+/** The button that removes a note. It asks for a second click for one's own note, and opens a dialog for others'. */
 export function RemoveLineButton({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
   const { run } = useBoardLive()
   const openDialog = useDialog()

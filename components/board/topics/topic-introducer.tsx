@@ -20,9 +20,9 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
 }
 
 /**
- * Whether the viewer can volunteer to introduce a topic, which is needed only if its author is not known on this board.
- * False for visitors, because they see no authors. While authors are hidden, the topic's own author can volunteer too,
- * because a missing button would identify them.
+ * Whether the viewer can volunteer to introduce a topic. Only topics without a known author on this board need that.
+ * Visitors cannot volunteer, because they see no authors.
+ * If authors are hidden, a topic's own author also gets the button: its absence on their screen would give them away.
  */
 export function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic

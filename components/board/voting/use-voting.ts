@@ -7,8 +7,8 @@ import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 
 /**
- * Marks the viewer as done voting once they have no votes left. The browser does this, because if the server did, it
- * would reveal hidden votes and count people who voted in advance but didn't come.
+ * Marks the viewer as done voting once they have no votes left. This is the browser's job. If the server set the mark,
+ * it would reveal hidden votes, and would count people as done who voted in advance but didn't come.
  */
 export function markDoneIfNoVotesLeft({ run, store }: Pick<BoardLive, 'run' | 'store'>): void {
   const { me, view } = store.get()

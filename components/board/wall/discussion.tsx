@@ -49,7 +49,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
   )
 }
 
-/** A table's own wall doesn't name the next topic, as that would reveal at which table its author sits. */
+/** Shows the next topic on the projector, except on a single table's, which would reveal where the author sits. */
 function NextTopicOnWall({ table }: Pick<Props, 'table'>): ReactNode {
   const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
   const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title

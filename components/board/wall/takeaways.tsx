@@ -34,7 +34,7 @@ export function useBoardViewWithNotes(): BoardView | null {
       clearTimeout(timer)
     }
   }, [boardId, version])
-  // Keep the public topics, because a moderator's view includes the titles of hidden topics.
+  // Take the topics from the public view: if a moderator is signed in, the fetched board has hidden topics' titles.
   return version === null ? view : own && { ...own, topics: view.topics }
 }
 

@@ -1,4 +1,4 @@
-/** The largest size (0 to 1) that needs no more pages than the smallest does. This avoids a nearly empty last page. */
+/** The largest text size (0 to 1) that fits on as few pages as the smallest size. Avoids a nearly empty last page. */
 export function findBestTextSize(pagesAt: (fit: number) => number): number {
   const fewest = pagesAt(0)
   if (pagesAt(1) <= fewest) return 1

@@ -95,7 +95,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
         if (!answer.ok) {
           const { code, detail = 'That check-in wasn’t saved.' } = (await answer.json()) as Problem
           setRefused('name' in checkIn ? `${checkIn.name}: ${detail}` : detail)
-          // Keep the unsaved check-ins for later: whoever is signed in on this device now may not save them.
+          // The person who is signed in now is not allowed to check guests in. Keep the queue, to send it later.
           if (code === 'organizers-only') return
         } else if ('personId' in checkIn) setGuests((all) => withPendingCheckIns(all, [checkIn]))
         else if (personId) {

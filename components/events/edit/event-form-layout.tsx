@@ -25,7 +25,7 @@ type Props = {
   /** The key of the unsaved draft: the signed-in person's id, and a name for this form. */
   draft: { who: string; name: string }
   when: ReactNode
-  /** `options` renders more collapsible sections, and `children` the form's end. Both get the current values. */
+  /** Renders more collapsible sections from the current values. `children` does the same for the end of the form. */
   options: (live: FormValues) => ReactNode
   children: (live: FormValues) => ReactNode
 }

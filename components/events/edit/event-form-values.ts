@@ -36,7 +36,7 @@ function toFormFieldString(value: string | number | boolean | null | undefined):
   return String(value ?? '')
 }
 
-/** The value of the "separate seats" field. A non-hybrid event gets "yes", as the default if it is made hybrid. */
+/** The "separate seats" field's value. It is "yes" for non-hybrid events, as the default for switching to hybrid. */
 const separateSeatsValue = (mode: string | undefined, separate: boolean) =>
   separate || mode !== 'hybrid' ? 'yes' : 'no'
 
@@ -91,7 +91,7 @@ export const eventFieldLabels: Readonly<Record<string, string>> = {
 
 const valueLabel = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
 
-/** The form's state after an edit conflict: merges in the other editor's changes, and marks the fields both changed. */
+/** The form's state after someone else saved first: merges their changes, and marks fields that both people changed. */
 export function stateAfterEditConflict(
   failure: Failure,
   typed: FormValues,
@@ -99,7 +99,7 @@ export function stateAfterEditConflict(
   words = eventFieldLabels,
 ): FormState {
   const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
-  // The fields in `extras` are saved only if this editor changed them, so only then can they conflict.
+  // The fields in `extras` are saved only if this user changed them, so the unchanged ones cannot conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
   const { seen: _seen, ...mine } = typed
   const { fields, values } = mergeConcurrentEdit({ ...words, ...Object.fromEntries(edited) }, mine, saved, valueLabel)

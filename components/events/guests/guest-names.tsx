@@ -29,7 +29,7 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
   )
 }
 
-/** Each name is in a `<bdi>` to isolate its direction. The children are spread to avoid keys, as names can repeat. */
+/** Joins names into a list, each in a `<bdi>` for its text direction. Spreading avoids keys, as names can repeat. */
 function joinNames(names: readonly string[]): ReactNode {
   const parts = listFormat.formatToParts(names)
   return createElement(

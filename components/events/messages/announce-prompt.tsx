@@ -14,7 +14,7 @@ type Props = {
   children: ReactNode
 }
 
-/** Prompts to invite subscribers to a published event. Afterward, shows `children` and how many were emailed. */
+/** Prompts the organizer to invite subscribers. Once that is done, shows `children` and how many were emailed. */
 export function InviteSubscribersPrompt({ eventId, timeZone, announcement, children }: Props): ReactNode {
   if (announcement?.state === 'open' && announcement.recipients > 0)
     return (

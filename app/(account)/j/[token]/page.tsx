@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join online' }
 
-/** A guest's personal link to the call. Email scanners open it too, so only its button joins and records attendance. */
+/** A guest's page for joining the call. Only its button joins and records attendance: email scanners open it too. */
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params

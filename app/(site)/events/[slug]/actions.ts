@@ -80,7 +80,7 @@ async function runRsvpCommand(
       `${paths.event(slug)}?draft=${await saveRejectedForm(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,
     )
   }
-  // The redirect needs a different URL, not just a hash (#rsvp): browsers would only scroll, and show the old page.
+  // Redirect to a new URL. If only the hash (#rsvp) changed, the browser would scroll but keep showing the old page.
   redirect(paths.eventAnswered(slug, !done.ok && done.failure.kind === 'limited' ? 'later' : choice))
 }
 
@@ -111,7 +111,7 @@ async function runEventRoleCommand(
   return runForm(form, RoleForm, {
     command,
     done: ({ slug }) => {
-      // Without a refresh, a redirect that changes only the hash would show stale content.
+      // The redirect below changes only the URL's hash, so refresh first, or the page would show old data.
       refresh()
       redirect(`${paths.event(slug)}#roles`)
     },

@@ -13,7 +13,7 @@ import { parse } from '#lib/http/handler/parse'
 import { runAction } from '#lib/http/run-action'
 import { paths } from '#lib/paths'
 
-/** Saves a new event as a draft and opens it. One that repeats becomes a series. */
+/** Saves a new event as a draft and opens it. If the event repeats, a series is created. */
 export async function saveNewEvent(_before: FormState, form: FormData): Promise<SeriesState> {
   const read = await readEventForm(form, formValues(form))
   if (read.failure) return read

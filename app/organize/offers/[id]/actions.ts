@@ -35,8 +35,8 @@ async function runOfferCommand<Input extends { id: string }>(
 ): Promise<FormState> {
   return runForm(form, schema, {
     command,
-    // A new timestamp in the URL makes the page reset its forms after each success. If the page made the timestamp
-    // itself, the refresh below would also reset the forms, and lose what was typed.
+    // The page resets its forms whenever the timestamp `round` changes, so set a new one only after a success. If the
+    // page made its own timestamp, the refresh after a refusal would also reset the forms and lose the typed text.
     done: (input) => redirect(`${paths.organizeOffer(input.id)}?done=${done(input)}&round=${Date.now()}`),
     refused: (state) => {
       // Reload the offer, since another organizer may have changed it in the meantime.
@@ -46,7 +46,7 @@ async function runOfferCommand<Input extends { id: string }>(
   })
 }
 
-/** Emails the person who made the offer. */
+/** Emails an organizer's reply to the person who offered to help. */
 export async function answer(_before: FormState, form: FormData): Promise<FormState> {
   return runOfferCommand(form, offerAnswer, answerOffer, () => 'answered')
 }

@@ -16,7 +16,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     const event = parsed.success ? await getEvent(visitor, parsed.data.slug) : null
     if (!event) return pictureNotFound()
     const facts = eventPreviewContent(event, await getSite(visitor), isPast(event, new Date()))
-    // A picture in a LinkedIn post is never updated, so it leaves out the number of seats.
+    // LinkedIn never updates the picture in a post, so leave out the seat count, which would become outdated.
     return await linkPreviewResponse(request, isForLinkedInPost(request) ? { ...facts, count: '' } : facts, event)
   } catch (error) {
     return unexpectedErrorResponse(error)

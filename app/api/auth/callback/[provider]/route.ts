@@ -47,7 +47,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
     return answer
   }
 
-  // `browser.cookie` is set only if the browser lacks the cookie that it got when the sign-in started.
+  // The browser got an id cookie when sign-in started. If it needs a new one (`browser.cookie`), it has not kept it.
   if (browser.cookie) return redirectWithFailure(cookiesNeededError().failure)
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited

@@ -16,7 +16,7 @@ import { ok } from '#lib/result'
 /** Joins a board, as a guest with a name and a cookie, or as the signed-in member. */
 export const POST = handle(api.joinBoard, async ({ request, params: { boardId }, body, address }) => {
   const cookies = request.headers.get('cookie')
-  // Members are rate-limited too, because a session cookie may belong to a session that has ended.
+  // Apply the rate limit even to requests with a session cookie, because that session may have ended.
   const limited = await limitBoardJoins(address)
   if (!limited.ok) return limited
   const guests =
@@ -24,7 +24,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   if (guests && !guests.ok) return guests
   let isNewParticipant = false
   try {
-    // After too many wrong join codes, the code is ignored. That affects only newcomers to boards that need a code.
+    // After too many wrong join codes, try to join without the code. That fails only for newcomers who need a code.
     const { code, ...name } = body
     const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
     const claim = await readSessionAndGuestCookies(cookies, boardId)

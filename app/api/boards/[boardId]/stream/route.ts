@@ -20,7 +20,8 @@ export const GET = handle(watchBoard, async ({ request, params, query, address }
     'cache-control': 'no-cache, no-transform',
     'x-accel-buffering': 'no',
   })
-  // Set the browser's id cookie now, so a guest is recognized even if the response to joining is lost (see joinBoard).
+  // Give the browser its id cookie before it joins. If the response to the join is lost, `joinBoard` recognizes the
+  // guest's retry by this cookie.
   const { cookie } = identifyBrowser(cookies)
   if (cookie) headers.append('set-cookie', cookie)
   if (request.method === 'HEAD') return new Response(null, { headers })

@@ -17,7 +17,7 @@ export const POST = handleForm(
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited
     const done = await requestRsvp(params.slug, body)
-    // A member who uses this form is signing up someone else, so the confirmation is worded differently.
+    // Members use this form only to RSVP for someone else, so they get a differently worded confirmation.
     const sent = actor.kind === 'member' ? paths.rsvpSentToOther : paths.rsvpSent
     return done.ok ? ok({ to: `${sent(params.slug)}#rsvp`, status: 202, json: {} }) : done
   },

@@ -24,7 +24,7 @@ import { add, approve, decline, remove, seat } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: guests', robots: { index: false } }
 
-/** With more guests than this, their email addresses can only be downloaded, not copied from the page. */
+/** Up to this many guests' email addresses can be copied from the page. Longer lists must be downloaded. */
 const maxCopiedAddresses = 500
 
 export default async function GuestsPage({

@@ -24,7 +24,7 @@ export async function assign(_before: FormState, form: FormData): Promise<FormSt
   })
 }
 
-/** Takes a role from someone. */
+/** Removes a person from a role at the event. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, removalForm, {
     command: (actor, input) => removeRole(actor, input.id, input),

@@ -38,7 +38,8 @@ export async function writeEntry(_before: TextFormState, form: FormData): Promis
   if (id === 'new') {
     const made = await runAction((actor) => createEntry(actor, input.value, intent))
     if (!made.ok) return refused(made.failure)
-    // Pass the created page's id. Passing "new" would discard the autosave of another new page in another tab.
+    // The call below discards an autosave. Pass the created page's id, because the autosave under the id "new" may
+    // belong to another new page in another tab.
     return redirectAfterTextSave(
       textRefOfLibraryPage(made.value.id),
       values,

@@ -36,7 +36,7 @@ export async function writeResource(_before: FormState, form: FormData): Promise
   })
 }
 
-/** Merges a resource into another one, and shows that one. */
+/** Merges a resource into another one, then redirects to the resource that remains. */
 export async function mergeInto(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, resourceIdForm.extend({ into: z.string().default('') }), {
     command: (actor, { id, into }) => mergeResource(actor, id, into),

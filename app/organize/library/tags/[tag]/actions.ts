@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { tagBody } from '#lib/resources/schema-tags'
 import { getTag, saveTag } from '#lib/resources/tags'
 
-/** Saves a tag's definition and its place on the adoption curve, then shows its page. */
+/** Saves a tag's definition and its stage on the technology adoption curve, then shows the tag's page. */
 export async function writeTag(_before: FormState, form: FormData): Promise<FormState> {
   const { tag = '' } = formValues(form)
   return runForm(form, tagBody, {
