@@ -14,9 +14,8 @@ import { deleteInvitationsOfAddress } from './moderators.ts'
 import * as store from './store.ts'
 
 /**
- * Blocks a person. Ends their sessions and open streams, cancels their RSVPs to upcoming events, and removes their
- * subscription and roles, including moderator roles. What they wrote stays. Idempotent. Organizers can block neither
- * themselves nor the last organizer.
+ * Blocks a person: they lose their sessions, open streams, upcoming RSVPs, subscription and roles (moderator too). What
+ * they wrote stays. Idempotent. An organizer can't block themselves or the last organizer.
  */
 export async function blockPerson(actor: Actor, personId: string): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('block people')

@@ -28,8 +28,8 @@ const rsvpHeadlines: Record<RsvpState, string> = {
 }
 
 /**
- * The job `tell-webhooks`, enqueued in the same transaction as the change: queues a delivery for each subscribed
- * webhook. The message has no guest's name. Does nothing if the event has become a draft again.
+ * Runs the job `tell-webhooks`, which is enqueued in the transaction of the change that it reports. Queues a message
+ * without guests' names for each subscribed webhook, unless the event is a draft again.
  */
 export async function queueWebhookDeliveries({
   kind,

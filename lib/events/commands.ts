@@ -70,7 +70,7 @@ export async function publishEvent(actor: Actor, id: string): Promise<Result<nul
   return done.ok ? ok(null) : done
 }
 
-/** How many people were emailed, and how many scheduled messages are drafts again. */
+/** The result of changing an event: how many people were emailed, and how many scheduled messages were stopped. */
 type Outcome = { mailed: number; stopped: number }
 
 /** Makes a published event a draft again, unless people have RSVP’d or were invited. Idempotent. */
@@ -78,7 +78,7 @@ export function unpublishEvent(actor: Actor, id: string): Promise<Result<Outcome
   return changeEvent(actor, id, { action: 'unpublish' })
 }
 
-/** Cancels an event. Idempotent, but a second call with another reason fails, since guests already got the first. */
+/** Cancels an event. Idempotent, but fails if the event was already canceled with a different reason. */
 export function cancelEvent(actor: Actor, id: string, reason: string, choices?: Choices): Promise<Result<Outcome>> {
   return changeEvent(actor, id, { action: 'cancel', reason }, choices)
 }
@@ -104,8 +104,8 @@ async function changeEvent(
     if (!changes.ok) return changes
     const done = (await applyChanges(tx, actor, changes.value, choices)).find(({ after }) => after.id === id)
     if (done?.refusal) return { ok: false, failure: done.refusal }
-    // Remember which of the series' settings this edit overrides. The title counts as the organizer typed it, since
-    // automatic renumbering is not their edit.
+    // Remember which of the series' settings this edit overrides. Compare the title that the organizer typed, because a
+    // title that was only renumbered automatically is not an override.
     if (request.action === 'edit' && done?.after.seriesId)
       await markSettingsOverridden(
         tx,

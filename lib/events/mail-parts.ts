@@ -120,7 +120,7 @@ const guestSeatsText = (count: number) => (count === 1 ? 'one for your guest' : 
  */
 export type TopicTeaser = (event: { id: string }, mayShow: (title: string) => boolean) => Promise<MailBlock[]>
 
-/** Builds an email's questions, with a link to answer them. `lib/wire.ts` injects the board's implementation. */
+/** Builds the questions that an email asks a guest, with a link to answer. `lib/wire.ts` injects this function. */
 export type ExtraQuestions = (guest: { personId: string; eventId: string }, link: string) => Promise<MailBlock[]>
 
 /**
@@ -174,12 +174,12 @@ export async function calendarInvitationMail(
     rsvpFooterReason(rsvp),
   )
   if (joinUrl) await markJoinLinkSent(rsvpId)
-  // No calendar attachment yet: a series regular gets it later, shortly before the event.
+  // A negative `sequence` means no calendar attachment yet: a series regular gets it shortly before the event.
   if (sequence < 0) return mail
   return { ...mail, calendar: { method: 'REQUEST', text: await invitationIcsOf(rsvp, site.name) } }
 }
 
-/** Attaches nothing to the email if `sequence` is null, which means that the guest never got a calendar invitation. */
+/** Attaches a calendar cancellation to an email, unless the guest never got an invitation (`sequence` is null). */
 export function withCalendarCancellation(
   mail: RenderedMail,
   rsvp: RsvpForMail,

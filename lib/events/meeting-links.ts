@@ -27,8 +27,8 @@ const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
 }
 
 /**
- * Checks in the guest of a personal link, and returns the meeting's URL. A repeat keeps the first check-in time. Once
- * the event is over, no one is checked in, since the meeting may be empty by then.
+ * Checks in the guest who owns this personal link, and returns the meeting's URL. Using the link again keeps the first
+ * check-in time. After the event, the link checks no one in, since the meeting may be empty by then.
  */
 export async function checkInByMeetingLink(text: string): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {
@@ -45,8 +45,8 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
 type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>>
 
 /**
- * Finds the RSVP of a personal meeting link; null if the link is not valid. The token's expiry is ignored, so that the
- * link works until the event is over, even if the event is moved.
+ * Finds the RSVP of a personal meeting link; null if the link is not valid. An expired token is accepted: the event may
+ * have been postponed since the link was made, and the link must work until the event is over.
  */
 async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   const token = readToken(text)
@@ -55,7 +55,7 @@ async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
   return checkToken(token, meetingLinkTokenScope(rsvp), new Date()) === 'bad' ? null : rsvp
 }
 
-/** The data for a personal link's page. It reveals only the guest's name, since people share such links. */
+/** The data for the page of a personal meeting link. Links get shared, so the name is its only personal data. */
 export type JoinView = {
   name: string
   /** Why the guest can't join the meeting now; null if they can. */

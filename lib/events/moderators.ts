@@ -30,7 +30,10 @@ export async function withdrawModeratorInvitation(actor: Actor, eventId: string,
   })
 }
 
-/** Runs when a person signs in by email. An RSVP link is not enough proof of identity, since emails get forwarded. */
+/**
+ * Accepts a person's invitations to moderate when they sign in by email. Signing in by an RSVP link doesn't accept
+ * them, because that link may have been forwarded to someone else.
+ */
 export async function acceptModeratorInvitations(email: string): Promise<void> {
   await transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)

@@ -141,9 +141,9 @@ export type RsvpLinkView = {
   personId: string | null
   email: string
   name: string
-  /** Set if the RSVP is unconfirmed and its address belongs to a person with a name. Confirming keeps that name. */
+  /** Set if the RSVP is unconfirmed and the site already has a name for its address. Confirming keeps that name. */
   known: {
-    /** The name typed in the RSVP form, if it differs. */
+    /** The name typed in the RSVP form, if it differs from the name that the site already has. */
     otherName: string | null
     /** The active RSVP that this address already has for the event. Confirming doesn't add a second one. */
     rsvp: { state: GuestState; plusOnes: number } | null

@@ -36,7 +36,10 @@ export function checkDaylightSavingTimes(event: LocalTimes): { ok: false; failur
   return end === null ? null : wrongField('endTime', end)
 }
 
-/** Converts an event's local start and end to instants (rule 7). Null if daylight saving time skips one of them. */
+/**
+ * Converts an event's local start and end to instants. Null if daylight saving time skips one of them. See rule 7 in
+ * docs/architecture.md.
+ */
 export function startAndEndInstantsOf(event: LocalTimes): { startsAt: Date; endsAt: Date } | null {
   const { date, startTime = null, endTime = null, timeZone } = event
   const startsAt = localTimeToInstant({ date, time: startTime, timeZone })

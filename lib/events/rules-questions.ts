@@ -109,9 +109,8 @@ function wordStemsOf(text: string): string[] {
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
- * Whether an edited line is the old question in other words. In doubt it is not, so the answers stay with the old
- * question. A yes/no question may gain or lose words but not replace them, since its answer depends on the exact
- * wording.
+ * Whether an edited line is the old question reworded. In doubt, returns false, so that no answer moves to another
+ * question. A yes/no question may only gain or lose words, since replacing a word can change what "yes" means.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
@@ -150,8 +149,7 @@ export function checkRsvpAnswers(
   for (const slot of questionSlots) {
     const answer = given[`answer${slot}`]
     const read = given[`question${slot}`] || (byPosition || answer ? asked[slot - 1]?.text : undefined)
-    // An answer is required only if the form showed the question. Guests added by an organizer and regulars see no
-    // form.
+    // Require an answer only if the form showed the question. Series regulars and added guests never see a form.
     const shown = asked.find((one) => hasCurrentOrFormerText(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))
       return invalidAnswer(slot, 'Please answer this question.')

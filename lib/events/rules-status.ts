@@ -3,9 +3,9 @@ import { fail, ok, type Result } from '#lib/result'
 type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 
 /**
- * Checks an event's new time. If people have RSVP’d or were invited, an upcoming event can't move into the past (they
- * would hear of it too late), and a past one can't move into the future (they would be invited again). The check uses
- * the planned end, so that an event whose board was closed early can still be postponed.
+ * Checks the new time of an event with guests or invitees. It can't move from the future into the past (they would hear
+ * too late), or from the past into the future (they would be invited again). "Past" means after the planned end, so an
+ * event whose board was closed early can still be postponed.
  */
 export function checkReschedule(
   before: EventState,

@@ -45,7 +45,7 @@ export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Re
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }
 
-/** How often per hour someone may RSVP again after canceling. Each time sends an email, maybe to a stranger. */
+/** How often per hour someone may RSVP again after canceling. Each RSVP emails an address that may be a stranger's. */
 const maxRejoinsPerHour = 6
 
 /** Refuses someone who keeps canceling and RSVPing. `cancellations` is their cancellation emails in the last hour. */
@@ -64,7 +64,7 @@ export function joinDetailsOf(event: { mode: string; joinDetails: string }): str
   return event.mode === 'in-person' ? '' : event.joinDetails
 }
 
-/** With separate seats, a guest in person gets no link to join, and a guest online gets no place. */
+/** The event as a guest attends it. With separate seats, it has only the place or only the link to join. */
 export function eventForSeatMode<E extends { mode: string; place: string | null; separateSeats: boolean }>(
   event: E & { joinUrl?: string | null; joinDetails?: string },
   mode: string | null,
@@ -90,7 +90,10 @@ export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, 
   return now < link.expiresAt || now < rsvpLinkExpiry(event.endsAt)
 }
 
-/** Calendars ignore a message unless its iCalendar SEQUENCE is higher than the last one (rule 8). */
+/**
+ * A guest's next iCalendar SEQUENCE. Calendars ignore a message unless it is higher than the last one (rule 8 in
+ * docs/architecture.md).
+ */
 export function nextCalendarSequence(own: number, event: number): number {
   return Math.max(own + 1, event)
 }
@@ -119,8 +122,8 @@ export function shouldSignInOnRsvpConfirm(given: {
 }
 
 /**
- * Whether an RSVP link is enough to change the guest's name or propose topics. Emails get forwarded, so people who have
- * a role or have signed in before must sign in.
+ * Whether an RSVP link is enough to change the guest's name or propose topics. A guest who has a role or has signed in
+ * before must also be signed in, because the email with the link may have been forwarded.
  */
 export function mayLinkActForGuest(given: {
   hasRole: boolean

@@ -21,7 +21,7 @@ void complete
 
 export const auditPageSize = 50
 
-/** An entry of the audit log. Names are read when it is shown, so that deleted people disappear from it. */
+/** An entry of the audit log. Names are not stored but looked up, so a deleted person's name disappears. */
 export type AuditRow = {
   id: string
   at: Date

@@ -14,9 +14,9 @@ const unthanked = (eventId: string) => Prisma.sql`
      AND NOT 'thanks' = ANY(e."mutedReminders") AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE 'thanks' = ANY(s."mutedReminders"))`
 
 /**
- * Marks up to `limit` guests as having been sent the thank-you email, and returns them. It waits for locked rows
- * instead of skipping them: the job runs only once, and a skipped guest who also requested the notes would get the
- * email for such requests instead.
+ * Marks up to `limit` guests as thanked by email, and returns them. It waits for locked rows instead of skipping them,
+ * because the job runs only once. A skipped guest would get no thank-you email: at most, the email for people who
+ * requested the notes.
  */
 export async function markNextGuestsThanked(
   tx: Tx,
@@ -58,7 +58,7 @@ export async function countOpenNotesRequests(tx: Tx): Promise<Map<string, number
   return new Map(rows.map(({ id, asked }) => [id, asked]))
 }
 
-/** Marks a guest as not thanked, if the notes were unpublished before sending. The next publication sends the email. */
+/** Marks a guest as not thanked, because the notes were unpublished first. Publishing them again sends the email. */
 export async function markGuestUnthanked(tx: Tx, rsvpId: string): Promise<void> {
   await tx.rsvp.updateMany({ where: { id: rsvpId }, data: { thankedAt: null } })
 }
@@ -83,7 +83,10 @@ export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
   return rows.flatMap(({ comment }) => comment ?? [])
 }
 
-/** Looks in this series, or else the whole site. Skips event `afterId`: if held early, it may have a future start. */
+/**
+ * The next published event of the series, or else of the whole site. `afterId` is the event that just took place. It is
+ * left out explicitly, since its start is still in the future if it was held early.
+ */
 export async function findNextPublishedEvent(tx: Tx, seriesId: string | null, afterId?: string): Promise<Event | null> {
   const among = { ...(seriesId && { seriesId }), ...(afterId && { id: { not: afterId } }) }
   const where = { status: 'published' as const, startsAt: { gt: new Date() }, ...among }

@@ -186,7 +186,7 @@ export async function findEvent(id: string): Promise<Event | null> {
   return db().event.findUnique({ where: { id } })
 }
 
-/** Includes the event as the RSVP's guest attends it. An online event has no place, even if its row still holds one. */
+/** Loads an RSVP with its person and event. The event's place is null if the guest attends online. */
 export async function findRsvpForMail(id: string, to: string) {
   const where = { id, person: { email: to } }
   const rsvp = await db().rsvp.findUnique({ where, include: { person: true, event: true } })

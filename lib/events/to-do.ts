@@ -13,8 +13,8 @@ export type ToDo = {
 }
 
 /**
- * The organizers' to-do list, most urgent first. For a series, only the next event is listed for publishing or
- * announcing. Missing notes are listed for 30 days. `send-notes` lists imported notes, which aren't emailed until an
+ * The organizers' to-do list, most urgent first. Of a series, only the next event gets a `publish` or `announce` item.
+ * A `notes` item lasts 30 days. `send-notes` is for imported notes that people asked for: they are emailed only once an
  * organizer saves them.
  */
 export async function getToDos(actor: Actor): Promise<ToDo[]> {

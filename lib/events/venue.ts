@@ -120,9 +120,9 @@ export async function getJoinDetailsByRsvpLink(_actor: Actor, link: RsvpLinkView
 }
 
 /**
- * How to join online, and the door code, of a published event. Like a personal link, it works until an hour after the
- * end, since meetings run over.
- * @param personId - only if this person has a seat or moderates; null for organizers
+ * Reads a published event's link to join and its door code. Since meetings run over, this works until an hour after the
+ * end, like a guest's personal link.
+ * @param personId - the reader, who gets null unless they have a seat or moderate; pass null for an organizer
  */
 async function readMeetingLinkAndDoorCode(eventId: string, personId: string | null): Promise<EventAccess | null> {
   // With separate seats, online guests get only the link, and guests in person only the door code.

@@ -71,7 +71,7 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   const listed = guests.map(({ name, email, status, state, mode, plusOnes, answers, askedAt, cameAt }) => ({
     name,
     email,
-    // Other programs rely on the few values of `status`, so the more detailed values go into `state`.
+    // `status` keeps its few values, because other programs read it. The column `state` has the more detailed ones.
     status: rsvpStateLabels[state === 'to-approve' ? state : status],
     state: rsvpStateLabels[state],
     joins: mode ?? '',

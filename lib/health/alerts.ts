@@ -14,7 +14,7 @@ import { markProblemReported, saveProblems } from './store.ts'
 const minute = 60_000
 /** How long a problem must last before the organizers get an email, in ms. */
 const alertAfterMs = 5 * minute
-/** A problem counts as over once no server has seen it for this many ms. Each server can check only its own disk. */
+/** A problem is over once no server has seen it for this many ms. One server can't tell: it sees only its own disk. */
 const recoveryMs = 15 * minute
 
 /** Emails the organizers once about each lasting problem. If email itself is down, the alert waits. */

@@ -26,7 +26,8 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
   try {
     const folder = backupFolderOf(data.folder)
     const disk = (await measureDisk(folder)) ?? (await measureDisk(data.folder))
-    // A backup must leave free only half of the low-disk threshold, so that backups go on after the low-disk warning.
+    // The free space that a backup must leave. It is half of the low-disk warning's threshold, so backups continue for
+    // a while after that warning.
     const spare = lowDiskThreshold(disk?.total ?? 0) / 2
     const { file, bytes } = await saveDailyBackup(folder, directUrl, { spare, signal })
     log().info({ file, bytes }, 'made the daily backup')

@@ -99,7 +99,7 @@ function isWorkerActive({ workers, longestWait, sinceLastLock }: QueueRow): bool
   return workers > 0 && (longestWait < workerIdleSeconds || (sinceLastLock ?? workerIdleSeconds) < workerIdleSeconds)
 }
 
-/** A query's result; null if it fails or times out. Extends the timeout (twice at most) while this process is busy. */
+/** Awaits a query; null if it fails or times out. If this process was busy, the timeout restarts, twice at most. */
 async function withTimeout<T>(promise: Promise<T>, ms: number): Promise<T | null> {
   const answer = promise.catch(() => null)
   for (let tries = 0; tries < 3; tries++) {

@@ -47,7 +47,7 @@ const minute = 60_000
 const maxWaitMs = 5 * minute
 /** The age in ms at which a backup is overdue: a day, plus slack for backups that a nightly timer starts. */
 const maxBackupAgeMs = 27 * 60 * minute
-/** From this many refused recipients on, the mail server is blamed. One or two may just be bad addresses. */
+/** Once this many recipients are refused, the mail server counts as faulty. One or two may be bad addresses. */
 const manyRecipients = 3
 
 /** The number of free bytes below which a disk counts as almost full: a tenth of its size, but at most 1 GB. */
@@ -63,7 +63,7 @@ export function findProblems(facts: HealthFacts): Problem[] {
   })
 }
 
-/** Whether daily backups work, including those that a separate worker saves on a volume that this server lacks. */
+/** Whether daily backups work. They must be on a persistent volume of this server, or be made by a separate worker. */
 export function hasWorkingDailyBackups(facts: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): boolean {
   return facts.backup !== null && (facts.backup.onVolume || facts.backup.byWorker) && checkBackup(facts) === null
 }
@@ -128,7 +128,8 @@ function findMailOutage({ mailFailures: refusals, now }: HealthFacts): MailFailu
     ({ cause, command, since, recipients }) =>
       longAgo(since) && (recipients >= manyRecipients || isServerWideFailure(cause, command)),
   )
-  // For the broadcast server, ignore `lastSentAt`: the main mail server may have sent that email.
+  // An email sent recently (`lastSentAt`) shows that the main mail server works. It says nothing about the broadcast
+  // server.
   return (
     serious.find((refusal) => !isBroadcastServerFailure(refusal) && longAgo(refusal.lastSentAt)) ??
     serious.find(isBroadcastServerFailure)

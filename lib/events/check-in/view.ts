@@ -61,7 +61,7 @@ export function addPendingCheckIn(pending: readonly PendingCheckIn[], checkIn: P
   return [...pending.filter((one) => isWalkIn(one) || isWalkIn(checkIn) || one.personId !== checkIn.personId), checkIn]
 }
 
-/** Removes a saved check-in from the queue. If the server gave a walk-in another id, later entries get that id. */
+/** Removes a saved check-in from the queue. If the server changed a walk-in's id, updates it in the queue too. */
 export function removeSavedCheckIn(
   pending: readonly PendingCheckIn[],
   saved: PendingCheckIn,

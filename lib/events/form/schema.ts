@@ -18,8 +18,8 @@ export const coverAndVenueBody = z.object({
   coverRemoved: optionalBoolean,
   photoRemoved: optionalBoolean,
   /**
-   * The values that the form was opened with. Only fields that differ from them are saved, so an old place's door code
-   * is never saved for a new place by accident.
+   * The values that the form was opened with. Only fields that the organizer changed are saved. Otherwise, choosing a
+   * new place would save the old place's prefilled door code for it.
    */
   coverAltWas: texts.coverAlt,
   photoAltWas: texts.photoAlt,

@@ -19,8 +19,8 @@ import { coverAndVenueBody } from './schema.ts'
 type Values = Record<string, string>
 
 /**
- * Parses the fields that the event and series forms share. Uploads are stored at once and `values` gets their ids,
- * because a browser clears a file input when the form is shown again with a confirmation or an error.
+ * Parses the fields that the event and series forms share. Uploaded pictures are stored at once, and their ids added to
+ * `values`: the browser clears file inputs if the form is shown again with a confirmation or an error.
  */
 export async function readEventForm(
   form: FormData,
@@ -39,7 +39,7 @@ export async function readEventForm(
     else refused.push({ ...stored.failure, fields: { [name]: [stored.failure.message] } })
   }
   if (refused[0]) return { values, failure: refused[0] }
-  // Convert the question rows to text. A form opened before an upgrade has no rows, and already sends text.
+  // Convert the question rows to text. A form from an older version of the site sends that text directly.
   if ('questionText1' in values) {
     const questions = questionsFromRows(values)
     if (!questions.ok) return { values, failure: questions.failure }

@@ -47,10 +47,9 @@ async function withLockedGuest(
 }
 
 /**
- * Adds and approves a guest for an organizer. The guest gets a seat, or a place on the waitlist if the event is full,
- * and an email with a link to cancel. Idempotent. An existing person keeps their name.
- * @param checksName - refuses if the address has an RSVP under another name, since this guest would get no seat of
- * their own
+ * Lets an organizer add an approved guest, who is seated or waitlisted, and is emailed a link to cancel. Idempotent. An
+ * existing person keeps their name.
+ * @param checksName - refuse if the address already has an RSVP under another name: one address gets only one RSVP
  */
 export async function addGuest(
   actor: Actor,
@@ -72,7 +71,7 @@ export async function addGuest(
         `${isolateBidi(person.name)} already has an RSVP with this email address. Enter another address.`,
       )
     const { mode, plusOnes } = guest
-    // `askedAt` lies in the past, so that organizers can add guests after the RSVP deadline.
+    // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.
     const who = { personId: person.id, email: person.email, askedAt: new Date(0), approved: true as const }
     const done = await seatOrWaitlistGuest(tx, seats, { ...who, mode, plusOnes, rsvpId: newId() }, { added: true })
     if (!done.ok) return done
@@ -102,7 +101,7 @@ export async function approveGuest(actor: Actor, eventId: string, personId: stri
   })
 }
 
-/** Approves several RSVPs in this order. It takes the ids that the organizer saw, so no one is approved unseen. */
+/** Approves RSVPs in the given order. The ids come from the organizer's page, so newer RSVPs stay unapproved. */
 export async function approveGuests(
   actor: Actor,
   eventId: string,

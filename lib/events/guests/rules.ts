@@ -27,8 +27,8 @@ export type StateColumns = {
 type Blockable = { removedAt: Date | null }
 
 /**
- * Derives a guest's state from their RSVP. store-state.ts has the SQL version, and a test checks that both agree.
- * Blocking someone cancels only their upcoming RSVPs, so past events keep their numbers.
+ * Derives a guest's state from their RSVP. store-state.ts has the SQL version, and a test checks that both agree. A
+ * blocked person stays `going` at past events, because blocking cancels only upcoming RSVPs.
  */
 export function guestState(rsvp: StateColumns, person: Blockable): RsvpState {
   if (rsvp.status === 'going') return 'going'

@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { maySeeEmailAddresses } from '#lib/events/policy'
 
-/** SQL for who agreed to be named on an event's page: on their RSVP, or on a role, since moderators need no RSVP. */
+/** SQL for the people who agreed to be named on an event's page, as a guest, a role holder or a moderator. */
 export const agreedToBeNamed = (eventId: string) => Prisma.sql`(
   SELECT "personId" FROM "Rsvp" WHERE "eventId" = ${eventId}::uuid AND "named" AND "status" <> 'cancelled'
   UNION SELECT "personId" FROM "EventRole" WHERE "eventId" = ${eventId}::uuid AND "named"
@@ -41,9 +41,9 @@ export async function setAgreedToBeNamed(
 }
 
 /**
- * SQL that joins the person `p` to the RSVP `r`. Every guest list must get its names this way. A viewer who may not see
- * email addresses can't read or search them, and gets the name typed at check-in instead of the account's. Otherwise
- * that viewer could type any address at check-in, and learn whose it is.
+ * SQL that joins the person `p` to the RSVP `r`. Every guest list must get its names this way. For a viewer who may not
+ * see email addresses, `p.email` is null and `p.name` is the name typed at check-in, if any. Showing the account's name
+ * would let that viewer check in any address to find out who owns it.
  */
 export function joinPersonVisibleToViewerSql(viewer: Actor): Prisma.Sql {
   const people = maySeeEmailAddresses(viewer)

@@ -53,7 +53,7 @@ export type ManagedGuest = {
   cameOnline: boolean
   /** Whether they answered “Still coming?” with yes. */
   stillComing: boolean
-  /** How the guest attends (in person or online) if seats are separate. `wanted` is the mode they wait to switch to. */
+  /** How the guest attends, if in-person and online seats are separate. `wanted` is set while they wait to switch. */
   mode: SeatMode | null
   wanted: SeatMode | null
   plusOnes: number

@@ -42,7 +42,7 @@ function isRepeatedSendRequest(
   )
 }
 
-/** `intent` says whether to also send the saved message, or a test to the organizer. A second Send changes nothing. */
+/** Saves a message. Depending on `intent`, also sends it, or a test to the organizer. Sending twice sends once. */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')
   const { id, eventId, revision, subject, intent } = input
@@ -127,7 +127,7 @@ export async function runMessageAction(
   return saveOrSendMessage(actor, { ...message, id, eventId, intent })
 }
 
-/** The job `send-message`. Each batch commits with the job's progress, so the job resumes without duplicates. */
+/** The job `send-message`: queues a message's emails in batches. After a crash it resumes without duplicates. */
 export async function queueMessageMails(messageId: string): Promise<void> {
   while (await queueMessageMailBatch(messageId));
 }

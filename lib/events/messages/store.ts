@@ -6,7 +6,7 @@ import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-attendance'
 import { onWaitlistSql } from '#lib/events/guests/store-state'
 import { audienceFilterOf } from './rules.ts'
 
-/** Someone who gets a message, with the reason: an RSVP, a subscription, a tag, or none for guests of the last event. */
+/** A message's recipient, and why they get it. A guest of the previous event has only `email` set. */
 export type MessageRecipient = {
   email: string
   rsvpId: string | null
@@ -36,8 +36,8 @@ const previousAttendeesSql = (eventId: string | null) => Prisma.sql`(
   UNION SELECT r."personId" FROM "Rsvp" r JOIN "Event" e ON e."id" = r."eventId"
    WHERE e."id" = ${previousEventSql(eventId)} AND r."status" = 'going' AND NOT ${hasCheckIns})`
 
-// SQL for a message's recipients, with duplicates. People who unsubscribed are left out, except this event's own
-// guests.
+// SQL for a message's recipients, with duplicates. Someone who unsubscribed is included only if they are a guest of
+// this event.
 const recipientsOf = (eventId: string | null, audience: readonly string[]) => Prisma.sql`
   (SELECT p."email", r."id" AS "rsvpId", NULL::uuid AS "subscriptionId", false AS "tagged"
      FROM "Rsvp" r JOIN "Person" p ON p."id" = r."personId"

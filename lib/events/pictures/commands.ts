@@ -19,7 +19,7 @@ export async function convertUploadedPicture(bytes: Bytes): Promise<Result<NewPi
   return bytes.length === 0 ? ok(null) : resizePictureForStorage(bytes)
 }
 
-/** A series passes the cover on to its upcoming events, except those with their own cover. No one is emailed. */
+/** Saves a cover picture, and emails no one. A series' cover also goes to its upcoming events without their own. */
 export async function saveCover(actor: Actor, owner: CoverOwner, { bytes, alt }: PictureInput): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   const picture = await convertUploadedPicture(bytes)

@@ -20,7 +20,7 @@ export async function getVenuePhoto(_actor: Actor, event: { place: string | null
   return event.place === null ? null : store.readVenuePhoto(event.place)
 }
 
-/** A stored picture. If no public page shows it, only organizers and the editors of notes that use it get it. */
+/** Loads a picture. One that isn't public is only for organizers and for those who edit notes that contain it. */
 export async function getPicture(
   actor: Actor,
   id: string,

@@ -57,7 +57,7 @@ export function distanceBetween(one: PlacedItem, other: PlacedItem): number {
   return Math.sqrt(min) - one.radius - other.radius
 }
 
-/** Whether each edge of every crop of the cover misses the item or clearly cuts it. Small items must never be cut. */
+/** Whether the item looks right in every crop of the cover. A crop may cut only a large item, and not just barely. */
 function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
   const clears = (axis: 'x' | 'y', edge: number) => {
     const distances = one.spine.map((point) => Math.abs(point[axis]))

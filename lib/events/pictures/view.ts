@@ -6,7 +6,7 @@ import { defaultAccent } from '#lib/site/rules-accent'
 /** The inputs of a generated cover, besides the title: the site's accent color, and a seed that Shuffle changes. */
 export type GeneratedCover = { accent: string | null; seed: number }
 
-/** The event fields that a cover needs. `EventView` has them; SQL gets them by `coverJson` and `generatedCoverJson`. */
+/** The event fields that a cover needs. SQL queries select them with `coverJson` and `generatedCoverJson`. */
 export type EventWithCover = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }
 
 /** Everything that determines how a generated cover looks. */

@@ -21,7 +21,10 @@ export const reminderTimes: Readonly<Record<Reminder, { from: number; until: num
 /** A guest gets a reminder only if they got their seat at least this many ms before the reminder was due. */
 export const recentSeatMs: Readonly<Record<Reminder, number>> = { week: dayMs, day: dayMs, hour: 0 }
 
-/** Postponing an event this much resends the reminder. `day` and `week` are an hour short, for daylight saving time. */
+/**
+ * A reminder is sent again if the event is postponed by at least this many ms. `day` and `week` are an hour less than
+ * their name says, because a change to daylight saving time shortens a day by an hour.
+ */
 export const resendAfterDelayMs: Readonly<Record<Reminder, number>> = {
   week: 7 * dayMs - hourMs,
   day: dayMs - hourMs,

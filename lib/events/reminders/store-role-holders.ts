@@ -8,8 +8,8 @@ import { isReminderDueSql, sqlInterval } from './store.ts'
 export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
 
 /**
- * Finds people with a role but no seat who are due a reminder, including invited moderators. It checks the outbox to
- * skip those already reminded or just told of their role. An advisory lock makes other workers wait until commit.
+ * Finds role holders and invited moderators who have no seat and are due a reminder. Skips anyone who was already sent
+ * this reminder, or recently the email about their role. A lock makes other workers wait until commit.
  */
 export async function findRoleHoldersToRemind(
   tx: Tx,
@@ -38,7 +38,7 @@ export async function findRoleHoldersToRemind(
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }
 
-/** Null if the person has no role at the event, or has a seat and therefore gets the emails for guests. */
+/** A person's roles at an event, for a reminder. Null if they have none, or have a seat and get the guests' emails. */
 export async function findRoleHolderWithoutSeat(
   eventId: string,
   email: string,

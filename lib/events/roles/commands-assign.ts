@@ -16,8 +16,8 @@ import { type EventRole, volunteerNotPendingError } from './rules.ts'
 import * as store from './store.ts'
 
 /**
- * An organizer's request to assign or remove a role. `claimed` is true if they accept or decline a volunteer. The
- * request then fails if another organizer has done the opposite meanwhile.
+ * An organizer's request to assign or remove a role. `claimed` is true if they accept or decline a volunteer. Accepting
+ * fails if another organizer has declined the volunteer meanwhile, and vice versa.
  */
 type RoleRequest = { role: EventRole; claimed?: boolean | undefined }
 
@@ -67,7 +67,7 @@ export async function removeRole(
   return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
 }
 
-/** Acts for an organizer, and emails the person. Idempotent. The caller must lock the Person and Event rows. */
+/** Assigns a role and emails the person. Idempotent. The caller must lock the Person and Event rows. */
 export async function giveRole(
   tx: Tx,
   actor: Actor,
@@ -84,7 +84,7 @@ export async function giveRole(
   await recordAuditEntry(tx, actor, { act: 'event-role-assigned', subject: 'event', subjectId: eventId, detail })
 }
 
-/** Also emails the person. Returns false if they lacked the role. The caller must lock the Person and Event rows. */
+/** Removes a role and emails the person; false if they lacked it. The caller must lock the Person and Event rows. */
 export async function revokeRole(
   tx: Tx,
   actor: Actor,

@@ -19,8 +19,8 @@ import { type EventRole, noSuchRole, roleFilledError, roleNeedsSeatError, unfill
 import * as store from './store.ts'
 
 /**
- * Signs the member up for an open role at an event, and saves them a seat, except as a moderator, who needs none. A
- * moderator gets their rights once an organizer accepts them, or at once if they are an organizer. Idempotent.
+ * Gives the member an open role at an event, and a seat. Idempotent. A moderator needs no seat, and can moderate only
+ * once an organizer accepts them (organizers need no acceptance).
  */
 export async function volunteerForRole(actor: Actor, eventId: string, role: EventRole): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -73,7 +73,7 @@ export async function giveUpRole(actor: Actor, eventId: string, role: EventRole)
   })
 }
 
-/** Applies to the actor's name as a guest and in all their roles. This can be changed after the event too. */
+/** Saves whether the event's page names the actor, as a guest and in all their roles. Works after the event too. */
 export async function setOwnNameShownOnEvent(
   actor: Actor,
   eventId: string,

@@ -109,7 +109,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       )
     },
     'event-roles-changed': async (change, to) => {
-      // An organizer gets only a few of these emails an hour, so this one also reports the changes that got none.
+      // These emails are rate-limited per organizer, so add the role changes whose own emails were not sent.
       const changes = [change, ...(await readRateLimitedPayloads(db(), { kind: 'event-roles-changed', to }))]
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readEventRolesSummary))
       const [first, ...more] = found.filter((news) => news !== null)

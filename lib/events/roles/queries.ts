@@ -24,8 +24,7 @@ export async function getEventRoles(actor: Actor, eventId: string): Promise<Role
     return {
       role,
       open: open[role],
-      // A volunteer host is listed even before an organizer accepts them, since acceptance only adds the right to check
-      // guests in.
+      // List volunteer hosts even before an organizer accepts them: acceptance only lets them check guests in.
       names: held.filter(({ named, waits }) => named && (!waits || role !== 'moderator')).map(({ name }) => name),
       mine: mine ? { agreed: mine.agreed, waits: mine.waits } : null,
     }

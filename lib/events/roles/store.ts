@@ -113,12 +113,12 @@ export async function removeRolesOf(
   return rows.map((row) => ({ ...row, role: row.role as EventRole }))
 }
 
-/** When a guest undoes their cancellation, they get back all roles except those that someone else has taken since. */
+/** The roles that a guest gets back by undoing their cancellation: all that no one else has taken since. */
 export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<EventRole[]> {
   if (rsvp.freedRoles.length === 0 || !rsvp.cancelledAt) return []
   const open = rolesStillOpen(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
   const newer = await tx.eventRole.findMany({ where: { eventId: event.id, createdAt: { gte: rsvp.cancelledAt } } })
-  // A role that an organizer assigned is restored even if the event has enough people, unless someone got it since.
+  // Also restore a role that an organizer assigned, even if it is full, unless someone got it after the cancellation.
   const kept = rsvp.assignedRoles.filter((role) => !newer.some((other) => other.role === role))
   return eventRoles.filter((role) => open.includes(role) || kept.includes(role))
 }

@@ -58,8 +58,8 @@ async function setPlannedEventOfOffer(
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('answer offers')
   return runTransactionOrRollBack<null>(async (tx) => {
-    // Read without a lock first: to avoid deadlocks, the person and the events must be locked before the offer (rule
-    // 1).
+    // Read the offer without locking it yet. To avoid deadlocks, its person and events must be locked first (rule 1 in
+    // docs/architecture.md).
     const read = await tx.offer.findUnique({ where: { id: seen.id } })
     if (!read?.confirmedAt) return noSuchOffer()
     const plan = planOf(read)

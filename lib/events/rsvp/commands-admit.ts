@@ -56,7 +56,7 @@ export async function seatOrWaitlistGuest(
   return done.ok ? ok(done.value[0] as Admitted) : done
 }
 
-/** Handles distinct people in order. If one is refused, the caller must roll back what was written for the others. */
+/** Seats or waitlists several different people, in order. If one is refused, the caller must roll back. */
 export async function seatOrWaitlistGuests<G extends Guest>(
   tx: Tx,
   { event, plan: before, now, queueEnd }: LockedSeats,

@@ -14,8 +14,8 @@ import { saveAnswers } from './store.ts'
 const rsvpIsCanceled = () => fail('conflict', 'not-confirmed', 'You canceled your RSVP. Undo that first.')
 
 /**
- * Switches a guest between in person and online. If no seat is free, they keep theirs, and `wait` also puts them on the
- * other waitlist. Choosing their current mode cancels a pending switch. Idempotent.
+ * Switches a guest between in person and online. If the new mode is full, the guest keeps their seat, and with `wait`
+ * also joins the new mode's waitlist. Choosing the current mode cancels a pending switch. Idempotent.
  */
 export async function switchSeatModeByLink(
   tx: Tx,
@@ -76,7 +76,10 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
   return fail('conflict', 'no-offer', 'This offer has ended, so the seat went to the next person.')
 }
 
-/** Freed seats go to the waitlist. Adding people needs free seats, unless the guest is waitlisted. Idempotent. */
+/**
+ * Changes a guest's number of plus-ones. Adding some needs free seats, unless the guest is waitlisted. Freed seats go
+ * to the waitlist. Idempotent.
+ */
 export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked

@@ -42,9 +42,9 @@ type ConfirmAttempt = LinkContext & {
 const confirmBatched = batchByEvent(confirmRsvpBatch)
 
 /**
- * Turns an RSVP request into an RSVP: gives a seat or a place on the waitlist, sends the invitation, proposes the
- * topic, and may sign the person in. A second request for the same event leads to the same RSVP. An existing name is
- * never replaced, since anyone can submit any name with someone else's email address. Idempotent.
+ * Confirms an RSVP request: seats or waitlists the guest, sends the invitation, proposes their topic, and may sign them
+ * in. Idempotent, and a person never gets two RSVPs to one event. The name in the request never replaces a saved name,
+ * because anyone can submit the form with someone else's email address.
  */
 export async function confirmRsvp(
   actor: Actor,
@@ -84,7 +84,7 @@ async function confirmRsvpBatch(
     if (request.confirmedAt) continue
     const { person, answers } = attempt
     const earlier = rsvps.find(({ personId, status }) => personId === person.id && status !== 'cancelled')
-    // A form filled in under another name must not overwrite the choices of the guest who has the seat.
+    // If the address already has an RSVP under another name, ignore this form's answers and its wish to subscribe.
     const typed =
       earlier && differsFromAccountName(person, request.name)
         ? { ...request, answers: null, subscribe: false }

@@ -14,7 +14,7 @@ import { cancelRsvpByLink, undoCancelByLink } from './commands.ts'
 
 export type InboundOutcome = 'canceled' | 'restored' | 'noted' | 'bounced' | 'ignored'
 
-/** Processes only calendar replies and bounces. Duplicates and replies that arrive out of order change nothing. */
+/** Handles an incoming calendar reply or bounce. Other emails, duplicates and outdated replies change nothing. */
 export async function receiveMail({ text, contentType, cut }: InboundBody): Promise<Result<InboundOutcome>> {
   const posted = await parseInboundWebhookBody(text, contentType)
   if (posted.kind === 'refused' && cut) {
@@ -43,8 +43,8 @@ export async function receiveMail({ text, contentType, cut }: InboundBody): Prom
 async function handleCalendarReply(reply: CalendarReply, from: string | null): Promise<InboundOutcome> {
   const rsvp = await findRsvpForReply(reply.uid, reply.email)
   if (!rsvp) return 'ignored'
-  // A reply to an outdated invitation (a lower SEQUENCE) is ignored. But if the guest's previous reply is what raised
-  // the SEQUENCE, they may answer the same invitation again.
+  // Ignore a reply to an outdated invitation, which has a lower SEQUENCE. A guest's own reply can raise the SEQUENCE
+  // too. That doesn't outdate the invitation, so they can still change their answer.
   const latest = rsvp.repliedTo !== null && rsvp.sequence === rsvp.repliedLeft ? rsvp.repliedTo : rsvp.sequence
   if (reply.sequence < latest || (rsvp.repliedAt !== null && reply.at <= rsvp.repliedAt)) return 'ignored'
   if (from !== rsvp.person.email) {

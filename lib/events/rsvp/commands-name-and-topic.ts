@@ -47,8 +47,8 @@ export async function saveGuestNameAndTopic(
   if (named) await setAgreedToBeNamed(tx, at, true)
   if (!topic) return ok(null)
   const { eventId: boardId, commandId } = call
-  // Lock the event. Otherwise an organizer could approve the RSVP just before the topic is saved to wait for that
-  // approval, and the topic would never be posted.
+  // Lock the event, so that no organizer approves the RSVP between this read and saving the topic. Approval posts the
+  // waiting topics, so a topic saved just after it would never be posted.
   const rsvp = (await lockSeats(tx, boardId)) && (await findRsvp(tx, boardId, person.id))
   if (rsvp?.awaitsApproval)
     return rsvp.status === 'cancelled' ? notApproved() : saveTopicUntilRsvpApproved(tx, rsvp, topic)

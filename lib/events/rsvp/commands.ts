@@ -201,9 +201,9 @@ export async function undoCancelAsMember(actor: Actor, eventId: string): Promise
 }
 
 /**
- * Undoes a cancellation, with a seat if one is available. If not, a guest who had a seat goes to the front of the
- * waitlist, and a waitlisted guest gets their old place. Their roles are restored unless someone else took them or the
- * guest lost their seat. Refused if an organizer canceled the RSVP.
+ * Undoes a guest's own cancellation (not an organizer's), and restores their roles that are still open. If no seat is
+ * available, a waitlisted guest gets their old place back. A guest who had a seat then goes to the front of the
+ * waitlist, without their roles.
  */
 async function undoLockedCancellation(
   tx: Tx,

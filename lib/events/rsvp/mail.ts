@@ -58,7 +58,7 @@ function waitlistReason({ separateSeats, mode }: { separateSeats: boolean; mode:
 
 export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
   ...roleMails,
-  // The RSVP and the person are already deleted, so the payload has everything that this email needs.
+  // Cancels the calendar entry of a person who was deleted. Their RSVP is gone too, so it can't be loaded here.
   'seat-returned': async ({ eventId, sequence }, to) => {
     const event = await store.findEvent(eventId)
     if (!event) return null
@@ -78,7 +78,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const guest = { event, person: { name: '', email: to } }
     return { ...mail, calendar: { method: 'CANCEL', text: cancellationIcsOf(guest, sequence, site.name) } }
   },
-  // Shows no name or topic, since someone else may have entered this email address.
+  // Asks a guest to confirm their RSVP. It omits the name and topic, which a stranger may have typed.
   'rsvp-request': async ({ requestId }, to) => {
     const request = await findRequestForMail(requestId)
     if (request?.event.status !== 'published' || isOver(request.event)) return null
@@ -181,8 +181,8 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       return null
     const { event } = rsvp
     const site = await getSite(visitor)
-    // Don't tell the guest that they are no longer a moderator: `freedRoles` lists that role only for volunteers whom
-    // no organizer had accepted.
+    // Leave out the moderator role. In `freedRoles` it only means that the guest had volunteered and was not accepted
+    // yet, so "You’re no longer moderating" would be wrong.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
     const roleNote = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))

@@ -15,7 +15,7 @@ export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | nu
   const from = rsvp.awaitsApproval ? 'approval' : rsvp.cancelledFrom === 'waitlisted' ? 'waitlist' : 'seat'
   const seat = statusAfterUndo(seats, rsvp) === 'going'
   const roles = seat || from !== 'seat' ? await rolesToRestore(db(), seats.event, rsvp) : []
-  // The moderator role is not listed: undo restores the guest's offer to moderate, but no organizer accepted it.
+  // Leave out the moderator role: undo makes the guest only a volunteer again, whom an organizer must still accept.
   return { from, seat, roles: roles.filter((role) => role !== 'moderator') }
 }
 

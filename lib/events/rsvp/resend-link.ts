@@ -16,7 +16,10 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
-/** The RSVP is looked up only when the email is sent, so neither the response nor its timing reveals if it exists. */
+/**
+ * Queues an email with a guest's RSVP link. The RSVP is looked up only later, when the email is sent, so the response
+ * and its timing don't reveal whether the address has an RSVP.
+ */
 export async function resendRsvpLink(slug: string, email: string): Promise<Result<null>> {
   const event = await findEventBySlug(slug)
   if (!event) return noSuchEvent()

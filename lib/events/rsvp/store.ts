@@ -113,7 +113,7 @@ export async function findRequestForMail(id: string) {
 /** Whether the person is an organizer, or moderates or hosts any event. An RSVP link must not sign such a person in. */
 export async function hasPrivilegedRole(tx: Tx, { id, role }: Pick<Person, 'id' | 'role'>): Promise<boolean> {
   if (role !== 'member') return true
-  // A host who canceled counts too, since their link can undo the cancellation and restore the role.
+  // A host who canceled still counts as privileged: their RSVP link can undo the cancellation and restore the role.
   const found = await tx.$queryRaw<unknown[]>`
     SELECT 1 FROM "EventModerator" WHERE "personId" = ${id}::uuid
     UNION SELECT 1 FROM "EventRole" WHERE "personId" = ${id}::uuid AND "role" IN ('host', 'moderator')
@@ -129,7 +129,7 @@ export type RsvpLink = {
   rsvp: Rsvp | null
   request: RsvpRequest | null
   person: Person | null
-  /** When the event ends as of now. The event may have been rescheduled after the link was sent. */
+  /** The event's current end. It may have been rescheduled since the link was sent. */
   endsAt: Date
 }
 
@@ -153,7 +153,7 @@ export async function findRsvpLink(tx: Tx, id: string): Promise<RsvpLink | null>
   }
 }
 
-/** A guest's personal link still works if the online meeting's URL changes, so they then need no new email. */
+/** Records that a guest was emailed their personal link. They then need no email when the meeting's URL changes. */
 export async function markJoinLinkSent(rsvpId: string): Promise<void> {
   await db().rsvp.updateMany({ where: { id: rsvpId, hasJoinLink: false }, data: { hasJoinLink: true } })
 }

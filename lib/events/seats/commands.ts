@@ -31,7 +31,7 @@ export async function fillFreeSeatsFromWaitlist(
   }: { approved?: readonly string[]; post?: QueueMails } = {},
 ): Promise<void> {
   const seats = await store.lockSeats(tx, eventId)
-  // Stop once the event is over or canceled. Otherwise a pending seat offer would re-enqueue `reconcile-seats` forever.
+  // Stop if the event is over or canceled. Otherwise an open seat offer would make the job below repeat forever.
   if (!seats || !checkEventAcceptsRsvps(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
   const { seated, offered, expired } = computeWaitlistPromotions(plan, now, asking)
@@ -47,9 +47,9 @@ export async function fillFreeSeatsFromWaitlist(
 }
 
 /**
- * Approves all pending RSVPs, or only those of `personIds`. These guests get the free seats in RSVP order, without an
- * offer to accept, even on the last day. The rest are emailed that they are on the waitlist. The caller must lock the
- * Event row.
+ * Approves all pending RSVPs, or only those of `personIds`. Free seats go to these guests in RSVP order, directly: even
+ * on the last day, they need not accept an offer first. Guests who get no seat are emailed that they are on the
+ * waitlist. The caller must lock the Event row.
  */
 export async function approveRsvps(
   tx: Tx,

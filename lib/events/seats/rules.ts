@@ -57,7 +57,7 @@ function isNight(at: number, timeZone: string): boolean {
 
 /** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until the waitlist closes. */
 export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
-  // Advance by quarter hours, because in every time zone, full hours and clock changes fall on a UTC quarter hour.
+  // Step in quarter hours to skip the night: in every time zone, it starts and ends on a UTC quarter hour.
   const quarter = hourMs / 4
   let at = now.getTime()
   for (let left = 4 * hourMs; left > 0; ) {
@@ -85,7 +85,7 @@ export function hasGuests({ pools, queue, unapproved }: Pick<SeatPlan, 'pools' |
   return queue.length + unapproved > 0 || Object.values(pools).some(({ taken }) => taken > 0)
 }
 
-/** A new party gets seats if enough are free and no waiting party fits them. Otherwise it joins the waitlist. */
+/** Seats a new party if enough seats are free and no waitlisted party could take them. Otherwise waitlists it. */
 export function decideSeatStatus(plan: SeatPlan, { pool, size }: Pick<WaitingParty, 'pool' | 'size'>): SeatStatus {
   const free = freeSeats(plan, pool)
   const isWanted = plan.queue.some(

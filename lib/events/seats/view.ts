@@ -81,7 +81,7 @@ export function freedSeatsText(count: number, mode: SeatMode | null): string {
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
 
-/** Uses the event's time zone, adding the reader's time if different: "(Thursday, December 10, 10:00 PM in Berlin)". */
+/** Formats a deadline in the event's time zone, and adds the reader's local time in parentheses if it differs. */
 export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCycle, readerZone: string | null): string {
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`

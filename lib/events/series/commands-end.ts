@@ -56,7 +56,10 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
   }, longTransaction)
 }
 
-/** Refused if the series has RSVPs. Past events, and those with people or their own text, remain as single events. */
+/**
+ * Deletes a series and its upcoming events. Refused if it has RSVPs. Past events, and events with people or their own
+ * text, are kept as single events.
+ */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -55,9 +55,9 @@ export function listTitlesWithSamePrefix(tx: Tx, title: string): Promise<string[
 }
 
 /**
- * Computes the numbers in a series' titles ("Chat #4"), in date order, as they will be after `changes`, deleting
- * `removed` and adding `days`.
- * @returns the changes, plus one for each event that is only renumbered; and the title for each new day
+ * Computes the numbers in a series' titles ("Chat #4") in date order, as if `changes` were applied, the events in
+ * `removed` deleted, and new ones added on `days`.
+ * @returns `changes` plus a change for each other event that gets a new number, and a title for each new event
  */
 export async function computeSeriesTitleNumbers(
   tx: Tx,
@@ -99,9 +99,9 @@ export async function computeSeriesTitleNumbers(
 }
 
 /**
- * Creates the upcoming events that a series lacks, and returns their ids. Idempotent. The caller must lock the series
- * and its events. `copyOf` is the event to copy privacy settings from; by default, those shared by all events of the
- * series are used.
+ * Creates the upcoming events that a series lacks, and returns their ids. They get the privacy settings of the event
+ * `copyOf`, or else those that all the series' events share. Idempotent. The caller must lock the series and its
+ * events.
  */
 export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
   const days = datesWithoutEvent(series, await store.listOccurrences(tx, series.id), now)

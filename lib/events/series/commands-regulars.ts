@@ -15,8 +15,8 @@ import { ok, type Result, signInFirst } from '#lib/result'
 import * as store from './store-regulars.ts'
 
 /**
- * Turns the actor's status as a regular of a series on or off. Regulars get a seat at each of its events, including
- * published ones where they have no RSVP yet. Existing RSVPs stay. Idempotent.
+ * Makes the actor a regular of a series, or ends that; existing RSVPs stay either way. A regular is automatically
+ * RSVP’d to the series' upcoming events, including those that are already published. Idempotent.
  */
 export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'on' | 'off'): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
@@ -35,16 +35,16 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
 }
 
 /**
- * Enqueues a job that gives the series' regulars seats at an event. It can't be done here: this transaction has locked
- * the event, and locking people after an event could deadlock (rule 1).
+ * Enqueues a job that gives the series' regulars seats at an event. Seating them now could deadlock: this transaction
+ * already locks the event, and people must be locked first (rule 1 in docs/architecture.md).
  */
 export async function enqueueSeatRegulars(tx: Tx, eventId: string): Promise<void> {
   await enqueueJob(tx, 'seat-regulars', { eventId }, { key: `regulars:${eventId}` })
 }
 
 /**
- * The job `seat-regulars`: gives each regular without an RSVP a seat, or a place on the waitlist. Each has its own
- * transaction, so an interrupted job resumes. They are emailed now only if this is the series' next event.
+ * The job `seat-regulars`: seats or waitlists each regular without an RSVP. It commits after each person, so it can
+ * resume if interrupted. Their emails wait until shortly before the event, unless it is the series' next one.
  */
 export async function seatRegulars(eventId: string): Promise<void> {
   for (const personId of await store.listRegularsWithoutRsvp(eventId)) await seatRegular(eventId, personId)
@@ -65,7 +65,7 @@ async function seatRegular(eventId: string, personId: string): Promise<void> {
   })
 }
 
-/** Sends regulars the invitations held until a week before the event, replacing the one-week reminder. Idempotent. */
+/** Sends series regulars their delayed invitations a week before the event, in place of a reminder. Idempotent. */
 export async function sendDueCalendarInvitations(): Promise<void> {
   for (const eventId of await store.listEventsWithDueInvitations(reminderTimes.week.from))
     await transaction(async (tx) => {

@@ -78,7 +78,10 @@ export async function editSeries(
   }, longTransaction)
 }
 
-/** Hides the date's event but keeps its content. Refused if people are involved, such as by an RSVP. Idempotent. */
+/**
+ * Skips a date of a series by hiding its event, whose content is kept. Refused if people are involved in the event,
+ * such as by an RSVP. Idempotent.
+ */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {

@@ -54,8 +54,8 @@ export function scheduleOf(
   const was = saved && patternOf(saved.rule)
   if (!saved || !was || isMonthly(was) !== isMonthly(pattern))
     return { rule: recurrenceRuleOf(pattern), firstDate: firstPatternDateOnOrAfter(pattern, from), fromDate: from }
-  // Check whether the edit left From unchanged. It may equal `fromDate` or `firstDate`, since the API returns
-  // `firstDate` as `from`. Series from earlier releases have no `fromDate`.
+  // Check whether the edit left the From field unchanged. The form sends back the saved `fromDate`, but API clients
+  // send back `firstDate`. Series from earlier releases have no `fromDate`.
   const keepsStart =
     saved.fromDate === null
       ? firstPatternDateOnOrAfter(was, from) === saved.firstDate

@@ -34,8 +34,8 @@ function columnsOfSetting(name: OwnSetting): Field[] {
 }
 
 /**
- * The settings in which an event doesn't follow its series. An own date implies an own time: an event moved to Saturday
- * noon must not follow the series to 7 PM.
+ * The settings in which an event doesn't follow its series. Overriding the date also overrides the time: an event moved
+ * to Saturday noon stays at noon when its series moves to 7 PM.
  */
 export function overriddenSettingsOf({ ownFields }: { ownFields: readonly string[] }): OwnSetting[] {
   return ownSettingNames.filter((name) => ownFields.includes(name) || (name === 'time' && ownFields.includes('date')))
@@ -67,9 +67,8 @@ export function findChangedSettings(before: Values, after: Values): OwnSetting[]
 }
 
 /**
- * Applies a series' settings to one of its events, except those that the event overrides. `day` is the event's date
- * according to the series. `titles` are those of other events, to tell whether a number in the title numbers the
- * series.
+ * Applies a series' settings to one of its events, except those that the event overrides. `day` is the event's date by
+ * the series' rule. Other events' `titles` help tell an edition number ("Chat 4") from a name ("Java 21").
  */
 export function applySeriesSettings(
   event: Event,

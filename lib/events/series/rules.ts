@@ -59,7 +59,10 @@ export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'w
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
 }
 
-/** A skipped or canceled event gets no replacement, and gets the series' edits only once it is restored. */
+/**
+ * Whether an event is skipped or canceled. The series creates no event in its place. Edits to the series apply to such
+ * an event only once it is restored.
+ */
 export const isSkippedOrCanceled = (event: { status: string; skippedFrom: string | null }): boolean =>
   event.status === 'cancelled' || event.skippedFrom !== null
 

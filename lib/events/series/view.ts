@@ -69,7 +69,10 @@ export type SeriesDate = {
     going: number
     ownFields: SettingGroup[]
     ownSettings: OwnSetting[]
-    /** Whether the event has started, or has invitations, RSVPs or content. Then it can be canceled, not skipped. */
+    /**
+     * Whether the event has started, or has invitations, RSVPs or content. Such an event can be canceled, but its date
+     * can't be skipped.
+     */
     begun: boolean
     /** Whether the event is published but not yet announced to subscribers. `invitesAt` is when that is scheduled. */
     unannounced: boolean

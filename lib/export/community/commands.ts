@@ -30,7 +30,7 @@ export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; 
 /** Writes the whole community into a new or empty folder, for the command line. Returns the number of files. */
 export async function exportToFolder(folder: string, signal?: AbortSignal): Promise<Result<number>> {
   const saved = await saveFolder(folder, writeExportFiles, signal)
-  // Don't fail a finished export if the audit log can't be written: it may be rescuing data from a full disk.
+  // Don't fail a finished export if the audit log can't be written. The export may be a rescue from a full disk.
   if (saved.ok)
     await recordExport(null).catch((error: unknown) => {
       if (!isOutage(error)) throw error

@@ -65,7 +65,7 @@ async function* jsonAndPictureFiles(tx: Tx): AsyncGenerator<ExportFile> {
     }
 }
 
-/** Fills in an event's default UID, and strips hidden comments from Markdown, since an import would publish them. */
+/** Prepares a row for export. Fills in a missing event UID, and strips hidden comments, which an import would show. */
 function toExportRecord({ shown, ...found }: store.RecordRow<ListName>): object {
   const record: Record<string, unknown> = found
   if (record.uid === null) record.uid = `${record.id}@${calendarHost()}`

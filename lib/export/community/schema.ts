@@ -176,7 +176,7 @@ export const recordSchemas = {
     mutedReminders: list,
     inviteNote: text,
     boundLinks,
-    /** Older exports lack these three fields, and store the first two in the event's board record. */
+    /** Older exports lack the next three fields. They store `chathamHouse` and `notesHidden` in the board's record. */
     chathamHouse: flag.optional(),
     notesHidden: flag.optional(),
     checkInsRead: flag.optional(),
@@ -235,7 +235,7 @@ export const recordSchemas = {
     proposing: flag,
     voting: flag,
     closedAt: instant.nullable(),
-    /** How many came, if counted from the board's participants. Exports omit those, so an import can't recount them. */
+    /** How many people came, if counted from the board's participants. An export has no participants to recount. */
     came: count.max(10_000).nullable().default(null),
     ...boardRules.shape,
   }),
@@ -318,7 +318,7 @@ export type ListName = keyof typeof recordSchemas
 export type RecordOf<Name extends ListName> = z.output<(typeof recordSchemas)[Name]>
 export type Lists = { [Name in ListName]: RecordOf<Name>[] }
 
-/** The names of an export's JSON lists. Pictures come last, since only those that other lists use are exported. */
+/** The names of an export's JSON lists. Pictures come last, because only those used by earlier lists are exported. */
 export const listNames = Object.keys(recordSchemas) as ListName[]
 
 /** The JSON lists that exports of earlier releases lack. */

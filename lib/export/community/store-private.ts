@@ -91,12 +91,12 @@ const listQueries: Record<ListName, ListQuery> = {
     rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsVisibleSql('t')}`,
     fields: {
       eventId: 't."boardId"',
-      // Under the Chatham House Rule, hide when a topic was proposed: compared with RSVP times, it would reveal who
-      // did.
+      // Under the Chatham House Rule, hide when a topic was proposed. Matching that time with the RSVP times would
+      // reveal the topic's author.
       proposedAt: `CASE WHEN ${eventColumnSql('chathamHouse', 'boardId')} THEN ${eventColumnSql('createdAt', 'boardId')} ELSE t."proposedAt" END`,
       status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
-      // Before the meeting, export a topic's votes as `interest`, not `votes`. Voters are not exported, so after an
-      // import the same people could vote a second time.
+      // Votes cast before the meeting are exported as `interest`. The export doesn't say who voted, so after an import
+      // those people can vote again, and as `votes` they would count twice.
       votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
       interest: `t."interest" - CASE WHEN ${votesAreHiddenSql} THEN t."sealedInterest" ELSE 0 END
         + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
@@ -124,7 +124,7 @@ const listQueries: Record<ListName, ListQuery> = {
 /** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
 export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
 
-/** Always reads the records in the same order. For boards, `came` is the SQL for how many people came to event `e`. */
+/** Reads a table for export, in a fixed order. For boards, `came` is SQL for how many people came to event `e`. */
 export function readTableInBatches<Name extends ListName>(
   tx: Tx,
   name: Name,

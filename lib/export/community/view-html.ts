@@ -5,7 +5,8 @@ import { pictureIdOf } from '#lib/markdown/links'
 import { picturePathOf } from './schema.ts'
 import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
 
-// Pages are built as syntax trees and then serialized, so that user text is always escaped (rule 11).
+// Pages are built as syntax trees and then serialized, so user text is always escaped (rule 11 in
+// docs/architecture.md).
 
 /** The header and footer data of all pages. `logo` is a file name. */
 export type PageLayout = { name: string; logo: string | null; smallPrint: readonly StaticPage[] }

@@ -22,8 +22,8 @@ export function logoFileNameOf(type: string): string {
 }
 
 /**
- * Streams one file from batches of rows. `write` renders each batch as a whole file, so its header and its footer
- * (`end`) are cut from every batch and sent only once.
+ * Streams one file from batches of rows. `write` returns a whole file for each batch, with a header and a footer
+ * (`end`). This function sends the header and the footer only once.
  */
 export async function* streamFileFromBatches<Row>(
   batches: AsyncIterable<Row[]> | Iterable<Row[]>,
