@@ -153,7 +153,7 @@ function canonicalZoneName(name: string): string {
   return timeZonesNames.includes(today) ? today : (zoneGroupByName.get(name)?.name ?? today)
 }
 
-/** Up to three cities. Zones with short aliases, like "PST8PDT" or "Japan", come first, as most people mean those. */
+/** Up to three cities to suggest. Zones with a legacy name like "PST8PDT" or "Japan" are best known, and come first. */
 function suggestTimeZoneCities(groups: typeof rawTimeZones): string[] {
   const weight = ({ group }: (typeof groups)[number]) =>
     group.length + 10 * group.filter((name) => !name.includes('/')).length

@@ -26,7 +26,7 @@ export type Env = {
   directUrl: string
   /** The site key: signs links, sessions and guests' cookies. */
   secret: string
-  /** An id in cookie names, so that two local sites can share a browser. All servers of a public site have the same. */
+  /** The id in cookie names. It keeps two local sites apart in one browser, and is shared by one site's servers. */
   instance: string
   mailUrl: string | null
   /** The mail server for emails to subscribers; null if they use `mailUrl` too. */

@@ -56,7 +56,8 @@ async function tryOpenStream(
   const board = existing ?? (await createAndLoadBoard(room, organizer))
   if (!board) boardHub.forget(boardId)
   if (!board || !(await room.mayRead(organizer))) return refuseNoSuchBoard()
-  // Due timers are not run here but after the client has connected, so that it counts for a thumb vote's quorum.
+  // Overdue timers run only later, once this client is connected: it then counts for the quorum of a thumb vote that a
+  // timer starts.
   if (await mergeSignedInGuest(claim, who, boardId, board)) await room.live.ready()
   if (signal.aborted) return ok(new ReadableStream({ start: (controller) => controller.close() }))
   if (who && (changedPeople.has(null) || changedPeople.has(who.personId))) return null

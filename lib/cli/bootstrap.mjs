@@ -1,5 +1,5 @@
-// The entry point of every npm script, which runs before `npm ci`: plain JavaScript for Node 18 without dependencies.
-// Installs the dependencies and Node, then runs <command>.ts in lib/cli or tests/commands.
+// The entry point of every npm script. Installs the dependencies and Node, then runs <command>.ts in lib/cli or
+// tests/commands. It may run before `npm ci`, so it is plain JavaScript for Node 18 and imports no packages.
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import process from 'node:process'

@@ -28,7 +28,7 @@ export function backupFolder(mode: 'local' | 'production'): string {
   return backupFolderOf(dataFolder(mode))
 }
 
-/** Whether the data folder survives a restart. In a container that takes a volume, which entrypoint.sh detects. */
+/** Whether the data folder survives a restart. In a container, it does only if entrypoint.sh found a volume. */
 export const isDataPersistent: boolean = !inContainer || Boolean(process.env.QUORUM_VOLUME)
 
 export function isNewDataFolder(folder: string): boolean {

@@ -8,8 +8,9 @@ import { root } from './data-folder.ts'
 import { printStep, runCommand } from './steps.ts'
 
 // Writes the npm package into .next/package; bootstrap-pack.mjs runs this before npm packs. The package is one archive
-// and the code that unpacks it. The archive holds our code as JavaScript (Node strips no types below node_modules), the
-// build, and their npm dependencies, which are included because npm ignores the lockfile of a package that it installs.
+// and the code that unpacks it. The archive holds:
+// - the build, and our code as JavaScript, because Node doesn't run TypeScript below node_modules
+// - our npm dependencies, because npm would install them without regard to our lockfile
 
 const outputFolder = join(root, packageFolder)
 

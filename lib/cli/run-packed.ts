@@ -6,9 +6,10 @@ import { isBuilt, markBuildComplete, markBuildInUse } from '#lib/cli/serve/build
 import { withLock } from '#lib/db/embedded/lock'
 import { home, root } from './data-folder.ts'
 
-// Runs a command of an installed package, from a copy in `.data/versions`. The copy is needed because npm replaces the
-// package while the site runs, and a site loads some files lazily. For an upgrade, the running site's supervisor starts
-// this file of the new package, so its path and arguments must stay the same in all versions.
+// Runs a command of an installed package from a copy in `.data/versions`, because an upgrade replaces the package's
+// files while the old site may still load some of them.
+// Never change this file's path or arguments: in an upgrade, the old version's supervisor starts the new version's
+// file.
 
 const metadata = readPackageMetadata()
 if (!metadata) throw new Error('This file runs only in an installed package.')
@@ -27,11 +28,12 @@ async function ensureUnpackedSite(metadata: PackageMetadata): Promise<string> {
     if (isBuilt(version, build)) return
     rmSync(version, { recursive: true, force: true })
     unpackSite(root, metadata, copy)
-    // Links the assets to `static`, where the server looks when a page opened before an upgrade requests them.
+    // Pages opened before an upgrade still request the old assets. The server looks for them in each version's
+    // `static`.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
     markBuildComplete(version, build)
   })
-  // Marks this version as in use, because the site deletes unused ones, and a worker may still run an older version.
+  // The site deletes versions that aren't marked as in use, and this process may be a worker that outlives an upgrade.
   markBuildInUse(version)
   return copy
 }

@@ -12,9 +12,8 @@ import { checkMigratable } from '#lib/db/migrate/migrate'
 import { dataFolder, isNewDataFolder } from './data-folder.ts'
 import { runCommand } from './steps.ts'
 
-// npm start: installs, builds and runs a site on a machine that has only Node. If a site with the same data folder and
-// port is running, upgrades it: builds and migrates, then that site's supervisor runs this command again for the new
-// version.
+// npm start: installs, builds and runs a site on a machine that has only Node. If the site (same data folder and port)
+// is already running, this upgrades it: it builds and migrates, then has the site's supervisor start the new version.
 
 await runCommand(async (lifecycle) => {
   const given = await checkEnvironment()

@@ -33,8 +33,8 @@ export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>):
 }
 
 /**
- * An error's message, with a hint if a disk is full. The hint is needed because failed writes rarely name their file,
- * and PostgreSQL cannot write its log then.
+ * An error's message, plus a hint if a disk is full. The cause is otherwise hard to find: failed writes rarely name
+ * their file, and PostgreSQL cannot log anything on a full disk.
  */
 async function errorMessageWithDiskHint(error: unknown): Promise<string> {
   const disks = await Promise.all([dataFolder(siteModeOf(process.env)), home].map(measureDisk))

@@ -68,8 +68,8 @@ export function isUniqueViolation(error: unknown): boolean {
 }
 
 const maxAttempts = 4
-// The codes of errors that a retry can fix. A foreign key violation (23503, P2003) means that the referenced row was
-// just deleted, so a retry no longer finds it.
+// The codes of errors that a retry can fix. They include foreign key violations (23503, P2003): the referenced row was
+// just deleted, and the retry will notice that before it writes.
 const transientCodes = ['40P01', '40001', '23503', 'P2034', 'P2003']
 const isRetryableError = (error: unknown) =>
   mayBeStalePreparedStatement(sqlState(error)) ||

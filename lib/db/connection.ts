@@ -15,8 +15,9 @@ declare module 'pg' {
 }
 
 /**
- * A connection in UTC with ISO dates, whatever the server's defaults are: Prisma drops the offset of every time that it
- * reads or writes (prisma#26786). PgBouncer keeps these two startup parameters for each client, but may refuse `options`.
+ * A connection that uses UTC and ISO dates, whatever the server's defaults are. Prisma needs UTC, because it drops the
+ * offset of every time that it reads or writes (prisma#26786).
+ * Both are sent as startup parameters of their own, which PgBouncer keeps per client; it may refuse `options`.
  */
 export class UtcClient extends pg.Client {
   override getStartupConf(): Record<string, string> {

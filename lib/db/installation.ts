@@ -4,10 +4,10 @@ import { db } from './client.ts'
 const POLL_MS = 100
 
 /**
- * Returns the id that all servers of this database use in cookie names. The first server to start stores the id from
- * its data folder (`offered`), which is the one that earlier releases used for session cookies.
- * @param yieldMs - how long to wait for another server to store its id first, if people are signed in. Pass it for a
- * new data folder, whose id can't be in their cookies.
+ * Returns the id that all servers of this database use in cookie names. If none is stored yet, stores `offered`, the id
+ * from this server's data folder. Earlier releases used that id in cookie names, so people stay signed in.
+ * @param yieldMs - how long to wait for another server to store its id first, if people are signed in. Pass it if this
+ * server's data folder is new, because no one's cookie has its id.
  */
 export async function getOrCreateInstallationId(offered: string, yieldMs = 0): Promise<string> {
   const end = performance.now() + yieldMs

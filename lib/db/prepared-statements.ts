@@ -16,8 +16,8 @@ const preparedMarker = '/* prepared */'
 export const prepared = Prisma.raw(preparedMarker)
 
 /**
- * A short list of ids for `= ANY(…)` in a prepared statement. The subquery hides the values from the planner, which would
- * otherwise expect a better plan from them, and plan the statement again each time.
+ * A short list of ids for `= ANY(…)` in a prepared statement. If PostgreSQL's planner could see the ids, it would make
+ * a new plan for each call instead of reusing one. The subquery hides them.
  */
 export function idArrayParameterSql(ids: readonly string[]): Prisma.Sql {
   return Prisma.sql`(SELECT ${ids}::uuid[])::uuid[]`

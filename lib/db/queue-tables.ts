@@ -41,7 +41,7 @@ export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
           FOR UPDATE SKIP LOCKED)`
 }
 
-/** Adds up to half of graphile-worker's backoff, so that jobs that failed together are not all retried at once. */
+/** Delays a job's retry by a random 0 to 50% of its backoff, so that jobs that failed together don't retry at once. */
 export async function addRetryJitter({ job, query }: JobHelpers): Promise<void> {
   await query(
     `UPDATE graphile_worker._private_jobs

@@ -17,8 +17,8 @@ export function watchEventLoopLoad(): () => boolean {
 const timedOut = /timeout exceeded when trying to connect|due to connection timeout/
 
 /**
- * A pool that retries after a connection timeout if this process was busy. After a start, loading the code of many
- * routes can keep the process from reading the database's responses for seconds, which would look like an outage.
+ * A pool that retries after a connection timeout if this process was busy. Right after startup, loading the code of
+ * many routes can block the process for seconds, and the resulting timeout would look like a database outage.
  */
 export class RetryingPool extends pg.Pool {
   override connect(): Promise<pg.PoolClient>

@@ -15,7 +15,7 @@ export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
 export const staysOpenMs = 60 * 60_000
 
-/** What the token is signed for. It leaves out the guest's email address, so the link survives a change of address. */
+/** What a personal meeting link is signed for. It has no email address, so the link survives a change of address. */
 export function meetingLinkTokenScope(rsvp: { eventId: string; generation: number }): TokenScope {
   return { purpose: 'join', subject: rsvp.eventId, generation: rsvp.generation }
 }

@@ -3,8 +3,8 @@ import { db } from '#lib/db/client'
 import { calendarHost } from './queries-calendar.ts'
 
 /**
- * Stores each event's calendar UID, so that it stays the same if the site's domain changes. Runs at each server start,
- * since a migration doesn't know the site's host.
+ * Stores each event's calendar UID, which contains the site's host, so that a later change of domain doesn't alter it.
+ * This runs at each server start, not as a migration, because migrations don't know the host.
  */
 export async function storeAllEventUids(): Promise<void> {
   await storeEventUids(db(), calendarHost())

@@ -34,7 +34,7 @@ export type SqlTable<V> = {
   columns: SqlTypes
   key: string[]
   row?: (value: V) => object
-  /** Rows with a higher number are written later, because unique keys are checked row by row. */
+  /** Ranks a row for writing, lowest first. Order matters because PostgreSQL checks unique keys after each row. */
   writeOrder?: (value: V) => number
 }
 
@@ -98,8 +98,8 @@ export const topicTable: SqlTable<Topic> = {
     carriedTopicId: carried?.topicId ?? null,
     carriedOwn: carried?.own === true,
   }),
-  // One batch may finish a topic and start the next, or remove a carried topic and carry it over again. Unique keys
-  // forbid two running topics at a table, and two copies of a topic, so the old row must be written first.
+  // Unique keys forbid two running topics at a table, and two carried-over copies of one topic. So finished and removed
+  // topics are written first, in case the same batch starts another topic or carries the same one over again.
   writeOrder: ({ status, carried }) => (status === 'discussing' ? 2 : carried && status !== 'removed' ? 1 : 0),
 }
 

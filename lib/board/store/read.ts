@@ -92,9 +92,9 @@ export async function findEventByJoinCode(
 type LockedVersion = Pick<StoredBoard, 'status' | 'now' | 'started' | 'over'> & { version: number; repeats: boolean }
 
 /**
- * Locks a board without waiting, and reads its version, the event's state, the database's time, and whether any of
- * these commands was accepted before. Null if the board is locked or missing. Trust the other fields only if the
- * version is the expected one: they may miss a commit that happened during this statement.
+ * Locks a board without waiting. Returns null if the board is locked or missing. Otherwise returns its version, the
+ * event's state, the database's time, and whether any of `commandIds` was accepted before.
+ * If the version is not the one the caller expects, another transaction has committed, and the rest may be outdated.
  */
 export async function tryLockBoard(tx: Tx, boardId: Id, commandIds: readonly Id[]): Promise<LockedVersion | null> {
   const rows = await tx.$queryRaw<LockedVersion[]>`
@@ -218,7 +218,7 @@ export async function findBoardIdsByNameVisibility(
   return rows.map(({ boardId, id: participantId }) => ({ boardId, participantId }))
 }
 
-/** The boards are sorted by id, so that locking them in order can't deadlock (rule 1 in docs/architecture.md). */
+/** The boards that store an old name of this person, in id order for locking (rule 1 in docs/architecture.md). */
 export async function findBoardIdsWithOutdatedName(
   tx: Tx,
   personId: Id,
@@ -240,9 +240,10 @@ export async function readConnectedParticipants(tx: Tx, boardId: Id, here: reado
 }
 
 /**
- * The participants who count for the quorum of a thumb vote. Most phones in a room are asleep, so this is everyone who
- * has had the board open since half an hour before the meeting, or is connected to this process (`here`). People who
- * only voted days ago don't count.
+ * The participants who count for the quorum of a thumb vote: those who attended, are connected to this process
+ * (`here`), or had the board open at any time since half an hour before the meeting.
+ * An open connection is not required, because most phones in a room are asleep. People who only voted days ago don't
+ * count.
  */
 export async function readQuorumParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`

@@ -33,7 +33,10 @@ export type CommandLogEntry = {
   at: Instant
 }
 
-/** Skips a missing event, and a draft unless `byOrganizer`. The table's column defaults must match `newBoard`. */
+/**
+ * Creates an event's board, unless the event is missing, or is a draft and `byOrganizer` is false. The column defaults
+ * of the SQL table Board must match `newBoard`.
+ */
 export async function createBoardIfMissing(tx: Tx, eventId: Id, byOrganizer: boolean): Promise<void> {
   // Retries in the rare case that the random join code already belongs to another board.
   for (let tries = 0; tries < 3; tries++) if (await tryInsertBoard(tx, eventId, byOrganizer)) return
@@ -61,9 +64,8 @@ async function tryInsertBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promis
 }
 
 /**
- * Saves the differences between two states of a locked board in a few statements, regardless of the number of commands.
- * Then writes the command log and the board's row, and notifies other processes. Unchanged parts keep their reference
- * and are skipped.
+ * Saves what changed between two states of a locked board, writes the command log, and notifies other processes. This
+ * takes a few statements, however many commands ran. Parts that are the same object in both states are skipped.
  */
 export async function saveBoard(
   tx: Tx,

@@ -18,8 +18,8 @@ export function viewForTable(view: BoardView, number: number): BoardView {
 
 /**
  * Marks the open topics that belong to other tables, and sorts them after this table's own. A topic belongs to the
- * table of its introducer, or else of its author. Only names that the view shows are used, so this reveals no one;
- * topics without a name belong to every table.
+ * table where its introducer, or else its author, sits. If the view names neither, the topic belongs to every table, so
+ * the order can't reveal a hidden author.
  */
 export function sortTopicsForTable(view: BoardView, number: number): BoardView {
   if (!view.tables) return view

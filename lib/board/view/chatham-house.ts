@@ -1,8 +1,8 @@
 import type { Board, Id } from '#lib/board/model/state'
 import type { LineView, TopicView } from './schemas.ts'
 
-// Under the Chatham House Rule the shared views name no one. People still need to know which items are theirs, so that
-// they can edit them.
+// Under the Chatham House Rule, the view that participants share names no authors. These functions tell each
+// participant which items are their own, so that they can still edit them.
 
 /** The ids of a participant's lines and of topics they offered to introduce. Empty without the Chatham House Rule. */
 export function ownChathamHouseItemIds({ settings, lines, topics }: Board, participantId: Id): Id[] {

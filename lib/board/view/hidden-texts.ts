@@ -27,7 +27,7 @@ export function ownHiddenTextsOf(board: Pick<Board, 'topics' | 'lines'>, partici
   return hidden.length > 0 ? hidden : null
 }
 
-/** A cache key that changes whenever a participant's hidden texts may have. It is cheaper to compare than the texts. */
+/** A cache key that changes whenever a participant's hidden texts change. It is cheaper to compare than the texts. */
 export function hiddenTextsCacheKey(board: Pick<Board, 'topics' | 'lines'>, participantId: Id): string {
   const { topics, lines } = groupHiddenItemsByAuthor(board)
   const ids = [...(topics.get(participantId) ?? []), ...(lines.get(participantId) ?? [])].map(({ id }) => id)

@@ -8,9 +8,9 @@ const targetsPerson = (kind: string) =>
   kind.endsWith('participant') || kind.endsWith('moderator') || kind.endsWith('person')
 
 /**
- * The moderator log for one kind of viewer. Everyone sees what was done; only participants see to whom. While votes are
- * hidden, the topics that got paper votes are hidden too. After the meeting, no one sees who controlled a table, since
- * that would reveal where they sat.
+ * The moderator log for one kind of viewer. Everyone sees what was done, but the public does not see by or to whom.
+ * While votes are hidden, only moderators see which topics got paper votes.
+ * After the meeting, entries about one table don't say who acted, since that would reveal where the person sat.
  */
 export function viewModeratorLog(board: Board, kind: ViewKind, over: boolean): ActView[] {
   const showsName = ({ table }: Act) => kind !== 'public' && !(over && table !== null)

@@ -150,7 +150,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
         ...(!me.moderator && isHiddenUntilVoting(view) && { secrets: [...(me.secrets ?? []), { id, title, details }] }),
       }
       if (!view.topics.some((topic) => topic.id === id)) return { me: next, view: withProposedTopic(view, me, command) }
-      // The shared view may list a new secret topic before its author's private view (`me`) has the text.
+      // The view already has the topic. If it is secret, its text may not have reached `me` yet, so add it there.
       return next.secrets && !me.topics.includes(id) ? { me: next, view } : state
     }
     case 'edit-topic': {
@@ -279,7 +279,7 @@ function withProposedTopic(view: BoardView, me: Me, command: Extract<BoardComman
   return { ...view, topics: view.topics.toSpliced(place, 0, topic) }
 }
 
-/** Moves a topic. From now on, all open topics keep the moderator's order. */
+/** Moves a topic before `beforeId`. From then on, the moderator's order replaces the order by votes. */
 function withTopicMoved(view: BoardView, topicId: Id, beforeId: Id | null): BoardView {
   const isOpen = ({ status }: TopicView) => status === 'open'
   const open = view.topics.filter((topic) => isOpen(topic) && topic.id !== topicId)
@@ -311,8 +311,8 @@ function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
 }
 
 /**
- * The text of a line as the view shows it: notes on a secret topic are secret too. Merged topics are checked one by
- * one, since a carried-over topic, which is public, may have been merged into a secret one.
+ * Returns a line's text, or the placeholder if its topic is secret until voting starts. A merged topic has its own
+ * secrecy: a carried-over topic stays public even after it was merged into a secret one.
  */
 function visibleLineTextOf(view: BoardView, topicId: Id, text: string): string {
   const secret = view.topics.some(({ id, merged, ...topic }) =>

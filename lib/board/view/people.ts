@@ -11,8 +11,8 @@ type People = {
   done: number
 }
 
-// Caches the lists of people for each board state, since most commands change no participant. Diffing two views then
-// skips the list, because its reference is the same.
+// Caches the lists of people for each set of participants, which most commands don't change. Two successive views then
+// share the same list object, and `diffViews` can skip it.
 const cache = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
 
 /** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
@@ -29,8 +29,9 @@ export function viewPeople({ participants, settings }: Board, kind: ViewKind, se
 }
 
 /**
- * The participants under the Chatham House Rule. Leaves out people who never opened the board, and sorts by name
- * instead of joining time: both would reveal who proposed which topic.
+ * The list of people under the Chatham House Rule, which must not reveal who proposed a topic. Proposing a topic also
+ * joins the board, so the list leaves out people who never opened the board, and is sorted by name, not by joining
+ * time.
  */
 function peopleUnderChathamHouse(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const shown = participants.filter(({ listed, moderates, handAt, spoke }) => listed || moderates || handAt || spoke)

@@ -87,7 +87,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
 
 const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
 
-/** Null if the participant waits. The board's rules may still refuse the command. `random` is like `Math.random`. */
+/** A simulated participant's next command, which may be refused, or null to wait. `random` is like `Math.random`. */
 export function nextSimulatedCommand(board: Board, id: Id, random: () => number): SimulatedCommand | null {
   const me = board.participants.get(id)
   if (!me || me.removedAt !== null) return null

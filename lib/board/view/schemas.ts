@@ -51,7 +51,7 @@ const round = z
   .describe('The open thumb vote, or else the last one.')
 export type RoundView = z.infer<typeof round>
 
-// A table has no vote counts, because they would reveal the ballot of a person who changes tables.
+// One table of a split room. It has no vote counts: their change would reveal the votes of whoever switches tables.
 const table = z.strictObject({
   id: z.string().describe('The table’s number as text. Patches use it as the key.'),
   number: count,

@@ -23,7 +23,7 @@ export function viewThumbVote(board: Board, kind: ViewKind, table: number): Roun
   }
 }
 
-/** A table's thumb vote on its current timebox, or else its latest one. If two opened at once, the higher id wins. */
+/** A table's thumb vote on its current timebox, or else its latest vote. Equal start times are decided by higher id. */
 function lastThumbVote(board: Board, table: number): Round | undefined {
   let last = thumbVoteAtTable(board, table)
   if (last) return last

@@ -24,10 +24,9 @@ export type TopicHistoryStep = {
 }
 
 /**
- * Who first proposed a carried-over topic and at which meetings it waited, for one kind of viewer. The author is named
- * only to viewers who see names both on this board and on the original one, and never if the topic is anonymous or the
- * author has left. Anything hidden on the original board stays hidden, since this board's moderators may not moderate
- * that one.
+ * Who first proposed a carried-over topic, and at which meetings it waited. The author is named only if the viewer may
+ * see names on both this board and the original one, the topic is not anonymous, and the author has not left.
+ * What the original board hides is hidden even from this board's moderators, who may have no such role there.
  */
 export function topicOriginOf(steps: readonly TopicHistoryStep[], kind: ViewKind): Origin | null {
   const [first] = steps

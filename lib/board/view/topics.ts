@@ -48,7 +48,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   const introducerId = introducerOf(board, topic, others)
   if (introducerId && !named) shown.introduced = true
   else if (introducerId) shown.introducerId = introducerId
-  // If the author is not named, hide that they carried the topic over (`own`): the earlier board shows who they are.
+  // `own` says that the author carried the topic over. That could identify an unnamed author through the earlier board.
   if (topic.carried) shown.carried = unnamed ? { ...topic.carried, own: false } : topic.carried
   if (others.length > 0)
     shown.merged = others.map((other) =>
@@ -71,7 +71,7 @@ function visibleTitleAndDetailsOf({ title, details }: Topic, secret: boolean): P
   return secret ? { title: SECRET_TEXT, details: '' } : { title, details }
 }
 
-/** The topic's votes from before a reset, except those that are still hidden. */
+/** How many votes the topic had before the votes were reset. Hidden votes count only if `votesShown` is true. */
 function visibleEarlierVotes({ interest, sealedInterest = 0 }: Topic, votesShown: boolean): number {
   return votesShown ? interest : interest - sealedInterest
 }

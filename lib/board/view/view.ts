@@ -19,8 +19,8 @@ export type { Tally } from '#lib/board/rules/thumb-vote'
 export type { BoardView, LineView, Me, PersonView, RoundView, TableView, TakeawayView, TopicView } from './schemas.ts'
 
 /**
- * The board for one kind of viewer. Hidden votes affect nothing in the view, even for moderators, except `version`: it
- * counts every command, so viewers can tell that one was sent. The board of a canceled event looks closed.
+ * The board as one kind of viewer sees it. The board of a canceled event looks closed.
+ * A hidden vote changes only `version`, even for moderators: viewers can tell that some command was sent, but no more.
  */
 export function viewBoard(board: Board, kind: ViewKind, cancelled = false): BoardView {
   const over = cancelled || board.stage === 'closed'

@@ -57,7 +57,7 @@ export class CommandBatch {
   #board: Board
   #sources: Sources = new Map()
 
-  /** `known` has the commands accepted before. `extraFacts` are read only if a command needs them. */
+  /** `known` has the commands that earlier batches accepted. `extraFacts` has only what this batch's commands need. */
   constructor(
     boardId: Id,
     { board, status, now, started = false, over = false }: LockedBoard,
@@ -139,8 +139,8 @@ export class CommandBatch {
   }
 
   /**
-   * Whether only people who took part in the meeting may send this command. That includes becoming acting moderator
-   * (`take-over`) after a private meeting, since the role could read the notes of a board that was left open.
+   * Whether only people who took part in the meeting may send this command. `take-over` after a private meeting is one:
+   * it makes the sender acting moderator, which would let an outsider read the notes if the board is still open.
    */
   #requiresAttendance({ type }: BoardCommand): boolean {
     const { stage, settings } = this.#board
@@ -159,9 +159,9 @@ export class CommandBatch {
     const earlierAnswer = this.#earlierAnswer(id, hash, this.#senderIdsOf(who, claim))
     if (earlierAnswer?.ok) return earlierAnswer
     const known = this.#known.get(id)
-    // Recognizes the retry of a guest who never got the response to their join, and so has no cookie for this board.
-    // The participant id is no proof, since everyone on the board sees it. The hash is, since it includes the browser's
-    // cookie.
+    // A guest who never got the response to their join retries without a cookie for this board. The retry is recognized
+    // by its hash, which includes a cookie that identifies the browser. The participant id alone would prove nothing,
+    // since everyone on the board sees it.
     const lost = !who && browser !== null && known?.bodyHash === hash
     if (lost && this.#guest(id)) return ok(known.answer)
     if (earlierAnswer) return earlierAnswer
@@ -171,8 +171,8 @@ export class CommandBatch {
     if (who) this.#claimGuest(who, claim)
     const here = who ? this.#participant(who) : this.#guest(claim.guest)
     const { name, code, watching = false } = request
-    // Before the meeting, a member's page joins automatically (`watching`) only when they start to write a topic. So
-    // they stay out of the list of people, which would reveal that they are an author.
+    // `watching` means that the page joined automatically. Before the meeting it does so only when a member starts to
+    // write a topic, so showing that member in the list of people would reveal them as an author.
     const listed = !watching || this.#isMeetingInProgress() || who?.moderator === true
     if (here) return this.#joinAgain(here, { listed, attends: !watching && this.#isMeetingInProgress() })
     const command = joinCommandOf(this.#boardId, this.#board, who, { id, participantId: id, name, code, listed })
@@ -245,7 +245,7 @@ export class CommandBatch {
     return findParticipantByPersonId(this.#board, who.personId)
   }
 
-  /** The guest with this id. Undefined once they have signed in, since the session then identifies them. */
+  /** The guest with this id, or undefined if they have since signed in and are identified by their session. */
   #guest(guestId: Id | null): Participant | undefined {
     const guest = guestId === null ? undefined : this.#board.participants.get(guestId)
     return guest?.personId === null ? guest : undefined
@@ -281,11 +281,12 @@ export class CommandBatch {
     if (!decided.ok) return decided
     const at = decided.value[0]?.at ?? Math.max(this.#now, this.#board.lastAt)
     const next = applyEvents(this.#board, decided.value, at)
-    // Once the meeting has started, hide the vote counts along with this command, so no later vote is ever visible.
+    // Counts can be public before the meeting. The first command after the start time also hides them, so that no vote
+    // cast during the meeting is ever visible.
     const seal = this.#started && !('system' in by) ? hideEarlyVoteCounts(next, at) : []
     const attended =
       countsAsAttendance && participantId && this.#isMeetingInProgress() ? markAttended(next, participantId, at) : []
-    // A vote adds the voter to the list of people. That is safe: it reveals that they are present, not what they wrote.
+    // Voting during the meeting shows the voter in the list of people. That reveals only presence, not authorship.
     const listed =
       command.type === 'vote' && participantId && this.#isMeetingInProgress()
         ? markBoardOpened(next, participantId, at)

@@ -98,7 +98,7 @@ export class BoardQueues {
       this.#queues.get(boardId)?.hasAccepted(request) ?? false,
     )
     if (!admitted.ok) return admitted
-    // Clients can send any board id, so this checks that the event exists before using a queue and a connection for it.
+    // Clients can send any board id. Check that its event exists, so that a made-up id gets no queue or connection.
     const exists = this.#queues.has(boardId) || (await readEventStatus(db(), boardId)) !== null
     return exists ? this.#queue(boardId).push(request) : refuseNoSuchBoard()
   }

@@ -92,7 +92,7 @@ export function joinCommandOf(
   }
 }
 
-/** The sender of an anonymous topic must have joined earlier: a join at the same moment would reveal the author. */
+/** An anonymous topic's sender must have joined earlier: a name that appears with the topic would reveal its author. */
 export function addsAnonymousTopic(command: BoardCommand, who: Identity | null, sources: Sources): boolean {
   if (command.type === 'propose') return command.anonymous === true
   if (command.type !== 'carry-in') return false

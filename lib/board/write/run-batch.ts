@@ -38,8 +38,8 @@ export async function runBatch(
   const hasCommand = (type: string) =>
     requests.some((request) => request.type === 'command' && request.command.type === type)
   if (requests.some(mayChangePrivacyOrEndTime)) await lockEvent(tx, boardId)
-  // This is the only role check before the board is locked. A missing board must be created before it can be locked,
-  // and only an organizer may create a draft's board.
+  // Only an organizer may create a draft event's board, and a missing board must be created before it can be locked. So
+  // this one role check runs before the lock; all others run after it.
   const isSentByOrganizer = async () =>
     [...(await readPeopleOfSessions(tx, boardId, [...new Set(sessions)])).values()].some(({ organizer }) => organizer)
   const found = await lockAndReadBoard(tx, boardId, cached, ids, isSentByOrganizer)
@@ -94,8 +94,8 @@ async function lockAndReadBoard(
     await createBoardIfMissing(tx, boardId, await isSentByOrganizer())
     if (!(await lockBoard(tx, boardId))) return null
   }
-  // The read is a separate statement, because the locking one can't see what the lock's previous holder committed, and
-  // its timestamp could be too early.
+  // Read the board in a new statement. The one that waited for the lock can't see what was committed during the wait,
+  // and its timestamp could be too early.
   const found = await readBoard(tx, boardId)
   return found && { ...found, known: await readAcceptedCommands(tx, boardId, ids) }
 }

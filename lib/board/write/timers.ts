@@ -57,8 +57,8 @@ export async function runDueTimers(boardId: Id, board: Board, now: Instant): Pro
 }
 
 /**
- * Hides the counts of votes cast before the meeting once it has started, without waiting for a participant's command.
- * They stay public if no one opens the board during the meeting. Returns whether it sent the command that hides them.
+ * Once the meeting has started, hides the vote counts that were public before it, even if no participant sends a
+ * command. The counts stay public if no one opens the board during the meeting. Returns whether it sent the command.
  */
 export async function hideEarlyVotesIfDue(boardId: Id, board: Board, { startsAt, endsAt }: Meeting): Promise<boolean> {
   const now = serverNow()
@@ -81,7 +81,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
     timer = setTimeout(() => void fire(), Math.min(Math.max(0, ms), longestWaitMs))
   }
   const fire = async () => {
-    // Only the first command's result decides on a retry. If it succeeds, the new state reschedules the other timers.
+    // Only the earliest timer's command is retried here. Once it succeeds, the new board state schedules the others.
     const [result] = await sendDueTimerCommands(boardId, board, Math.max(due.at, serverNow())).catch(
       (error: unknown) => {
         log().warn({ err: error, boardId }, 'could not run what is due on a board, trying again')
@@ -99,7 +99,7 @@ export function scheduleNextTimer(boardId: Id, board: Board): () => void {
   }
 }
 
-/** Ends the role because a moderator is connected. If that fails, the next moderator to connect retries. */
+/** Ends the acting moderator's role once a real moderator connects. After a failure, the next to connect retries. */
 export function endActingModeratorRole(boardId: Id, { id: deputyId, at }: Deputy): void {
   const id = deterministicId('moderator-back', boardId, deputyId, at)
   boardQueues()

@@ -1,6 +1,5 @@
-// Adds download URLs to the lockfile for `npm ci`. The committed lockfile has none, because each machine may use
-// another registry. Without them, npm first fetches each package's version list, which takes a third of the
-// installation.
+// Adds download URLs to the lockfile, which saves a third of the time of `npm ci`: without URLs, npm first fetches each
+// package's version list. The committed lockfile has no URLs, because each machine may use another registry.
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'

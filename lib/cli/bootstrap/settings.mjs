@@ -1,5 +1,5 @@
-// Finds the site that a command is for. Its settings come from the environment, a file (--env-file), the running site, or
-// the systemd unit that starts it. The command never guesses: it could fill the wrong database, or back up an empty one.
+// Finds the site that a command is for, by its settings: in the environment, a file (--env-file), the running site, or
+// the site's systemd unit. It never guesses, since a wrong guess could fill the wrong database or back up an empty one.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
@@ -43,7 +43,7 @@ export function resolveSettings(command, args, env, place) {
   const resolved = { ...site, ...withoutEmptySettings(env) }
   if (['start', 'dev', 'db', 'db-studio', ...siteCommands].includes(command)) {
     if (!file) warnAboutDotEnv(command, resolved, place, warn)
-    // systemd and Docker treat a trailing comment in their environment file as part of the value.
+    // Warns about a value like `3000 # port`: systemd and Docker don't strip a comment at the end of a line.
     for (const name of environmentNames)
       if (/#\s|\s#[a-z]/i.test(env[name] ?? '')) warn(`Warning: ${trailingCommentWarning(name)}`)
     const problems = settingProblemsOf(resolved)

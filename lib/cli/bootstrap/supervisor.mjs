@@ -62,13 +62,13 @@ export function supervise(node, args, options) {
   const forward = (signal) => {
     for (const child of children) child.kill(signal)
   }
-  // A signal may reach only this process (`kill`, npm) or the whole group (Ctrl-C). So each is forwarded, and the child
-  // ignores duplicates within a short time.
-  // On Windows, Ctrl-C always reaches the child too, and a forwarded signal would kill it before it stops the database.
+  // Stop signals are forwarded, because `kill` and npm may signal only this process. Ctrl-C also reaches the child
+  // directly, so the child ignores a quick duplicate.
+  // On Windows nothing is forwarded: the child gets Ctrl-C itself, and a signal would kill it before it stops
+  // PostgreSQL.
   const windows = process.platform === 'win32'
   for (const signal of stopSignals) process.on(signal, () => windows || forward(signal))
-  // npm sends signals only to our parent shell, which exits without passing them on. So we stop when our parent is
-  // gone.
+  // npm signals only the shell that started us, which exits without passing the signal on. So stop when it exits.
   const parent = process.ppid
   // Sends SIGTERM only once: a second signal would end the child before it has stopped the database.
   /** @type {() => unknown} */

@@ -1,6 +1,6 @@
 import { createHash, hkdfSync } from 'node:crypto'
 
-/** Next derives action ids from this salt. It is the same for every build, so that open forms survive an upgrade. */
+/** Next derives the ids of server actions from this salt. It is fixed, so forms opened before an upgrade still work. */
 export const actionSalt: string = createHash('sha256').update('quorum server actions').digest('base64')
 
 /** The key that encrypts the closures of server actions. It is derived from the site's secret, so all servers agree. */

@@ -53,7 +53,7 @@ export async function ensureBuild(): Promise<string> {
     printStep('building for production (half a minute or so)')
     rmSync(join(root, build), { recursive: true, force: true })
     await trimFonts()
-    // Gives Next a tsconfig that extends ours: it would otherwise add each build's folder to our tsconfig.json.
+    // Next adds each build's folder to the tsconfig that it is given. So it gets a temporary one that extends ours.
     mkdirSync(join(root, '.next'), { recursive: true })
     writeFileSync(join(root, TSCONFIG), JSON.stringify({ extends: '../tsconfig.json' }))
     try {

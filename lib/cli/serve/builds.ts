@@ -36,9 +36,9 @@ export function enableBuildCompileCache(folder: string): void {
 }
 
 /**
- * Deletes all builds except those in use, the current one, and the previous one, whose files open pages still request.
- * Runs in the background, as builds are large. The stamp file goes first, so a partly deleted build never looks
- * complete.
+ * Deletes old builds in the background, as they are large. Keeps the current build, those that a process uses, and the
+ * previous one, from which pages opened before the upgrade still load files.
+ * The stamp file, which marks a build as complete, is deleted first in case the deletion is interrupted.
  */
 export async function deleteOldBuilds(builds: string, current: string): Promise<void> {
   const others = readdirSync(builds)
@@ -56,7 +56,7 @@ function isBuildInUse(folder: string): boolean {
   return existsSync(users) && readdirSync(users).some(isProcessWithSignatureAlive)
 }
 
-/** When a build was last used. 0 if it was interrupted or never ran, because no open page needs its files then. */
+/** When a build was last used, in ms. An unfinished or never-run build gets 0, so that it is not the one kept. */
 function buildLastUsedAt(folder: string): number {
   if (!existsSync(join(folder, USERS))) return 0
   return statSync(join(folder, STAMP), { throwIfNoEntry: false })?.mtimeMs ?? 0

@@ -7,8 +7,8 @@ const CHECK_INTERVAL_MS = 1_000
 export type SupervisedDatabase = Pick<EmbeddedDatabase, 'url' | 'port' | 'version' | 'reused' | 'stop'>
 
 /**
- * Starts the data folder's PostgreSQL, or reuses the running one, and restarts it after a crash, because nothing else
- * would. The port stays the same, so that connection pools recover by themselves.
+ * Starts the data folder's PostgreSQL, or reuses the running one. Restarts it after a crash, since no service manager
+ * watches it. The port stays the same, so that connection pools recover by themselves.
  */
 export async function superviseDatabase(folder: string): Promise<SupervisedDatabase> {
   let current = await startEmbeddedPostgres(folder)
@@ -17,8 +17,8 @@ export async function superviseDatabase(folder: string): Promise<SupervisedDatab
     try {
       const dead = current
       current = await startEmbeddedPostgres(folder)
-      // Calls `stop()` on the old handle only after the restart, because it could otherwise stop the new PostgreSQL
-      // process. Without the call, this process would stay registered as using the database until it exits.
+      // Release the old handle, or this process would stay registered as using the database until it exits. This comes
+      // after the restart, because `stop()` leaves PostgreSQL running only if another handle is registered.
       await dead.stop()
       log().warn({ pid: current.pid }, 'the database had crashed and was restarted')
     } catch (error) {

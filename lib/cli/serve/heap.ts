@@ -4,7 +4,7 @@ import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growthPercent = 30
-/** From this many board streams on, the heap grows freely: a full collection triples the p99 latency for 500 voters. */
+/** With this many board streams, extra garbage collections stop: they triple the p99 latency for 500 voters. */
 const largeMeetingStreams = 50
 
 function hasHeapLimit(): boolean {
@@ -13,8 +13,8 @@ function hasHeapLimit(): boolean {
 }
 
 /**
- * Collects garbage sooner, except during a large meeting. On a machine with much memory, V8 lets the heap grow to four times
- * the live data. This sets no limit, so large imports and exports still get the memory that they need.
+ * Makes V8 collect garbage more often, except during a large meeting. By default, a machine with much memory lets the
+ * heap grow to four times the live data. No size limit is set, so large imports and exports get enough memory.
  */
 export function keepHeapSmall(): void {
   // Node warns that changing a V8 flag after the start can crash, so this runs only on the version that is tested.

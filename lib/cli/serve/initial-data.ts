@@ -5,9 +5,9 @@ import { setBackupService } from '#lib/db/backup/service'
 import type { Env } from '#lib/env'
 
 /**
- * Creates what a site needs at its start: the first organizer, if one is configured. In local mode also the sample community
- * if the database is empty, and a next event if none is planned. Also stores the UIDs of events, which must survive a change
- * of the site's URL.
+ * Prepares the data at startup. Creates the first organizer, if one is configured, and stores each event's calendar
+ * UID, which must survive a change of the site's URL.
+ * In local mode, also loads the sample community into an empty database, and adds a next event if none is planned.
  */
 export async function ensureInitialData(env: Env): Promise<void> {
   if (env.mode === 'local') {

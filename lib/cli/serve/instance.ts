@@ -1,9 +1,6 @@
 import { type Env, setEnv } from '#lib/env'
 
-/**
- * How long a server with a new data folder waits for another server to store the site's id in the database. This
- * matters when both are upgraded at the same time.
- */
+/** How long a new server waits for an existing one to store the installation id, if both start at the same time. */
 const INSTANCE_WAIT_MS = 15_000
 
 /**

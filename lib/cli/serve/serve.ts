@@ -17,7 +17,7 @@ import { keepHeapSmall } from './heap.ts'
 import { type RunningSite, registerRunningSite } from './running.ts'
 import { stopOldVersion } from './upgrade.ts'
 
-/** The time limit for closing the server and the worker. It leaves the database 3 of a shutdown's 10 seconds. */
+/** The time limit for closing the server and the worker. A shutdown has 10 seconds, and the database needs 3. */
 const CLOSE_MS = 7_000
 
 /** What to serve: a build, optionally as the successor of a running site (`after`), or the sources in development. */
@@ -65,7 +65,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
     ({ server, worker, unregister: forget }) => Promise.all([server.close(), worker?.stop()]).finally(forget),
     CLOSE_MS,
   )
-  // Called this late because changing a V8 flag invalidates Node's compile cache.
+  // `keepHeapSmall` changes a V8 flag, which invalidates Node's compile cache, so it runs after the code has loaded.
   if (!dev) keepHeapSmall()
   printStep(dev ? 'the development server is running' : 'the site is running')
   console.log(inContainer ? containerBanner(env) : startupBanner(env))
@@ -73,9 +73,9 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
 }
 
 /**
- * The build's Next configuration, as JSON for the variable that Next's standalone server reads. It saves loading
- * next.config.ts, which needs a compiler. All pages are preloaded only in an upgrade, where the old version answers
- * during the second or two that this takes. Otherwise each page is loaded when it is first opened.
+ * The build's Next configuration as JSON. Given this, Next skips next.config.ts, which would need a compiler.
+ * In an upgrade, Next preloads all pages, since the old version still answers during the second or two that this takes.
+ * On a normal start, each page is loaded when it is first opened.
  */
 function nextjsConfigJsonOf({ build, after }: BuildToServe): string {
   const { config } = JSON.parse(readFileSync(join(root, build, 'required-server-files.json'), 'utf8'))

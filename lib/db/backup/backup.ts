@@ -6,9 +6,9 @@ import { to as copyTo } from 'pg-copy-streams'
 import { newClient } from '#lib/db/connection'
 import { appliedMigrations } from '#lib/db/migrate/migrate'
 
-// A backup is gzipped text: a line of JSON that describes it, then for each table a line with its name and columns, its
-// rows in COPY format and `\.`, and a last line with the sequences. `zcat` shows it, and a file without the last line
-// is truncated. We do not use pg_dump: it refuses a server that is newer than itself, and `DATABASE_URL` may name any.
+// A backup is gzipped text that `zcat` can show. It has a JSON header line; for each table, a line with its name and
+// columns, its rows in COPY format and `\.`; and a last line with the sequences. Without that line, it is truncated.
+// We don't use pg_dump: it refuses a newer server than itself, and `DATABASE_URL` may point to any version.
 
 /** The first line of a backup. `migrations` identifies the schema of its rows. */
 export type BackupHeader = { quorum: 1; madeAt: string; migrations: string[] }

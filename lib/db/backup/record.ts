@@ -3,12 +3,12 @@ import { newClient } from '#lib/db/connection'
 const hour = 3_600_000
 
 /**
- * The ms until the worker's next backup, depending on what made the last one. It is longer after `npm run backup`, so
- * that an operator's nightly timer runs first, even with its random delay and on a 25-hour day.
+ * The ms from one backup to the worker's next. After `npm run backup` the worker waits 26 hours: if an operator runs
+ * that command nightly, its next run then comes first, even with a random delay or on a 25-hour day.
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 
-/** Also records when the next backup is due. Uses plain SQL, as `npm run backup` doesn't generate the Prisma client. */
+/** Records a backup and when the next is due. Uses plain SQL, as `npm run backup` may have no Prisma client. */
 export async function recordBackup(databaseUrl: string, by: 'worker' | 'command', now: Date): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()

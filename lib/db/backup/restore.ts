@@ -119,7 +119,7 @@ async function restoreTables(client: Client, file: string, known: TableHeader[])
     await lines.close()
   }
   await revokeSessionsAndAuthLinks(client, known)
-  // These tables describe the machine that made the backup. Once they are empty, the worker makes a backup at once.
+  // Clear the old machine's backup status and problems. With no backup on record, the worker makes one at once.
   for (const { table } of known)
     if (['public."BackupState"', 'public."SiteProblem"'].includes(table)) await client.query(`DELETE FROM ${table}`)
   for (const key of keys) await client.query(`ALTER TABLE ${key.table} ADD CONSTRAINT ${key.name} ${key.definition}`)
@@ -128,8 +128,8 @@ async function restoreTables(client: Client, file: string, known: TableHeader[])
 }
 
 /**
- * Ends all sessions, sign-in links and email-change links, so that the restore revives none that ended after the
- * backup. AddressChange rows are kept, because deleting a person looks up their former addresses there.
+ * Ends all sessions, sign-in links and email-change links: some may have been revoked since the backup was made.
+ * AddressChange rows are only marked as ended, because deleting a person later looks up their former addresses there.
  */
 async function revokeSessionsAndAuthLinks(client: Client, known: TableHeader[]): Promise<void> {
   await client.query('DELETE FROM public."Session"')

@@ -9,7 +9,7 @@ export type BackupService = { folder: string; save: (before: string) => Promise<
 
 const shared = globalThis as { __quorumBackups?: BackupService }
 
-/** The service is global, because Next bundles pages separately from the command that knows the data folder. */
+/** Sets the service at startup. It is stored on globalThis, because Next's bundles have their own copy of this file. */
 export function setBackupService(backupService: BackupService): void {
   shared.__quorumBackups = backupService
 }

@@ -33,8 +33,8 @@ export async function copyPostgresBinaries(binaries: Binaries, to: string): Prom
 }
 
 /**
- * Rewrites the installation path inside a binary, which uses it to find its time zones and other files. micromamba
- * wrote the path the same way: conda-forge reserves 255 bytes for it, and the rest of each string is padded with zeros.
+ * Replaces the installation path that is stored in a program, which uses it to find time zones and other files. A
+ * longer path fits, because conda-forge reserves 255 bytes for it, padded with zeros. micromamba does the same.
  */
 async function rewriteInstallPath(program: string, from: string, to: string): Promise<void> {
   const bytes = await readFile(program)

@@ -25,10 +25,10 @@ export type LaunchConfig = {
 const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
 
 /**
- * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root runs it as the system's
- * `postgres` or `nobody`. If that account cannot enter the data folder or the programs' folder, root uses a user
- * namespace. Without namespaces, the programs are copied into `copies`, and the data folder is passed as a file
- * descriptor (see `spawnPostgresProgram`).
+ * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root uses the first that works:
+ * 1. The system's account `postgres` or `nobody`, if it can enter the data folder and the programs' folder.
+ * 2. A user namespace.
+ * 3. That account, with the programs copied into `copies`, and the data folder passed as a file descriptor.
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await findBinariesForDataFolder(dataDir)
@@ -87,9 +87,9 @@ export function setFolderOwner(launchConfig: LaunchConfig, folder: string): void
 }
 
 /**
- * Starts one of PostgreSQL's programs. `command` must wrap each path in `reach`. If the account cannot enter the path's
- * parent folders, `reach` opens the path and returns it as an inherited /proc/self/fd/N, so that no folder permissions
- * need to change.
+ * Starts one of PostgreSQL's programs. `command` builds the command line, and must pass each path through `reach`. If
+ * PostgreSQL's account cannot enter a path's parent folders, `reach` opens the path and returns /proc/self/fd/N
+ * instead. The program inherits that file descriptor, so no folder permissions need to change.
  */
 export function spawnPostgresProgram(
   launchConfig: LaunchConfig,

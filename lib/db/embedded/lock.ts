@@ -31,7 +31,7 @@ async function tryAcquireLock(file: string): Promise<boolean> {
   try {
     await writeFile(draft, owner).then(
       () => link(draft, file),
-      // On a full disk, the lock is a short symbolic link, which still fits. So a backup to another disk can run.
+      // On a full disk, lock with a symbolic link, which still fits. That lets a backup to another disk run.
       (error) => (isDiskFull(error) ? symlink(owner, file) : Promise.reject(error)),
     )
     return true
@@ -46,7 +46,7 @@ async function tryAcquireLock(file: string): Promise<boolean> {
 
 const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
-/** Renames a dead owner's lock first, so that two processes that both remove it can't delete each other's new lock. */
+/** Removes a dead process's lock. Moves it to `aside` first, to put it back if another process has just retaken it. */
 async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)

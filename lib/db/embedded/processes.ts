@@ -22,7 +22,7 @@ export function isProcessWithSignatureAlive(written: string): boolean {
   return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }
 
-/** Returns process ids, or undefined without /proc. All of PostgreSQL's processes work in their data folder. */
+/** The ids of processes whose working directory is `folder` (PostgreSQL's is its data). Undefined without /proc. */
 export function processesWorkingInFolder(folder: string): number[] | undefined {
   return allProcessIds()?.filter((pid) => workingFolderOfProcess(pid) === folder)
 }

@@ -73,7 +73,7 @@ export async function startEmbeddedPostgres(dataDir: string, options: EmbeddedOp
   }
 }
 
-/** Throws if PostgreSQL runs but its data folder moved: its next checkpoint would overwrite a new database there. */
+/** Throws if a PostgreSQL still runs after its data folder was moved away: it would overwrite the new database. */
 function assertNoOrphanedServer(launchConfig: LaunchConfig): void {
   const cluster = clusterFolderOf(launchConfig)
   const [stray] = existsSync(cluster) ? [] : findPostmastersByDataFolder(cluster)

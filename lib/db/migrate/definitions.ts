@@ -61,8 +61,8 @@ export async function buildMigration(scratchUrl: string, files: readonly Script[
 }
 
 /**
- * Lists the database's functions and triggers. Each trigger is first recreated from its printed definition, because
- * that changes how its condition is printed, and the caller compares the printed texts.
+ * Lists the database's functions and triggers, for comparison as text. PostgreSQL may print a trigger's condition
+ * differently once the trigger is recreated from its printed definition, so every trigger is recreated first.
  */
 async function listSqlFunctionsAndTriggers(client: Client): Promise<Definition[]> {
   const { rows } = await client.query<Definition>(catalogQuery)

@@ -34,7 +34,7 @@ export async function assertDatabaseUsable(url: string, variable: string): Promi
 
 /**
  * Throws unless the connection uses UTC and ISO dates, since some poolers ignore the requested settings. It tests a
- * winter and a summer date, because London is on UTC in winter.
+ * summer date as well as a winter one, because a zone like London equals UTC in winter.
  */
 async function assertUtc(client: Client, where: string): Promise<void> {
   const { rows } = await client.query<{ zone: string; style: string; role: string }>(

@@ -113,9 +113,9 @@ async function inferZoneFromTimeShifts(client: Client, samples: Sample[], likely
   return rows[0]?.name ?? 'UTC'
 }
 
-/** Throws if the old release runs. After the correction, it would email wrong times and store shifted ones again. */
+/** Throws if the old release still runs: it would misread the corrected times in emails, and store new wrong ones. */
 async function assertOldReleaseStopped(client: Client): Promise<void> {
-  // Only look for direct connections. A pooler keeps its own open after the site has stopped.
+  // Count only connections that bypass any pooler, because a pooler's connections stay open after the site stops.
   const { rowCount } = await client.query(
     `SELECT FROM pg_stat_activity
       WHERE datname = current_database() AND application_name IN ('quorum-worker', 'quorum-listen', 'quorum-limits')`,

@@ -59,7 +59,7 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
   return true
 }
 
-/** An announcement that has no recipients yet is left for a later run. The caller must hold the Event locks. */
+/** Starts due announcements; one without recipients waits for a later run. The caller must hold the Event locks. */
 export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
   for (const { id, due } of await store.listUnannouncedEvents(tx, which)) if (due) await startAnnouncement(tx, id)
 }
@@ -72,7 +72,7 @@ export async function startAllDueAnnouncements(): Promise<void> {
     })
 }
 
-/** The job `announce-event`. Each batch commits with the job's progress, so the job resumes without duplicates. */
+/** Runs the job `announce-event`. Progress is saved with each batch of emails, so a restarted job repeats none. */
 export async function queueAnnouncementMails(eventId: string): Promise<void> {
   while (await queueAnnouncementMailBatch(eventId));
 }

@@ -47,7 +47,7 @@ async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
 }
 
-/** The signed-in member, if the invitation is addressed to someone else. The RSVP is then the member's. */
+/** The signed-in member, if they opened someone else's invitation. They then RSVP for themselves. Otherwise null. */
 const forwardedMemberOf = (actor: Actor, { email }: Invited): Member | null =>
   actor.kind === 'member' && !isOwnEmail(actor, email) ? actor : null
 
@@ -103,7 +103,7 @@ export async function getRsvpFromInvitationCookie(
   return state && state !== 'ended' ? { name, state } : null
 }
 
-/** Links the RSVP in the invitation cookie to a participant of the event's board, so that the guest is counted once. */
+/** Records that the invitation cookie's RSVP and a board participant are one person, who then counts only once. */
 export async function linkCookieRsvpToParticipant(
   cookies: string | null,
   eventId: string,

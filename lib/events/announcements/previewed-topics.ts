@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto'
 import type { TopicTeaser } from '#lib/events/mail-parts'
 import type { MailBlock } from '#lib/mail/layout'
 
-// Anyone can propose or reword a topic, even while emails are queued, so emails show only titles that an organizer has
-// previewed. The titles are stored as hashes, so that no copy remains if an author deletes a topic.
+// Emails show only topic titles that an organizer has previewed, since anyone can propose or reword a topic while the
+// emails are queued. Previewed titles are stored as hashes, so a deleted topic leaves no copy of its text.
 
 const hashOf = (title: string) => createHash('sha256').update(title).digest('hex').slice(0, 32)
 

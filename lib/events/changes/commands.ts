@@ -52,7 +52,7 @@ export async function applyChanges(
   const mails: (readonly UnlimitedMail[])[] = []
   const done: Consequences[] = []
   for (const change of changes.toSorted((one, other) => +one.event.startsAt - +other.event.startsAt)) {
-    // Locks out the announcement job, which could otherwise go on inviting people to the old date.
+    // Pause the job that queues invitations until commit, or it could keep inviting people to the old date.
     if (choices.emailInvited) await lockAnnouncement(tx, change.event.id)
     const plan = await computeChangeConsequences(tx, actor, change, now, choices)
     done.push(plan)
@@ -145,8 +145,8 @@ function recordChangeInAuditLog(tx: Tx, actor: Actor, { before, after, changes }
 }
 
 /**
- * Merges each recipient's emails into one. A calendar app may read only the first attachment, so the other calendar
- * invitations are sent again shortly before their events.
+ * Merges each recipient's emails into one. A calendar app may read only the first attachment of a merged email, so each
+ * further calendar invitation is also scheduled to be sent alone, shortly before its event.
  */
 async function mergeMailsByRecipient(tx: Tx, mails: readonly UnlimitedMail[], now: Date): Promise<UnlimitedMail[]> {
   const byRecipient = [...Map.groupBy(mails, ({ to }) => to)]

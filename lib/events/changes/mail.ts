@@ -49,7 +49,7 @@ const openings = [
   ],
 ] as const
 
-/** The email with an updated calendar invitation. It replaces earlier unsent ones, so it reports their changes too. */
+/** The email with a guest's updated calendar invitation. It also reports the changes of unsent emails it replaces. */
 async function updatedInvitationMail(
   own: MailPart<'event-changed' | 'event-restored'>,
   to: string,
@@ -72,8 +72,8 @@ async function updatedInvitationMail(
 }
 
 /**
- * The email about a change for someone who has canceled their RSVP but still has a role at the event. They get it
- * instead of the guests' email. Null if they have no role.
+ * The email about a change for someone who has canceled their RSVP but still has a role at the event, such as host. It
+ * replaces the email for guests. Null if they have no role.
  */
 export function roleHolderUpdateMail(
   { eventId, person }: RsvpForMail,

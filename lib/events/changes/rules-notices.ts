@@ -35,10 +35,10 @@ export function notifiableChangesOf(before: NotifiedFields, after: NotifiedField
 }
 
 /**
- * The event's old values for a guest's email about an edit; null if the edit doesn't affect that guest. Guests without
- * a seat aren't told about the title or the meeting link. With separate in-person and online seats, a guest is told
- * only about their own kind. A personal join link redirects to the new meeting URL, so its holder isn't told about
- * that.
+ * The event's old values for a guest's email about an edit; null if the edit doesn't affect that guest.
+ * - Only guests with a seat are told about a new title or meeting link.
+ * - With separate in-person and online seats, a guest is told only about their own kind.
+ * - A guest with a personal join link isn't told about a new meeting link, because theirs redirects to it.
  */
 export function oldValuesToTellGuest(
   rsvp: { status: string; mode: string | null; hasJoinLink: boolean },

@@ -8,7 +8,7 @@ export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'de
 /** Something that can block an event's removal. `text` and `settings` are those set on the event, not on its series. */
 type Blocker = Dependency | 'guests' | 'text' | 'settings'
 
-/** Text written for one event alone (`text`) is deleted only if an organizer deletes that draft, after a warning. */
+/** What blocks each kind of removal. `text` doesn't block `delete-draft`, where the organizer is warned instead. */
 const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
   unpublish: ['guests', 'invitations'],
   skip: ['invitations', 'writing', 'people'],

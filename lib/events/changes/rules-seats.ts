@@ -72,7 +72,8 @@ export function seatChangesOf(
   const mayOffer = after.status === 'published' && closes > +now
   const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && tryTakeSeats(guest)))
 
-  // Unless the event is hybrid, people already on the waitlist have priority over guests whose kind of seat is removed.
+  // If one kind of seat is removed, the other kind's waitlist goes before the displaced guests, except at a hybrid
+  // event.
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
   const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(tryTakeSeats)
   const unseated = displaced.filter((guest) => guest.status === 'going' && !tryTakeSeats(guest))

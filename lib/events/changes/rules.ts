@@ -60,8 +60,8 @@ export type Consequences = {
   stoppedMessages: ChangeContext['messages']
   thanksAt: Date | null
   /**
-   * Set if the new place lacks the old one's directions, door code and photo. They are copied only if the organizer
-   * said that it is the same place (`isSame`).
+   * Set if the old place has directions, a door code or a photo, and the new place has none. These are copied to the
+   * new place only if the organizer said that both are the same place (`isSame`).
    */
   place: { from: string; to: string; isSame: boolean } | null
   webhook: WebhookKind | null
@@ -92,7 +92,7 @@ function pickNotifiedEventFields({ title, mode, separateSeats, place, timeZone, 
   return { title, mode, separateSeats, place, timeZone, startsAt: startsAt.toISOString(), endsAt: endsAt.toISOString() }
 }
 
-/** The event as its guests last saw it. Edits to a canceled event are not emailed, so they are left out. */
+/** The event as its guests last saw it. For a canceled event that excludes later edits, which are not emailed. */
 export function eventAsGuestsLastSawIt(event: EventVersion): NotifiedFields {
   const known =
     event.status === 'cancelled' ? (event.cancelledAs as ReturnType<typeof pickNotifiedEventFields> | null) : null
@@ -255,8 +255,8 @@ function changeMailForGuest(input: NoticeInput, guest: Guest): Notice | null {
     const kind = headline === 'restored' ? 'event-restored' : 'event-changed'
     return { group, rsvp, mail: { kind, to, payload: { ...basePayload, sequence } } }
   }
-  // A guest who lost their seat must get a calendar cancellation. So must a guest without a seat at a restored event,
-  // since the email about the event's cancellation may never have been sent.
+  // `withdraws` removes the event from the guest's calendar. That is needed if they lost their seat. It is also needed
+  // if they have no seat at a restored event, since the email that canceled the event may never have been sent.
   const withdraws = wasInvited && (lost === 'seat' || headline === 'restored')
   const payload = { ...basePayload, [headline]: true, ...(lost && { lost }), ...(withdraws && { sequence }) } as const
   return { group, mail: { kind: 'rsvp-waitlisted', to, payload }, ...(withdraws && { rsvp }) }

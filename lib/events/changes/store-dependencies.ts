@@ -6,7 +6,7 @@ import type { Dependency, Invitee } from './rules-context.ts'
 const messagesToSubscribers = (eventId: Prisma.Sql) =>
   Prisma.sql`"GuestMessage" g WHERE g."eventId" = ${eventId} AND 'subscribers' = ANY(g."audience") AND g."mailed" > 0`
 
-/** SQL for imported guests' unconfirmed RSVP requests. The email that asked them (`m`) counts as an invitation. */
+/** SQL for imported guests who were asked by email (`m`) to confirm their RSVP, and haven't. They count as invited. */
 const invitedImportedGuests = (eventId: Prisma.Sql) => Prisma.sql`
   "RsvpRequest" q JOIN "OutgoingMail" m ON m."recipient" = q."email" AND m."kind" = 'guest-asked'
      AND m."payload"->>'requestId' = q."id"::text AND m."droppedAt" IS NULL

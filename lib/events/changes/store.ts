@@ -96,7 +96,7 @@ export async function scheduleCalendarInvitations(tx: Tx, ids: readonly string[]
 
 /** Counts by kind the emails about an event that were dropped because they were out of date at sending time. */
 export async function countOutdatedMails(tx: Tx, eventId: string): Promise<{ kind: string; count: number }[]> {
-  // `rsvp-link` is excluded, because that email is also dropped if the address has no RSVP.
+  // `rsvp-link` emails aren't counted: they are also dropped for another reason, when the address has no RSVP.
   return tx.$queryRaw`
     SELECT m."kind", count(*)::int AS "count" FROM "OutgoingMail" m
      WHERE m."droppedAt" IS NOT NULL AND m."attempts" > 0 AND m."kind" <> 'rsvp-link'

@@ -49,7 +49,7 @@ async function markCheckedIn(
   const rsvp = person && (await findRsvp(tx, event.id, person.id))
   if (!rsvp) return fail('not-found', 'no-such-guest', 'That person has no RSVP for this event.')
   const state = guestState(rsvp, person)
-  // A guest must not bypass approval by canceling their RSVP.
+  // A guest who canceled before being approved still needs approval, or canceling would be a way around it.
   const effectiveState = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state
   if (!mayCheckIn(effectiveState, isOrganizer(actor))) return checkInRefusedError(isOrganizer(actor))
   if (checkWalkInsOpen(event, now).ok) {
@@ -88,7 +88,8 @@ export async function addWalkIn(
     if (!open.ok) return open
     if (owner?.removedAt) return checkInRefusedError(isOrganizer(actor))
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
-    // If the address belongs to a guest with another name, ignore it: a host must not learn whose address it is.
+    // Ignore an address that belongs to a guest with another name: checking that guest in would tell the host whose it
+    // is.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)
     const person = listedAs && !isOrganizer(actor) && !haveCommonNamePart(listedAs, name) ? null : owner
     if (person && !person.name) await savePersonNameAndTimeZone(tx, person.id, { name })

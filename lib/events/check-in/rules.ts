@@ -5,8 +5,8 @@ import { fail, ok, type Result } from '#lib/result'
 import { normalizeSearchText } from '#lib/search/rules-words'
 
 /**
- * The time from which check-in grants a seat even if the event is full. The waitlist has closed by then, so no one else
- * loses a seat. The period never ends, so hosts can add check-ins later. Null for a canceled event or a draft.
+ * The time from which check-in grants a seat even if the event is full: when the waitlist closes, so that no one who
+ * waits is passed over. There is no end time, so hosts can add check-ins later. Null for a canceled event or a draft.
  */
 export function walkInsOpenAt({ status, startsAt }: { status: string; startsAt: Date }): Date | null {
   return status === 'published' ? new Date(startsAt.getTime() - waitlistClosesMs) : null
@@ -24,7 +24,7 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isEndedByOrganizer(state)
 }
 
-/** Only organizers get the reason for the refusal, as a host could type any email address to learn about its owner. */
+/** The refusal of a check-in. Only organizers get the reason: a host could enter any address to learn of its owner. */
 export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'

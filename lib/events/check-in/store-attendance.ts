@@ -9,8 +9,9 @@ import { walkIns } from './store-walk-ins.ts'
 const attendedOnBoard = Prisma.sql`a."attended" AND (a."removedAt" IS NULL OR a."personId" IS NULL AND a."name" = '')`
 
 /**
- * SQL: rows of `eventId` and `personId` for people with an account who are known to have attended. Under the Chatham
- * House Rule, someone who never opened the board is left out, since listing them would reveal that they wrote a topic.
+ * SQL: rows of `eventId` and `personId` for people with an account who are known to have attended.
+ * Under the Chatham House Rule, participants who never opened the board are left out: they joined it only by writing a
+ * topic, so listing them would reveal them as authors.
  */
 export const knownVisits: Prisma.Sql = Prisma.sql`(
   SELECT c."eventId", c."personId" FROM "Rsvp" c WHERE c."cameAt" IS NOT NULL
@@ -27,8 +28,8 @@ export const hasCheckIns: Prisma.Sql = Prisma.sql`(EXISTS (SELECT FROM "WalkIn" 
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL AND NOT c."cameOnline"))`
 
 /**
- * SQL: whether visit `v` (a row of `knownVisits`) adds to the attendance of event `e`. If the event had check-ins, a
- * person without an RSVP doesn't, because they are already counted as a walk-in.
+ * SQL: whether visit `v` (a row of `knownVisits`) adds to the attendance of event `e`. If the event had check-ins, only
+ * people with an RSVP count here: the others were checked in as walk-ins, and would be counted twice.
  */
 export const countsTowardAttendance: Prisma.Sql = Prisma.sql`(NOT ${hasCheckIns}
   OR EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."personId" = v."personId"))`
@@ -49,8 +50,8 @@ const knownAttendeeCount = Prisma.sql`(SELECT count(*) FROM (
    WHERE c."eventId" = e."id" AND ${attendedOnBoard} AND a."personId" IS NULL AND a."removedAt" IS NULL) known)`
 
 /**
- * SQL: whether the records are enough to count the attendance of event `e`. A moderator alone on the board is not
- * enough. Neither are a hybrid event's personal links, which miss the people in the room.
+ * SQL: whether the attendance of event `e` can be counted. That takes a check-in, two or more people on the board, or a
+ * used personal link at an online event. At a hybrid event, such links would miss the people in the room.
  */
 export const isAttendanceKnown: Prisma.Sql = Prisma.sql`(${hasCheckIns} OR ${boardAttendance} > 1
   OR e."mode" = 'online' AND EXISTS (SELECT FROM "Rsvp" c WHERE c."eventId" = e."id" AND c."cameAt" IS NOT NULL))`
