@@ -15,8 +15,8 @@ export type TopicsView = {
 }
 
 /**
- * An event's topics, with a link to the board. While the board is running, the page has that link at the top instead.
- * While the board accepts new topics, a short list is padded with topics left over from earlier events.
+ * Shows an event's topics and a link to the board. A running board's link is left out, as the page has it at the top.
+ * If there are few topics and the board accepts more, topics left over from earlier events (`waiting`) are added.
  */
 export function TopicsSoFar({
   board,

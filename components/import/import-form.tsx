@@ -16,7 +16,7 @@ import { UploadFields } from './upload-fields.tsx'
 // A ref callback that focuses each new step, since the button that had the focus is gone by then.
 const focus = (element: HTMLElement | null) => element?.focus()
 
-/** The import report on screen. `asked` holds its questions, and those of earlier previews of the same upload. */
+/** The import report on screen. `asked` has the questions that any preview of this upload has asked so far. */
 type ShownReport = { upload: Upload; report: Report; asked: Report['questions']; imported: boolean }
 
 type Props = {

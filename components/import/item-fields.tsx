@@ -73,7 +73,7 @@ export function ImportQuestionFields({
   )
 }
 
-/** Corrects the import's guesses: the kind of each text file, and whether events without a place are online. */
+/** Fields to correct the import's guesses: each text file's kind, and whether events without a place are online. */
 export function DetectedValueOverrideFields({
   report: { files, added },
   options: { as = [], mode },

@@ -41,7 +41,7 @@ export function startFormRecovery(): void {
 
 /** Call after an error. Stores the last submitted form's values, and returns the fields that are not empty. */
 export function storeFailedForm(): TypedField[] {
-  // The form was not saved. Unmark its draft as submitted, or the next successful save would delete that draft.
+  // Saving failed, so forget which draft was submitted. Otherwise the next successful save would delete that draft.
   markDraftSubmitted(null)
   if (lastSubmitted?.path !== location.pathname || !lastSubmitted.fields.some(({ value }) => value.trim() !== ''))
     return []

@@ -4,16 +4,17 @@ const isText = (node: Node): node is Text => node.nodeType === Node.TEXT_NODE
 const isTranslation = (node: Node | null): node is Element => node?.nodeName === 'FONT' && node.isConnected
 
 /**
- * Chrome’s translation replaces text nodes with `<font>` elements, but React keeps updating the detached nodes, and
- * throws when it removes one. So each node is reinserted, emptied, before its translation. If React changes it, the old
- * translation is removed, and Chrome translates the new text. Returns a function that stops observing the page.
+ * Keeps React working while Chrome translates the page. Returns a function that stops observing the page. Chrome
+ * replaces text nodes with `<font>` elements. React keeps updating the detached nodes, and throws when it removes one.
+ * So this function empties each detached node and puts it back in front of its `<font>` element. When React changes the
+ * node's text, the `<font>` element is removed, and Chrome translates the new text.
  */
 export function protectTextNodesFromTranslation(page: Node): () => void {
   const translated = new Map<Text, Translated>()
   const originals = new WeakMap<Element, Text>()
 
   function reinsertText(text: Text, by: Element): void {
-    // Sometimes the translator moves the original text node into its own element. Leave a copy there.
+    // Chrome sometimes moves the text node into the translation element. Leave a copy there, as we take the node back.
     if (by.contains(text)) text.replaceWith(text.cloneNode())
     translated.set(text, { original: text.data, translation: by })
     originals.set(by, text)

@@ -15,7 +15,7 @@ const choices = [
   { theme: 'system', label: 'Match my device', icon: Monitor },
 ] as const
 
-/** The switch between the light, dark and system theme. It works without JavaScript, and with it avoids a reload. */
+/** The switch between the light, dark and system theme. Without JavaScript, it works by reloading the page. */
 export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
   const [chosen, setChosen] = useState(theme)
   const router = useRouter()

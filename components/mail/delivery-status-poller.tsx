@@ -7,7 +7,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 const pollIntervalMs = 1_500
 const maxPolls = 60
 
-/** Refreshes the page during delivery. Its reload link is for browsers without JavaScript, or after polling stops. */
+/** Refreshes the page while emails are being sent. Also shows a reload link, for when it can't or no longer polls. */
 export function DeliveryStatusPoller({ href }: { href: string }): ReactNode {
   const router = useRouter()
   useEffect(() => {

@@ -2,8 +2,9 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import type { Privacy } from '#lib/board/model/state'
 
 /**
- * Returns only the privacy settings that were changed in the form, since a moderator may have changed the others
- * meanwhile. Saving a draft never changes `notesHidden`, because its checkbox starts out checked.
+ * Returns the privacy settings that the editor changed in the form. The others are left out, since a moderator may have
+ * changed them meanwhile. `notesHidden` counts only if `isPublic`: its checkbox starts out checked, and merely saving a
+ * draft must not change the setting.
  */
 export function changedPrivacySettings(values: FormValues, isPublic: boolean): Partial<Privacy> {
   const names = isPublic ? (['notesHidden', 'chathamHouse'] as const) : (['chathamHouse'] as const)

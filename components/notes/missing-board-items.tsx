@@ -39,7 +39,7 @@ function itemCountsText(items: readonly MissingItem[]): string {
 /** With more items than this, the list starts collapsed, since editors may have left them out on purpose. */
 const maxExpandedItems = 4
 
-/** The items that the saved notes lack, with buttons to add them. Added items stay, so nothing moves or loses focus. */
+/** Lists board items that the notes lack, each with an Add button. Added ones stay listed, to keep layout and focus. */
 export function MissingBoardItems({ items, typed }: { items: readonly MissingItem[]; typed: FormValues }): ReactNode {
   const [markdown, setMarkdown] = useState(typed.markdown ?? '')
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))

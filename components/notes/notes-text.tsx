@@ -148,8 +148,8 @@ function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[]
   return (
     <ul aria-label="In our library" className="notes-entries">
       {entries.map(({ item, href, said }, at) => {
-        // An internal link keeps its original href, which may point to a section of the library item. The date of the
-        // item's last mention is hidden, since for a single mention it is just the date of these notes.
+        // An internal link keeps its original href, which may point to a section of the library item. `lastMentionDay`
+        // is left out: for an item that only these notes mention, it would just repeat their date.
         const isInternal = href.startsWith('/')
         return (
           <EntryRow

@@ -45,8 +45,8 @@ export function OpenActionItems({
 
 function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff: FormAction }): ReactNode {
   const { failure, submit, typed } = useForm(checkOff)
-  // Compare the text too, to be sure that the action's result is for this row. Without JavaScript, React may pass it
-  // another row's result after the list re-renders.
+  // Without JavaScript, React may give this row the result of another row's form after the list re-renders. Comparing
+  // the action item's text makes sure that the result belongs to this row.
   const done = typed.done === 'true' && typed.text === action.text
   const label = done ? 'Undo' : 'Done'
   return (

@@ -3,7 +3,7 @@ import type { FormValues } from './form-state.ts'
 /** An edit conflict: an error message for each field that both editors changed, and the values for the next save. */
 export type Conflict = { fields: Record<string, string[]>; values: FormValues }
 
-/** Serializes a form's initial values for its hidden field `opened`, the base version for merging an edit conflict. */
+/** Serializes a form's initial values for the hidden field `opened`. A merge uses them to see who changed what. */
 export function serializeInitialFormValues({ markdown: _hasVersions, ...saved }: FormValues): string {
   return JSON.stringify(saved)
 }

@@ -12,7 +12,7 @@ type Props = { person: Pick<ManagedPerson, 'id' | 'tags'>; changeTags: FormActio
 
 export function TagsForm({ person: { id, tags }, changeTags }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(changeTags, { scope: 'tags' })
-  // Keep the tags of the first render: other forms on the page refresh the `tags` prop, but not this field's text.
+  // Remember the tags that the field started with. Other forms on the page update `tags`, but not the field's text.
   const [initialTags] = useState(tags)
   return (
     <form action={submit} className="grid max-w-[34rem] gap-4">

@@ -14,7 +14,7 @@ export function PictureField({ errors, onChoose, ...field }: Props): ReactNode {
     <DropZone
       what={field.thumbnail ? 'another picture' : 'a picture'}
       hint="PNG, JPEG, or WebP, up to 25 MB and 100 megapixels. A photo from your phone is fine. We’ll resize it."
-      // HEIC is left out, so that iPhones convert their photos to JPEG.
+      // HEIC is not listed, because iPhones then convert their HEIC photos to JPEG before uploading.
       accept="image/png,image/jpeg,image/webp,image/gif,image/avif"
       {...field}
       errors={tooLarge ? [pictureTooLarge] : errors}

@@ -7,8 +7,8 @@ import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/res
 import { TagLinks } from './tag-links.tsx'
 
 /**
- * The SVG points of one adoption stage's part of the bell curve, in a 100 by 100 box. Each stage is one standard
- * deviation wide, and the third ends at the peak.
+ * The SVG points for one slice of the bell curve, in a 100 by 100 box. Each adoption stage has a slice that is one
+ * standard deviation wide. The third stage's slice ends at the curve's peak.
  */
 function bellCurvePoints(stage: number): string {
   const points = Array.from({ length: 11 }, (_, step) => {

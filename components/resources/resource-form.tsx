@@ -32,7 +32,7 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
   })
-  // Drafts of new resources are stored by URL, so that one link's draft doesn't show up in the form for another.
+  // A new resource has no id yet, so its draft is stored under its URL. That keeps drafts of different links apart.
   const subject = (values.id === 'new' && values.url) || values.id
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">

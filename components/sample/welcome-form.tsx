@@ -32,7 +32,7 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
     scope,
     defaults: ({ values }) => ({ name, timeZone, ...values }),
   })
-  // React resets a form after its action, which would drop the chosen logo if another field is invalid.
+  // Submit by hand, or React would reset the form, and an error in another field would lose the chosen logo.
   const submitWithoutReset = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
     const form = new FormData(event.currentTarget)

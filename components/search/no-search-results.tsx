@@ -9,7 +9,7 @@ import { withoutFilters } from '#lib/search/rules-query'
 
 type Props = {
   typed: string
-  /** The search text without its filters, if searching for that has results. Otherwise null. */
+  /** The search text with its filters removed, to suggest as a wider search. Null if that finds nothing either. */
   wider: string | null
   /** The slug of the next event that accepts topic proposals. */
   board: string | null

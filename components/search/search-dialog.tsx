@@ -9,7 +9,10 @@ import { ItemKindIcon } from './kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 
-/** Focus stays in the field. Arrow keys select a suggestion; Enter opens it, or else the results page. */
+/**
+ * The search dialog. Focus stays in its field, and arrow keys select a suggestion. Enter opens the selected suggestion,
+ * or the results page if none is selected.
+ */
 export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
   const element = useRef<HTMLDialogElement>(null)
   const [typed, setTyped] = useState('')

@@ -6,7 +6,7 @@ type Size = 'small' | 'medium' | 'large'
 
 const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${size}`)
 
-/** Uses the first and last word, ignoring text in parentheses. A name without letters gives its first character. */
+/** The initials of the first and last word outside parentheses. A name without letters gives its first character. */
 export function initialsOf(name: string): string {
   const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
   const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])

@@ -20,7 +20,7 @@ export function Button({
   return <button type={type} className={cx(buttonClass({ variant, size, wide }), className)} {...rest} />
 }
 
-/** A link styled as a button. It avoids a full reload, so use `plain` for files, other sites and route handlers. */
+/** A link styled as a button. Set `plain` for files, other sites and route handlers, which need a full page load. */
 export function ButtonLink({
   variant,
   size,

@@ -9,7 +9,7 @@ import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 
 type Props = ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }
 
-/** A button that submits its form after a confirmation in a modal dialog. Without JavaScript, that is a popover. */
+/** A button that asks for confirmation before it submits: in a modal dialog, or without JavaScript in a popover. */
 export function ConfirmButton({ question, text, yes, no = 'Cancel', children, ...buttonStyle }: Props): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
@@ -22,7 +22,7 @@ export function ConfirmButton({ question, text, yes, no = 'Cancel', children, ..
   }
   const ask = (event: MouseEvent): void => {
     event.preventDefault()
-    // Close the popover, if the element was opened as one before hydration.
+    // A click before hydration may have opened the dialog as a popover. Close that before opening it as a modal.
     close()
     dialog.current?.showModal()
   }

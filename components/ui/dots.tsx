@@ -4,7 +4,7 @@ import { cx } from './cx.ts'
 /** The maximum number of dots to draw. A larger total is shown as a bar or an arc, with a text such as "12 of 40". */
 export const maxDots = 24
 
-/** The first `own` filled dots are the viewer's. Without `total`, no dot is empty. `label` is for screen readers. */
+/** Draws `total` dots and fills `filled` of them. The first `own` are the viewer's. `label` is for screen readers. */
 export function CountDots({
   filled,
   total = filled,

@@ -8,8 +8,8 @@ import { Icon } from './icon.tsx'
 type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
 
 /**
- * The native file input covers the zone, so dropping and picking files work without JavaScript. `onFiles` may clear the
- * input, either to reject the files or after it has processed them.
+ * An area for dropping or picking files. A native file input covers it, so it works without JavaScript. `onFiles` may
+ * clear that input, either to reject the files or after it has processed them.
  */
 export function DropZone({
   what,

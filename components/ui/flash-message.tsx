@@ -7,8 +7,8 @@ import { showToast } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'
 
 /**
- * The success message of an action. It is a notice after a page load, and a toast if the page was already open, which
- * avoids a layout shift. Give it a new `key` for each action, so that the same text shows again.
+ * Shows an action's success message: as a notice on a newly loaded page, or as a toast on an open page, where a notice
+ * would shift the layout. Give it a new `key` for each action, or a repeated message won't show.
  */
 export function FlashMessage({ title, className }: { title: string; className?: string }): ReactNode {
   const open = useHydrated()

@@ -32,7 +32,10 @@ export type LinkPreviewContent = {
 /** A PNG or JPEG file with its size in pixels. */
 type Image = { bytes: Uint8Array; type: string; width: number; height: number }
 
-/** `generatedCover` is an SVG that fills the background. An uploaded `cover` replaces it, on the accent color. */
+/**
+ * The preview's pictures. The SVG `generatedCover` fills the background, unless there is an uploaded `cover`, which is
+ * drawn on the accent color.
+ */
 type Images = { logo?: Image | null; cover?: Image | null; generatedCover?: string }
 
 // Each font subset is registered as its own family, because next/og reads only one file per family.
@@ -272,7 +275,8 @@ const letters = /[\p{L}\p{M}\p{N}]/u
  */
 export function toDrawableText(text: string): string | null {
   const composed = text.normalize('NFC').replace(/\s/g, ' ')
-  // Unicode classifies variation selectors and the keycap sign as marks, but here they count as emoji, not letters.
+  // Ignore variation selectors and the keycap sign. They are parts of emoji, but as Unicode marks they would match
+  // `letters` below.
   const signs = (composed.match(unsupportedCharacter) ?? []).filter((sign) => !/[\uFE0E\uFE0F\u20E3]/u.test(sign))
   if (signs.some((sign) => letters.test(sign))) return null
   return composed.replace(unsupportedCharacter, '').replace(/ +/g, ' ').trim() || null

@@ -18,7 +18,7 @@ export function useDeviceZone(): string | null {
 
 type Props = { start: string; end: string; zone: string; children: ReactNode }
 
-/** Uses the device's time zone, unknown to the server, so `children` show until hydration or without JavaScript. */
+/** Shows a time in the device's time zone. The server doesn't know that zone, so `children` show until hydration. */
 export function LocalTime({ start, end, zone, children }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()

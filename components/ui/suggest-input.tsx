@@ -44,7 +44,8 @@ export function SuggestInput({ options, defaultValue, required, ...field }: Prop
       {({ name, ...control }) => (
         <>
           <Autocomplete.Root
-            // Remount on a new default: Autocomplete reads it only once, and the form's response can change it.
+            // Autocomplete reads `defaultValue` only once. This key remounts it when the form's response changes that
+            // value.
             key={defaultValue}
             items={options}
             itemToStringValue={({ value }: Suggestion) => value}

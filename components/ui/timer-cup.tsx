@@ -64,7 +64,7 @@ export function TimerCup({
   )
 }
 
-/** Only large steps are animated. Animating one-second ticks would keep a phone rendering for the whole event. */
+/** Whether the time left jumped far enough to animate. Animating each tick would keep phones busy the whole event. */
 function useShouldAnimateCup(left: number): boolean {
   const [levels, setLevels] = useState({ now: left, before: left })
   if (levels.now !== left) setLevels({ now: left, before: levels.now })

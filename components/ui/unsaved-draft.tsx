@@ -26,7 +26,7 @@ function controlsOf(form: HTMLFormElement): [string, FormControl][] {
     const control = element as FormControl
     if (baseVersionFields.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
-    // A Markdown editor's hidden textarea has given its id to the editor, so its key is in `data-draft` instead.
+    // The key is the control's id. A Markdown editor takes over its textarea's id, so that key is in `data-draft`.
     const key = control.dataset.draft ?? control.id
     return fixed || !key ? [] : [[key, control]]
   })
@@ -64,9 +64,9 @@ type Autosave = {
 }
 
 /**
- * Reads a form's draft from this tab. Autosaved text is left out, so that the server has the only copy, which Save or
- * Discard in any tab removes. It is included only if `pageId` is unchanged, as when the Back button shows the page as
- * rendered before the autosave.
+ * Reads a form's draft from this tab's storage. Text that was autosaved is left out: the server has it, and Save or
+ * Discard in another tab may have removed it since. The exception is a page that was rendered before the autosave (same
+ * `pageId`, as after Back), because that page lacks the text.
  */
 function readStoredChanges(key: string, pageId: string | undefined): Values {
   const { autosavedOn, autosavedField = '', ...stored } = JSON.parse(readTabDraft(key) ?? '{}') as Values
@@ -75,8 +75,8 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
 }
 
 /**
- * Deletes the draft if the URL says `?done=discarded`. It relies on the URL because Discard may be pressed before
- * hydration. It acts only once for each discard, since a reload has the same URL.
+ * Deletes the draft if the URL says `?done=discarded`. A click handler would miss a Discard before hydration. A reload
+ * has the same URL, so the URL's `at` is remembered, and each discard deletes the draft only once.
  */
 function deleteDraftIfDiscarded(key: string): void {
   const query = new URLSearchParams(location.search)
@@ -97,7 +97,8 @@ type Props = { who: string; name: string; answer: unknown; autosave?: Autosave }
 export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode {
   const place = useRef<HTMLDivElement>(null)
   const [restored, setRestored] = useState(false)
-  // The base version of the restored changes. It is in a ref, because React resets hidden fields on each render.
+  // The values of `baseVersionFields` from the restored draft. They need a ref, as React resets hidden fields on
+  // render.
   const restoredBaseVersion = useRef<Values>({})
   const key = draftKey(who, `form ${name}`)
   const pageId = useEffectEvent(() => autosave?.pageId)

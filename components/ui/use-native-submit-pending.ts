@@ -5,7 +5,8 @@ export function useNativeSubmitPending(): [RefObject<HTMLButtonElement | null>, 
   const button = useRef<HTMLButtonElement>(null)
   const [leaving, setLeaving] = useState(false)
   useEffect(() => {
-    // Listen on window, to run after React has called `preventDefault` for forms with an action, which are skipped.
+    // Forms with a React action load no new page. React calls `preventDefault` for them before this window listener
+    // runs.
     const handleSubmit = (event: SubmitEvent): void => {
       const own = event.target === button.current?.form && (event.submitter ?? button.current) === button.current
       if (own && !event.defaultPrevented) setLeaving(true)

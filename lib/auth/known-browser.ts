@@ -7,7 +7,7 @@ const signatureOf = (email: string) => signWithSiteKey('known-browser', email).t
 
 /**
  * A Set-Cookie line that marks a browser as having signed in with this email address. Such a browser has its own rate
- * limit for sign-in emails. Otherwise a stranger could lock someone out by using up the limit.
+ * limit for sign-in emails, so a stranger who uses up the address's shared limit can't lock its owner out.
  */
 export function knownBrowserCookie(email: string): string {
   return setCookie(name, signatureOf(email), yearSeconds)

@@ -33,7 +33,7 @@ type UserinfoRequest = NonNullable<Exclude<OAuthConfig<Profile>['userinfo'], str
 type Call = Parameters<UserinfoRequest>[0]
 type TokenSet = Exclude<Parameters<Call['client']['userinfo']>[0], string>
 
-/** Reads the claims of the ID token. Many providers return the email address only from their userinfo endpoint. */
+/** Reads the profile from the ID token. If that lacks the email claims, as many do, asks the userinfo endpoint. */
 async function readOpenIdProfile({ client, tokens }: Call): Promise<Profile> {
   const set = tokens as TokenSet
   const { xms_edov: domainVerified, ...others } = set.claims()

@@ -30,7 +30,7 @@ export async function setNameHiddenOnAllBoards(
   const type = hidden ? 'hide-name' : 'restore-name'
   for (const { boardId, participantId } of await findBoardIdsByNameVisibility(db(), personId, !hidden))
     await transaction(async (tx) => {
-      // Reads `nameHidden` again, since another organizer may have changed it after the first transaction.
+      // Check `nameHidden` again for each board, since another organizer may have changed it while this loop runs.
       if ((await lockPerson(tx, personId))?.nameHidden !== hidden) return
       await runCommandsOnLockedBoard(tx, boardId, [], (batch) =>
         batch.system({ type, id: newId(), participantId }, commandHashOf({ type, participantId }), null),

@@ -60,7 +60,7 @@ export async function getEarlierTopicsForLoadedBoard(
     carried: here.flatMap(({ boardId: from, topicId, hidden }) => {
       const was = origin({ boardId: from, topicId })
       if (!was) return []
-      // If the title is hidden on this board, its original title must be left out too.
+      // If the topic is hidden on this board, also leave out the title that it had on the earlier board.
       const { title: _title, ...unnamed } = was
       return [{ ...(hidden ? unnamed : was), boardId: from, topicId }]
     }),

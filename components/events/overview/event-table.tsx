@@ -106,7 +106,7 @@ function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: Rsvp
   )
 }
 
-/** Links to the page that organizers most likely need now: Edit, Board or Notes. The event title leads to the rest. */
+/** Links to the page that organizers most likely need now: Edit for a draft, Notes for a past event, else Board. */
 function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null

@@ -89,7 +89,7 @@ type OwnRoleControlsProps = {
 
 function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleControlsProps): ReactNode {
   const fields = hiddenFieldsOf(event, view)
-  // Members who claim the host role get it at once. They need an organizer's approval only to check guests in.
+  // A member who claims the host role is a host at once, but can check guests in only after an organizer accepts.
   const isHost = view.role === 'host'
   const unaccepted = mine.waits && !isHost
   return (

@@ -99,7 +99,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
 
 /** A summary of the RSVP form, with the Confirm button. The fields are collapsed unless one needs attention. */
 function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNode {
-  // Confirming doesn't change the seats of an existing RSVP.
+  // If the guest already has an RSVP, Confirm leaves its seats as they are, so only a new RSVP shows seat details.
   const isNew = !link.known?.rsvp
   const full = isNew && isFull(link.event)
   const losesTopic = Boolean(link.topic) && board?.stage === 'closed'

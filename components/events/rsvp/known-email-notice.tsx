@@ -36,7 +36,7 @@ export function KnownEmailNotice({ name, otherName, rsvp }: KnownEmailNoticeProp
 
 type OtherEmailFormProps = { link: RsvpLinkView; open: boolean }
 
-/** An RSVP form for a second person, since the form on the event's page is hidden for signed-in guests. */
+/** A form to RSVP for a second person. A signed-in guest needs it, as the event's page hides its form from them. */
 export function OtherEmailForm({ link: { known, event, topic }, open }: OtherEmailFormProps): ReactNode {
   if (event.rsvpsClosed) return null
   const field = { scope: 'other', autoComplete: 'off', required: true }

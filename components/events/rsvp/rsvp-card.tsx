@@ -49,7 +49,7 @@ export type RsvpCardProps = {
   draft: Draft | null
   /** The rejected input of the form that resends the RSVP link. */
   againDraft: Draft | null
-  /** Which email was just sent: a request to confirm, an RSVP's link, or a request to someone the member signed up. */
+  /** Which email was just sent: the guest's Confirm link, their RSVP link, or a Confirm link for someone else. */
   sent: 'request' | 'link' | 'other' | null
   /** Whether the member's last RSVP change was refused by the hourly rate limit. */
   later: boolean
@@ -63,7 +63,7 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
   const full = isFull(event) && !event.approves
   const state = event.mine?.state ?? remembered?.state
   const hasRsvp = isActiveRsvp(state)
-  // Moderators need no seat, so offer them Undo only if it restores a seat, not a place on the waitlist.
+  // Moderators need no seat. One who canceled is offered Undo only if it gives back a seat, not a waitlist place.
   const undo = event.moderates && !member?.undo?.seat ? null : (member?.undo ?? null)
   const upcoming = event.status === 'published' && !past
   const open = upcoming && (hasRsvp || undo !== null || !event.rsvpsClosed)
@@ -144,8 +144,8 @@ function RsvpCardBody({
         <InvitedRsvpStatus state={remembered.state} />
       </div>
     )
-  // Show the form to visitors, and to a member whose RSVP for someone else was rejected. A member's rejected input has
-  // an email address only in that case.
+  // Visitors get the form. So does a member whose RSVP for another person was rejected, in order to correct it. That
+  // case shows in `draft`, since a member's own RSVP has no email field.
   if (!member || draft?.values.email) return <RsvpForm event={event} board={board} draft={draft} />
   return (
     <div className="grid gap-4">

@@ -31,7 +31,7 @@ export type RsvpLinkCardProps = {
   token: string
   link: RsvpLinkView
   draft: Draft | null
-  /** Used to check whether the board still accepts topics. */
+  /** The state of the event's board, which says whether it still accepts topics. */
   board: BoardState
   /** The action that the guest just completed, or null. */
   done: string | null
@@ -97,8 +97,8 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       <CancelRsvpButton state={link.state} roles={link.roles} />
     </RsvpActionForm>
   )
-  // A waitlisted guest who was offered a seat gets the cancel button beside Accept, as the email promises. A seated
-  // guest who was offered the other kind of seat doesn't, since they can keep their current one.
+  // A waitlisted guest who is offered a seat can decline it with the cancel button, as the offer's email promises. A
+  // seated guest who is offered a switch between in person and online needs no such button: they can keep their seat.
   const declines = link.state === 'offered'
   const pool = link.event.pools?.[link.event.mine?.mode ?? 'in-person'] ?? link.event
   const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)

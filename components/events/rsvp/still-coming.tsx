@@ -8,11 +8,14 @@ import { paths } from '#lib/paths'
 type StillComingPromptProps = {
   token: string
   roles: readonly EventRole[]
-  /** Whether people are on the waitlist. One of them would get a released seat, so releasing needs a confirmation. */
+  /** Whether anyone is on the waitlist. If so, the guest must confirm giving up the seat, as someone else gets it. */
   othersWait: boolean
 }
 
-/** Asks "Still coming?" the day before the event. The answer needs a button, since email clients prefetch links. */
+/**
+ * Asks "Still coming?" the day before the event. Guests answer with a button here rather than a link in the email,
+ * because mail programs may open links without a click.
+ */
 export function StillComingPrompt({ token, roles, othersWait }: StillComingPromptProps): ReactNode {
   return (
     <div className="grid gap-4">

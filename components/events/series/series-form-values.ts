@@ -43,7 +43,7 @@ export function seriesToFormValues(series: ManagedSeries): FormValues {
   }
 }
 
-/** Copies the values of the event to repeat (`repeated`), or else takes defaults from the latest event. */
+/** The initial values of a new series: from the event to repeat (`repeated`), or else from the latest event. */
 export function newSeriesFormDefaults(
   given: { timeZone: string; today: string; last: EventView | null },
   repeated: (ManagedEvent & { nextTitle: string }) | null,

@@ -68,7 +68,7 @@ function describeEffectsOnEvents({ changed, removed, kept, emails, confirmation 
   const sent =
     emails > 0 ? ` We’ll send ${countPhrase(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
   return [
-    // Leave out the number of emails if people were invited, since it then depends on the form's checkboxes.
+    // If people were invited, the form's checkboxes decide how many emails go out, so no number is shown here.
     changed > 0 && `${countPhrase(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
     removed > 0 && `${countPhrase(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
     kept > 0 &&

@@ -13,7 +13,7 @@ type Props = {
   who: string
   action: FormAction
   id: string
-  /** How many emails about the offer the page shows, so the server can tell if another organizer sent one since. */
+  /** The number of this offer's emails on the page. If the server has more, another organizer has replied meanwhile. */
   seen: number
   replyTo: string
 }

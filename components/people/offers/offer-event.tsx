@@ -25,7 +25,7 @@ export function OfferEventForm({ id, state, speaks, chosen, events, action }: Pr
     scope: 'plan',
     defaults: ({ values }) => ({ eventId: chosen, ...values }),
   })
-  // After an error, keep the form visible to show the message, even if the offer is no longer in the state "planned".
+  // The form is for planned offers. It also stays after an error, to show the message even if the state changed.
   if (state !== 'planned' && !failure) return null
   return (
     <form action={submit} className="mt-6 grid max-w-[28rem] gap-4">

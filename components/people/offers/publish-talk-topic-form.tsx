@@ -24,7 +24,7 @@ const textsByKind = {
 type Props = {
   id: string
   kind: keyof typeof textsByKind
-  /** Whether the topic can be published now. If not, the form shows only after an error. */
+  /** Whether the topic can be published now. If not, the form is hidden, unless it has an error to show. */
   isOpen: boolean
   topic: string
   /** The published text of the topic, or null if it is unpublished. */

@@ -31,7 +31,7 @@ export function anonymizeParticipants(
   ]
 }
 
-/** Also removes the topic's lines (such as notes), and separates topics merged into it unless in `alsoRemoved`. */
+/** Removes a topic and its lines. Topics merged into it become separate again, unless they are in `alsoRemoved`. */
 export function removeTopic(
   board: Board,
   topicId: Id,

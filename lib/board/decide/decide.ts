@@ -126,8 +126,7 @@ function checkRulesNeedingStoredData(
       return checkBecomeActingModerator(standIn ?? { going: false, awayMs: null }, board, id, at)
     case 'remove-participant':
       return isOnlyActingModerator(board, id) && office?.has(command.participantId) ? 'not-for-deputies' : null
-    // A participant whose name is hidden can't change it, or the notes editor could no longer warn if the notes contain
-    // that name.
+    // A hidden name can't be changed. The notes editor needs that name to warn if it appears in the notes.
     case 'change-name':
       return id !== null && board.participants.get(id)?.hidden ? 'name-hidden' : null
     case 'carry-in':

@@ -14,7 +14,8 @@ export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
     case 'settings-changed':
       return !next.sealed && votesAreHidden(next) && hasVotes(next) ? { ...next, sealed: true } : next
     case 'phase-set': {
-      // Hidden paper votes set `sealed` only when the phase changes, because entering them can still be undone.
+      // Entering hidden paper votes can be undone, and `sealed` can't. So they set `sealed` only now, at a phase
+      // change.
       const sealed = !votingHasEnded(event.phase) && (board.sealed || (votesAreHidden(board) && hasPaperVotes(board)))
       return { ...next, sealed, topics: sealed ? next.topics : revealEarlierVotes(next.topics) }
     }
@@ -25,7 +26,7 @@ export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
   }
 }
 
-/** Whether early vote counts are visible although the board hides votes. That happens only before the meeting. */
+/** Whether counts of votes cast before the meeting are public now, on a board that hides votes during the meeting. */
 export function hasPublicEarlyVotes({ stage, voting, sealed, settings }: Board): boolean {
   return settings.votesHidden && stage === 'before' && voting && !sealed
 }

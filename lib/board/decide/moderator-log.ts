@@ -16,7 +16,7 @@ export function withLogEntry(board: Board, command: Logged, by: Id, events: Boar
   const act = { kind, by: by || null, target: logEntryTargetOf(command) }
   // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
   if (command.type === 'set-tables') return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
-  // A phase change is logged without a table, although closing the board finishes the topic at each table.
+  // A phase change belongs to no table, even if its first event does (closing the board finishes each table's topic).
   const [first] = events
   const table = command.type !== 'set-phase' && first && 'table' in first ? { table: first.table } : {}
   return withUndoableEntry(board, { id: command.id, ...act, ...table }, events, at)

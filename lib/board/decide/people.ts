@@ -127,8 +127,8 @@ export function checkAdmission(
 }
 
 /**
- * The guest participant to merge into a signed-in person's account, or undefined if there is none. A guest whom a
- * moderator removed is returned only if the person has not joined as a member; the removal then applies to the member.
+ * The guest participant to merge into a signed-in person's account, or undefined if there is none. If a moderator
+ * removed the guest, they are merged only if the person hasn't joined as a member. The member then counts as removed.
  */
 export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id): Participant | undefined {
   const guest = guestId === null ? undefined : board.participants.get(guestId)
@@ -138,7 +138,7 @@ export function findGuestToMerge(board: Board, guestId: Id | null, personId: Id)
   return isClaimable ? guest : undefined
 }
 
-/** A guest who signs in becomes the member's participant, or is merged into it if the member has joined before. */
+/** Handles a guest signing in: their participant becomes the member's, or is merged into the one the member has. */
 export function linkGuestToMember(
   board: Board,
   command: Extract<SystemCommand, { type: 'claim-guest' }>,

@@ -228,8 +228,8 @@ const NEW_TOPIC = {
 } as const
 
 /**
- * Replaces an anonymous topic's author with a nameless placeholder that has the topic's id and timestamp. If all topics
- * of a deleted person shared one author or timestamp, the anonymous ones could be linked to the named ones.
+ * Replaces an anonymous topic's author with a nameless placeholder that has the topic's id and timestamp. Each topic
+ * gets its own, since a shared author or timestamp would link a deleted person's anonymous topics to their named ones.
  */
 function withPlaceholderAuthor(board: Board, { id, proposedAt }: Topic): Board {
   const nobody: Participant = {
@@ -278,9 +278,9 @@ function withItemHidden(board: Board, what: Hideable, id: Id, hidden: boolean): 
 }
 
 /**
- * Merges a guest into the member that they signed in as. Each person has one ballot, so the member gets the guest's
- * only if the member is on the board and has none. A member without a rating gets the guest's rating. On a closed board
- * the result is final, so if both have a ballot, both stay.
+ * Merges a guest into the member that they signed in as. A member without a rating gets the guest's rating. A person
+ * has only one ballot, so the guest's ballot moves only to a member who is on the board and has none. On a closed board
+ * the result is final, so if guest and member each have a ballot, both ballots stay.
  */
 function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: number): Board {
   const memberIsHere = board.participants.get(memberId)?.removedAt === null

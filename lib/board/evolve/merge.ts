@@ -76,7 +76,7 @@ export function withBallot(ballots: Board['ballots'], participantId: Id, ballot:
 /** How many more votes this participant may have on a topic. */
 function extraVotesAllowedOnTopic({ settings, topics, ballots }: Board, participantId: Id, topicId: Id): number {
   const topic = topics.get(topicId)
-  // Authors may keep votes on their own anonymous topics, since a drop in the count would reveal the author.
+  // The ban on voting for one's own topic skips anonymous topics, where a drop in the count would reveal the author.
   if (!settings.selfVotes && topic?.authorId === participantId && !topic.anonymous) return 0
   if (settings.stacking) return Number.POSITIVE_INFINITY
   return ballots.get(participantId)?.has(topicId) ? 0 : 1

@@ -1,8 +1,8 @@
 import type { Act, Deputy, Id, UndoData } from '#lib/board/model/state'
 
 /**
- * Reassigns a guest's votes in the undo data to the member, after the guest has signed in. Drops them if the member did
- * not take over the guest's ballot, or has votes in the same log entry, since each person has one ballot.
+ * After a guest has signed in, moves their votes in the undo data to the member. A person has only one ballot, so the
+ * votes are dropped instead if the member didn't get the guest's ballot, or has votes in the same log entry.
  */
 export function reassignGuestInUndo(
   acts: ReadonlyMap<Id, Act>,

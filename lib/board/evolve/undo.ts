@@ -7,7 +7,7 @@ import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
 // detects whether those fields have changed since.
 
-/** How many log entries keep their undo data, for the whole board and for each table. */
+/** How many of the latest log entries keep their undo data. Board-wide entries and each table's are counted apart. */
 const MAX_UNDOABLE = 20
 const MAX_LOG_ENTRIES = 300
 
@@ -68,9 +68,9 @@ function recordRowChanges(
 }
 
 /**
- * Whether a moderator's action can be undone: the values that it changed must still be the same, and the votes must fit
- * the limits and voting rules afterwards. Votes that have changed since don't prevent an undo, because the refusal
- * would reveal them. The exception is the undo of a vote reset.
+ * Whether a moderator's action can be undone. The values that it changed must still be the same, and after the undo all
+ * votes must fit the limits and voting rules. Changed votes block only the undo of a vote reset. For other actions they
+ * are ignored, because a refusal would reveal that votes have changed.
  */
 export function mayUndo(board: Board, act: Act): boolean {
   if (!act.undo) return false
@@ -182,8 +182,8 @@ export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board 
 const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
 
 /**
- * The latest entry of the moderator log, if it can be undone. With `table`, the latest one of that table, since each
- * table undoes its own actions. Becoming acting moderator (`take-over`) is skipped once that role has ended.
+ * The latest entry of the moderator log, if it can be undone. Each table undoes its own actions, so pass `table` for
+ * that table's latest entry. A `take-over` entry (someone became acting moderator) is skipped once that role has ended.
  */
 export function lastUndoableAction({ acts, deputy }: Pick<Board, 'acts' | 'deputy'>, table?: number): Act | undefined {
   const isSkipped = ({ kind, at: since, undo, undone: isUndone }: Act) =>

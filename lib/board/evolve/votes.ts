@@ -56,7 +56,7 @@ export function withVotesAdded(board: Board, participantId: Id, topicId: Id, by:
   return { ...board, ballots: withBallot(board.ballots, participantId, ballot) }
 }
 
-/** Adds each topic's count to its total of earlier votes (`interest`) before clearing. Hidden counts stay hidden. */
+/** Clears all votes, after adding each topic's count to its earlier votes (`interest`). Hidden counts stay hidden. */
 export function resetVotes(board: Board): Board {
   const hidden = votesAreHidden(board)
   const counts = new Map<Id, number>()

@@ -79,7 +79,7 @@ function changedIdsOf(patch: ViewPatch): ReadonlySet<Id> {
 }
 
 const textFields = ['title', 'details', 'text', 'name']
-/** Patches stay buffered when the view drops one of these fields, because the fields are not confidential. */
+/** When an item loses a field, buffered patches about it are dropped, except for these fields, which are not secret. */
 const harmlessFields = ['hand', 'moderates', 'placed']
 
 /** The ids of items that the later view hides or shows with less detail, for example without votes. */

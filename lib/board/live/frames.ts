@@ -4,16 +4,17 @@ import type { ViewPatch } from '#lib/board/view/patch'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import type { BoardView, Me } from '#lib/board/view/view'
 
-/** Clients reconnect after a random delay, except after `gone`: the board no longer exists or is now a draft. */
+/** Why a stream ended. Clients reconnect after a random delay, unless the board is `gone` (deleted, or now a draft). */
 export type StreamEndReason = 'restart' | 'signed-out' | 'removed' | 'changed' | 'gone'
 
 /**
  * The frames of a stream, by event name. A stream starts with `beat`, a `snapshot` or the missed patches, `me` and
  * `presence`. After that, `me` is sent when the reader's private view changes. Clients can resume after a `snapshot` or
  * `patch` by its id. Times are the database's, in ms since 1970.
- * `away`: no moderator has been connected for a minute. `longAway`: for three minutes.
- * During a meeting, a `pulse` follows the opening frames and announces the next pulse in `nextMs` (null: none follows).
- * A client that misses a pulse waits a random part of `spreadMs` before it reconnects, and all of it between attempts.
+ * `away` means that no moderator has been connected for a minute, and `longAway` for three minutes.
+ * During a meeting, a `pulse` follows the opening frames. Its `nextMs` says when the next one comes (null: never). A
+ * client that misses a pulse reconnects after a random delay of up to `spreadMs`, then waits `spreadMs` between
+ * attempts.
  */
 export type Frames = {
   snapshot: { kind: ViewKind; view: BoardView }

@@ -22,8 +22,8 @@ export function batchIdentityLookups(read: Read): Identify {
   let lastAt = 0
 
   /**
-   * How many other sessions were looked up recently; older ones count less. Repeated requests of a session count once,
-   * so that a single client never delays itself. Requests within the same millisecond count as one.
+   * Counts the other sessions that were looked up recently, giving older look-ups less weight. A session counts once,
+   * so a client's own repeats never lengthen its batch delay. Look-ups within the same millisecond count as one.
    */
   function countOtherRecentSessions(sessionId: Id): number {
     const now = performance.now()

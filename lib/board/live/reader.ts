@@ -115,8 +115,8 @@ export class Reader {
           findClosingTakeaway(board, id),
         ]
       : []
-    // The inputs include the number of removed topics instead of all topics, so that a new topic does not recompute the
-    // private view of every client.
+    // Compare the number of removed topics rather than `board.topics`. Otherwise each new topic would make every
+    // client's private view be computed again.
     const removed = countRemovedTopics(board.topics)
     const sources = [
       this.access.participant,

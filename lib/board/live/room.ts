@@ -20,7 +20,7 @@ import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './r
 const readDelayMs = 5
 const retryMs = 1_000
 const presenceDelayMs = 1_000
-/** The rate at which clients reconnect after a stall of this process has made them all miss the heartbeat. */
+/** If this process stalls, all clients miss the heartbeat and reconnect. `spreadMs` spreads them out to this rate. */
 const reconnectsPerSecond = 200
 
 type Timer = 'flush' | 'read' | 'count'
@@ -59,7 +59,7 @@ export class Room {
     if (!board) throw new Error('The board must be read before a reader can enter.')
     const reader = new Reader(viewer, viewerAccessOf(board, viewer, this.#hasEnded()), sink)
     const sentVersion = this.#channels.get(reader.access.kind)?.version ?? board.version
-    // The client has already seen a newer version on another server. Send pending changes now, so it doesn't go back.
+    // If the client saw a newer version on another server, flush pending changes first, or it would get an older view.
     if (position && position.version > sentVersion && this.#timers.has('flush')) this.#flush()
     const channel = this.#channel(reader.access.kind, board)
     reader.begin(encodeFrame('beat', { now: serverNow() }))
@@ -284,7 +284,7 @@ export class Room {
     if (!voters) this.recount()
     const delayMs = patchDelayMs(this.readers.size, board.version - this.#flushedVersion)
     this.#flushedVersion = board.version
-    // The pause before the next flush is at least as long as this one took, so sending uses at most half the time.
+    // Pause at least as long as this flush took, so that flushing uses at most half of the process's time.
     this.#nextFlushAt = began + Math.max(delayMs, 2 * (performance.now() - began))
   }
 
@@ -293,7 +293,8 @@ export class Room {
     reader.access = viewerAccessOf(board, reader.viewer, this.#hasEnded())
     const { kind, participant } = reader.access
     if (before.participant) {
-      // A guest who has signed in elsewhere reconnects with the new cookies.
+      // The reader's participant changes if a guest signs in elsewhere. End the stream, so it reconnects with new
+      // cookies.
       if (participant?.id !== before.participant.id) this.dismiss(reader, 'changed')
       else if (participant.removedAt !== null && before.participant.removedAt === null) this.dismiss(reader, 'removed')
     } else if (participant) this.readers.set(reader, { depart: this.#trackPresence(reader) })
@@ -305,7 +306,7 @@ export class Room {
     else this.#handleModeratorReturn(reader, board)
   }
 
-  /** The channel for this kind of view, updated to `board`. If it has clients, a scheduled flush updates it instead. */
+  /** The channel for this kind of view, updated to `board` unless a scheduled flush will do that for its readers. */
   #channel(kind: ViewKind, board: Board): Channel {
     const channel = this.#channels.get(kind) ?? new Channel(kind, board, this.live.status === 'cancelled')
     this.#channels.set(kind, channel)

@@ -24,8 +24,8 @@ export function createStreamSink(
   }
   const bufferedBytes = () => highWaterMark - (controller.desiredSize ?? highWaterMark)
   const isIdle = () => connection?.isOpen() === true && connection.backlog() === 0 && bufferedBytes() === 0
-  // Bytes reach the connection one event loop turn after they leave the stream. If both are idle for two turns in a
-  // row, direct writes can't overtake an earlier frame.
+  // A direct write must not overtake a frame that is on its way from the stream to the connection, which takes one
+  // event loop turn. So switch to direct writes only after stream and connection were idle for two turns in a row.
   const switchToDirectIfIdle = () => {
     if (isIdle()) setImmediate(() => (direct ||= isIdle()))
   }
@@ -38,7 +38,8 @@ export function createStreamSink(
     },
     backlog: () => (direct ? 0 : bufferedBytes()) + (connection?.backlog() ?? 0),
     end: finish,
-    // Discards the stream's buffer. A client that does not read would not notice the end, so the socket is closed, too.
+    // Discards the stream's buffer. Also closes the socket, since a client that isn't reading wouldn't see the stream
+    // end.
     drop: () => {
       once(() => controller.error(new DOMException('The reader is too slow.', 'AbortError')))
       finish()

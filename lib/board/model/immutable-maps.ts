@@ -4,7 +4,7 @@ type Id = string
 export function diffMaps<V>(before: ReadonlyMap<Id, V>, after: ReadonlyMap<Id, V>): { put: [Id, V][]; gone: Id[] } {
   const [put, gone]: [[Id, V][], Id[]] = [[], []]
   if (before === after) return { put, gone }
-  // Iterates without copying, since every vote compares the ballots of all participants.
+  // For speed, these loops don't copy the maps: they run over all participants' ballots after every vote.
   for (const id of after.keys()) if (before.get(id) !== after.get(id)) put.push([id, after.get(id) as V])
   for (const id of before.keys()) if (!after.has(id)) gone.push(id)
   return { put, gone }

@@ -68,11 +68,11 @@ export type Topic = {
   /** How many of the votes in `interest` were cast in hidden voting. They stay secret until voting has ended. */
   sealedInterest?: number
   /**
-   * Votes that a moderator entered for people without a device. If this topic was merged into another, the number of
-   * these votes that moved there.
+   * Paper votes, which a moderator enters for people without a device. On a topic that was merged into another, this
+   * counts only the paper votes that moved to that other topic.
    */
   paperVotes: number
-  /** If this topic was merged into another: the paper votes that did not move, since they exceeded the limit there. */
+  /** On a merged topic, the paper votes that did not move to the target topic because they would exceed its limit. */
   paperReleased: number
   /** The topic is not carried over to the next meeting. */
   dropped: boolean
@@ -209,7 +209,7 @@ export type Board = {
   phase: Phase
   proposing: boolean
   voting: boolean
-  /** Whether counts stay hidden until voting ends. Set by hidden votes, or by starting the meeting in early voting. */
+  /** Whether vote counts stay hidden until voting ends. `decide/hidden-votes.ts` says when this is set and cleared. */
   sealed: boolean
   settings: Settings
   /** The board is closed to new participants. */
@@ -226,7 +226,7 @@ export type Board = {
   deputy: Deputy | null
   /** How many tables the room is split into; 1 if it is not split. */
   tableCount: number
-  /** `current` and `speakerId` belong to table 1. Use `tableOf` to read them for any table. */
+  /** `current` and `speakerId` belong to table 1. Use `tableStateOf` to read them for any table. */
   current: Current | null
   speakerId: Id | null
   /** The state of table 2 and higher, by table number. */

@@ -10,8 +10,8 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
   for (const { id, paperVotes } of board.topics.values())
     if (paperVotes > 0) counts.set(id, { all: paperVotes, guests: 0, voters: [] })
   for (const { id: voter, personId, removedAt } of board.participants.values()) {
-    // A guest has no `personId`, but neither has a deleted member. Checking `removedAt` excludes deleted members, and
-    // also guests who signed in after the board closed.
+    // No `personId` means a guest, unless `removedAt` is set. That check leaves out deleted members, who have no
+    // `personId` either, and guests who signed in after the board closed.
     const isGuest = personId === null && removedAt === null
     for (const [topicId, votes] of board.ballots.get(voter) ?? []) {
       const count = counts.get(topicId) ?? { all: 0, guests: 0, voters: [] }
@@ -25,10 +25,10 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
 }
 
 /**
- * Sorts topics as they are shown: open ones, parked ones, then discussed ones in the order of discussion.
- * Open topics follow the moderator's order, then votes, if the discussion has begun and votes may be seen. Ties go to
- * authors who have not had a topic discussed, then by a random draw. Without votes, topics stay in the order in which
- * they were proposed.
+ * Sorts topics as they are shown: open ones, parked ones, then discussed ones in the order of discussion. Among open
+ * topics, the moderator's manual order comes first. The rest are sorted by votes once the discussion has begun and
+ * votes may be seen, and otherwise by when they were proposed. A tie in votes goes to an author who has not had a topic
+ * discussed, and then to a random draw.
  */
 export function sortTopics(
   topics: readonly Topic[],

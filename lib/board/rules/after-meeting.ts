@@ -31,7 +31,7 @@ function checkBoardClosedRecently(
   late: RefusalCode,
 ): RefusalCode | null {
   if (stage !== 'closed') return 'not-closed'
-  // The view of a canceled meeting's board has the stage `closed`, but no closing time.
+  // A canceled meeting's board is shown as `closed` without a closing time. Such a board refuses the command.
   if (closedAt === null) return 'board-closed'
   return now - closedAt > ms ? late : null
 }
@@ -52,7 +52,7 @@ export function checkSetTakeaway(situation: Situation, now: Instant): RefusalCod
   return me.linesLeft > 0 ? checkBoardCapacity('lines', shown, me.guest) : 'too-many-lines'
 }
 
-/** Refuses to change or remove a takeaway that a moderator has hidden, since its author could then post it again. */
+/** Refuses to change or remove a takeaway that a moderator has hidden. Otherwise its author could post it anew. */
 export function checkChangeOwnTakeaway({ me, line }: Situation): RefusalCode | null {
   if (!me?.takeaway) return 'no-such-line'
   return line(me.takeaway.id)?.hidden ? 'hidden-by-moderator' : null

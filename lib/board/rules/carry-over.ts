@@ -35,7 +35,7 @@ export function checkCarryOver(
   return source.stays ? null : 'no-such-earlier-topic'
 }
 
-/** Refuses an undo that would restore a carried-over topic which has been carried over again since. */
+/** Refuses an undo that would restore a removed copy of an earlier topic, if another copy has been made since. */
 export function checkUndoDuplicatesCarryOver(
   before: Pick<Board, 'topics'>,
   after: Pick<Board, 'topics'>,

@@ -18,8 +18,8 @@ export function isPrivate({ notesHidden, chathamHouse }: Privacy): boolean {
 /** Whether new settings let more people read a private meeting's notes or names. */
 export function isLessPrivate(before: Settings, after: Settings): boolean {
   if ((before.chathamHouse && !after.chathamHouse) || (before.notesHidden && !after.notesHidden)) return true
-  // The new admission setting lets no more people in if it is unchanged, if the old one was the most open (`guests`),
-  // or if the new one is the strictest (`rsvps`).
+  // `admission` says who may join, from `guests` (most open) to `rsvps` (strictest). No more people can join than
+  // before if it is unchanged, was the most open, or becomes the strictest.
   const admitsNoMore =
     before.admission === after.admission || before.admission === 'guests' || after.admission === 'rsvps'
   return isPrivate(before) && !admitsNoMore

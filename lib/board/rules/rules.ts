@@ -336,7 +336,8 @@ function checkOfferToIntroduce(situation: Situation, topicId: Id): RefusalCode |
   const closed = checkTopicOpen(situation, topicId)
   if (closed) return closed
   const topic = situation.topic(topicId)
-  // Only its author can read a secret topic, so an offer to introduce it would reveal the author.
+  // No other participant can read a secret topic yet, so whoever offered to introduce it would be exposed as its
+  // author.
   if (topic?.secret) return 'not-readable-yet'
   return topic?.introducerId ? 'introduced-already' : checkNotHidden(topic)
 }

@@ -18,8 +18,8 @@ export async function readMergedGuests(tx: Tx, boardId: Id, participantIds: read
 }
 
 /**
- * Unlinks these participants from their anonymous topics in the command log: the sender's id becomes the topic's id, as
- * the author's id does in evolve.ts. Otherwise the sender's other commands would reveal who wrote the topic.
+ * In the command log, replaces these participants' ids with the topic's id in commands about their anonymous topics
+ * (evolve.ts does the same to the author's id). Otherwise the id would link such a topic to their other commands.
  */
 export async function unlinkAnonymousTopics(tx: Tx, boardId: Id, participantIds: readonly Id[]): Promise<void> {
   const ids = [...participantIds]
@@ -35,8 +35,8 @@ export async function unlinkAnonymousTopics(tx: Tx, boardId: Id, participantIds:
 }
 
 /**
- * Removes a person's id from the command log, since it links what they did on several boards. Also randomizes the
- * command hashes of the participants in `textsDeletedFor`, since their deleted texts could be guessed from the hashes.
+ * Removes a person's id from the command log, where it would link what they did on several boards. Also randomizes the
+ * command hashes of the participants in `textsDeletedFor`, or guesses at their deleted texts could be checked.
  */
 export async function anonymizeCommandLog(
   tx: Tx,

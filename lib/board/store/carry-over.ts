@@ -50,7 +50,7 @@ export async function lockEarlierTopics(tx: Tx, boardId: Id, refs: readonly Topi
   await tx.$queryRaw`
     SELECT 1 FROM "Topic" t JOIN ${unnestRefs(refs)} AS r(board, topic) ON t."boardId" = r.board AND t."id" = r.topic
     ORDER BY t."boardId", t."id" FOR NO KEY UPDATE OF t`
-  // The read is a separate statement, because the locking one can't see what the lock's previous holder committed.
+  // Read in a second statement. The locking statement can't see changes that were committed while it waited.
   const rows = await tx.$queryRaw<SourceRow[]>`
     SELECT t."boardId", t."id" AS "topicId", t."title", t."details", ${anonymous}, p."personId",
       ${canCarryOver} AS "stays", EXISTS (SELECT 1 ${copies} AND c."boardId" <> ${boardId}::uuid) AS "taken"
