@@ -17,7 +17,7 @@ export const codeAlphabet = '23456789ABCDEFGHJKMNPQRSTVWXYZ'
 
 /** Six characters that are easy to read aloud or copy. Their 29 bits are enough for a URL, but not for a secret. */
 export function newShortCode(): string {
-  // Skip bytes of 240 or more (8 times the 30 characters), or some characters would be more likely than others.
+  // Use only bytes below 240, a multiple of the alphabet's 30 characters, so that all characters are equally likely.
   const unbiased: number[] = []
   while (unbiased.length < 6) unbiased.push(...crypto.getRandomValues(new Uint8Array(12)).filter((byte) => byte < 240))
   return unbiased

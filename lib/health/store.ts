@@ -5,8 +5,9 @@ import { livenessLockNamespace } from '#lib/jobs/liveness'
 import type { MailFailureGroup, Problem } from './rules.ts'
 
 /**
- * Statistics of the job queue, with times in seconds. `oldest` and `longestWait` are the waits of the oldest due job and
- * the oldest unlocked one. `sinceLastLock` is the time since a running job was last locked.
+ * Statistics of the job queue, with times in seconds. A worker locks a job to run it. `oldest` is how long the oldest
+ * due job has waited, not counting bulk jobs. `longestWait` is the wait of the oldest due job that is not locked.
+ * `sinceLastLock` is the time since a worker last locked a job that is still running.
  */
 export type QueueRow = {
   workers: number
@@ -20,7 +21,7 @@ export type QueueRow = {
 }
 
 export function readQueueStats(): Promise<QueueRow[]> {
-  // Every live worker, in any process, holds an advisory lock (lib/jobs/liveness.ts).
+  // Count the workers by their advisory locks: every live worker, in any process, holds one (lib/jobs/liveness.ts).
   return db().$queryRaw<QueueRow[]>`
     SELECT (SELECT count(*)::int FROM pg_locks WHERE locktype = 'advisory' AND classid = ${livenessLockNamespace}::oid AND objsubid = 2 AND granted
               AND database = (SELECT oid FROM pg_database WHERE datname = current_database())) AS "workers", stats.*
@@ -79,7 +80,9 @@ export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Da
   await tx.siteProblem.deleteMany({ where: { seenAt: { lt: goneSince } } })
 }
 
-/** Records that organizers were told of a problem, if it was found by `foundBy`. Returns true only the first time. */
+/**
+ * Marks a problem as reported to organizers, unless it was found after the time `foundBy`. True only the first time.
+ */
 export async function markProblemReported(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
   const where = { name, toldAt: null, foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1

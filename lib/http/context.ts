@@ -12,7 +12,7 @@ export type RequestContext = {
   loopback: boolean
   /** The nonce of this response's Content-Security-Policy. */
   nonce: string
-  /** Set once our code has read the session. While this is unset, a server action can't have changed anything. */
+  /** Set once our code has read the session. Server actions change no data before that point. */
   identified?: boolean
   /** Set if the database was unavailable. */
   outage?: boolean

@@ -2,7 +2,7 @@ import { env } from '#lib/env'
 
 const isHttpsSite = () => env().siteUrl.startsWith('https:')
 
-/** A cookie's full name. It includes the site's instance id, so that two local sites can share a browser. */
+/** A cookie's full name. The site's instance id in it keeps two local sites from overwriting each other's cookies. */
 export function cookieName(name: string): string {
   return `${isHttpsSite() ? '__Host-' : ''}quorum-${env().instance}-${name}`
 }

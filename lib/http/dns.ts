@@ -1,5 +1,5 @@
-// Node's default DNS lookup runs in the thread pool, two names at a time, and cannot be canceled. Two slow host names
-// would block all other lookups, including the database's.
+// This file avoids Node's default DNS lookup, which runs in the thread pool, two names at a time, and cannot be
+// canceled. Two slow host names would block all other lookups, including the database's.
 import type { LookupAddress } from 'node:dns'
 import { lookup, Resolver } from 'node:dns/promises'
 

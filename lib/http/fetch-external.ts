@@ -61,7 +61,7 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
 const escapeNonAsciiBytes = (header: string) =>
   header.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16).toUpperCase()}`)
 
-/** Kept for one chain of redirects, as some sites redirect until they get a cookie. `scope` is a host or ".domain". */
+/** Cookies for one chain of redirects, as some sites redirect until they get one. `scope` is a host or ".domain". */
 type Cookies = Map<string, { scope: string; pair: string }>
 
 const matchesHost = (scope: string, host: string) =>

@@ -1,9 +1,9 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 
-// After a server action, Next requests the next page from this server, with the headers of the action's request. Our
-// request handler adds a secret header to every request, so it can recognize such an internal request and skip its
-// checks.
+// After a server action, Next requests the next page from this server and copies the headers of the action's request.
+// Our request handler adds a secret header to every request that it has checked. A request that arrives with that
+// header is therefore internal, and is not checked again.
 
 const header = 'x-quorum-inside'
 const key = randomBytes(24).toString('base64url')

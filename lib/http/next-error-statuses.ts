@@ -60,7 +60,7 @@ function sendMethodNotAllowed(request: IncomingMessage, response: ServerResponse
   replaceBody(request, response, body)
 }
 
-/** Replaces the body that Next writes. Removes Accept-Encoding, or Next would compress the discarded output. */
+/** Sends `body` in place of Next's output. Removes Accept-Encoding, so Next doesn't compress what we discard. */
 function replaceBody(request: IncomingMessage, response: ServerResponse, body: string): void {
   delete request.headers['accept-encoding']
   const end = response.end.bind(response)

@@ -33,9 +33,9 @@ const requestsPerWindow = {
 type Limit = keyof typeof requestsPerWindow
 const hour = 3_600
 /**
- * The rate-limit windows that aren't an hour long, in seconds. `guests` is a day, because guests stay on a board, whose
- * capacity is limited (lib/board/rules/limits.ts). `codes` (wrong join codes) is five minutes, so that one guesser
- * doesn't lock out everyone on the same Wi-Fi for long. That still allows too few guesses to succeed.
+ * The rate-limit windows that aren't an hour long, in seconds. Guests who join a board count for a day, because they
+ * keep their place and a board can fill up (lib/board/rules/limits.ts). Wrong join codes count for only five minutes,
+ * so that one guesser doesn't lock out a whole Wi-Fi for long. That still allows too few guesses to find a code.
  */
 const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
 
@@ -78,8 +78,8 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
 }
 
 /**
- * Counts a request against an IP address's limit. Each limit hashes the address differently, so an anonymous report
- * can't be matched to someone who joined a board.
+ * Counts a request against an IP address's limit. Each limit hashes the address differently, so the stored counters
+ * don't reveal that an anonymous conduct report and a request to join a board came from the same address.
  */
 function consumeRateLimitByIp(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))

@@ -8,8 +8,8 @@ import { limitServerActions, limitUploads } from './rate-limits.ts'
 
 /**
  * Runs a server action's command for the signed-in person, with a rate limit. Past the limit, the form shows an error
- * and keeps its values. Actions that end a person's own session or subscription don't use this, so that an attacker
- * with their session cannot block them by using up the limit.
+ * and keeps its values. Don't use this for signing out or unsubscribing: an attacker with a stolen session could use up
+ * the limit, and so block the real person from doing either.
  */
 export async function runAction<T>(command: (actor: Actor) => Promise<Result<T>>): Promise<Result<T>> {
   return runRateLimited(limitServerActions, command, await currentActor())
@@ -35,7 +35,7 @@ async function runRateLimited<T>(
     const limited = actor.kind === 'member' ? await count(actor.id) : ok(null)
     return limited.ok ? await command(actor) : limited
   } catch (error) {
-    // A full disk is reported as an error in the form: pages still render then, so the form can keep its values.
+    // Report a full disk as an error in the form. Pages still render on a full disk, so the form keeps its values.
     if (!isDiskFull(error)) throw error
     log().error({ err: error }, 'the disk is full')
     return fail('overloaded', 'unavailable', outageMessage(error), { retryAfter: 5 })

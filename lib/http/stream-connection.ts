@@ -12,8 +12,8 @@ export type StreamConnection = {
 }
 
 /**
- * Wraps a response to write straight to its socket. `response.write` would pass each piece through Next's compression
- * and encode it as a chunk again for each client, which costs as much as sending it.
+ * Wraps a streaming response so that writes go straight to its socket. `response.write` would run Next's compression
+ * and HTTP chunk encoding again for each client, which takes as long as sending the data.
  */
 export function streamConnectionOf(response: ServerResponse): StreamConnection {
   return {

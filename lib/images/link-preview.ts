@@ -14,7 +14,7 @@ export const linkedInPostSize = { width: 1200, height: 627 }
 
 type Font = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
-// The renderer reads woff, not woff2, and only one file per font name, so each subset gets its own name.
+// The fonts of link previews. The renderer can't read woff2 and takes one file per name, so each subset has a name.
 const fontFiles: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],

@@ -56,7 +56,7 @@ const monthNamesIn = (locale: string, month: 'long' | 'short') =>
     at + 1,
   ])
 
-/** Month numbers by name. Short names are English only, since other languages have words like "set" and "out". */
+/** Month numbers by name. Only English abbreviations count: foreign ones such as "set" and "out" are English words. */
 const months = new Map([
   ...['en', 'de', 'fr', 'es', 'pt', 'nl', 'it'].flatMap((locale) => monthNamesIn(locale, 'long')),
   ...monthNamesIn('en', 'short'),

@@ -16,7 +16,7 @@ export type Origin = { file: string; line: number | null }
 /** Something that was left out or changed, and why. */
 export type Problem = Origin & {
   message: string
-  /** `old-link`: the option `replaceLinks` would change a link. `guests-only`: only guests see the call details. */
+  /** `old-link` warns of a link that `replaceLinks` would change; `guests-only`, that only guests see call details. */
   code?: 'old-link' | 'guests-only'
 }
 
@@ -54,7 +54,7 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /** An event that doesn't come from a calendar file can match an event of the same day with another title. */
+    /** Whether the event is from a calendar file. If it isn't, it can match an event of that day with another title. */
     fromCalendar?: boolean
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
     hasPlaceholderTitle?: boolean | undefined

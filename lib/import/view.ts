@@ -4,7 +4,7 @@ import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.t
 import type { importReport } from './schema-report.ts'
 
 export const maxRows = 50_000
-/** Even in base64, an upload of this size fits the body limit of the reverse proxies in lib/cli/deploy. */
+/** The largest upload. Even in base64, it fits the body limit of the reverse proxies in lib/cli/deploy. */
 export const maxBytes = 20_000_000
 export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
 export const tooManyBytes =
@@ -14,14 +14,14 @@ export const unsupportedFormatMessage = `We can’t read this kind of file. ${sa
 
 /** The limits of one import. */
 export const limits = {
-  /** The most files in a folder or archive. The next two limit their total size and the size of each. */
+  /** The most files in a folder or archive. `unpackedBytes` limits their total size, and `fileBytes` each file's. */
   files: 20_000,
   unpackedBytes: 500_000_000,
   fileBytes: 50_000_000,
   /** The total size of all text files. `markdownBytes` limits one Markdown file. */
   textBytes: 50_000_000,
   markdownBytes: 5_000_000,
-  /** The limit for HTML is lower, since parsing it blocks other requests. */
+  /** The size limit of an HTML file. It is lower than for Markdown, since parsing HTML blocks other requests. */
   htmlBytes: 1_000_000,
   /** The most dates that one recurring event may have. */
   dates: 2000,

@@ -29,12 +29,12 @@ const schedule = [
 ]
 
 /**
- * How long to wait at shutdown for finished jobs to be recorded, in ms. graphile-worker 0.18.0 never stops if several
- * of those writes failed, because it miscounts them. `unlockJobs` then unlocks their jobs.
+ * How many ms a shutdown waits for graphile-worker to record finished jobs in the database. Without a limit, version
+ * 0.18.0 would wait forever after several failed writes, as it miscounts them. `unlockJobs` unlocks unrecorded jobs.
  */
 const recordMs = 3_000
 
-/** Sets `completeJobBatchDelay: 0`, or else graphile-worker 0.18.0 would rerun the last job after a graceful stop. */
+/** Starts graphile-worker. Without `completeJobBatchDelay: 0`, 0.18.0 would rerun the last job after a clean stop. */
 export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, taskList: TaskList): Promise<WorkerRun> {
   const events: WorkerEvents = new EventEmitter()
   const ids: string[] = []
@@ -49,8 +49,8 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   events.on('pool:gracefulShutdown:complete', () => markIdle())
   events.on('pool:gracefulShutdown:error', () => markIdle())
   const { promise: broken, resolve: markBroken } = Promise.withResolvers<void>()
-  // These events count as the end of the run: graphile-worker takes no more jobs after a failed write, and may fetch
-  // none for minutes after a lost connection.
+  // Treat the run as broken after any of these events. graphile-worker shuts down if it fails to record a job's result,
+  // and may fetch no jobs for minutes after a lost connection.
   events.on('pool:gracefulShutdown', () => markBroken())
   events.on('pool:listen:error', () => markBroken())
   events.on('worker:getJob:error', () => markBroken())
@@ -88,8 +88,8 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
 }
 
 /**
- * Returns a function that waits until no query for the next job is running. Such a query that began before shutdown can
- * still lock a job, even one that was just unlocked for the next worker.
+ * Returns a function that waits until no worker is fetching a job from the database. A fetch that began before shutdown
+ * can still lock a job, so jobs must not be unlocked for the next worker until all fetches have ended.
  */
 function trackJobFetches(events: WorkerEvents): () => Promise<void> {
   let activeFetches = 0

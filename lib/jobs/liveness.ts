@@ -6,7 +6,7 @@ import { log } from '#lib/log'
 /** The first half of the key of a worker's advisory lock. The second half is a hash of the worker's id. */
 export const livenessLockNamespace = 0x71756f
 
-/** Jobs locked within this many seconds are never released, because a new worker may not hold its liveness lock yet. */
+/** Jobs stay locked for at least this many seconds, since a new worker without its liveness lock yet looks dead. */
 const graceSeconds = 5
 
 const retryMs = 250

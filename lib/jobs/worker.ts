@@ -128,7 +128,7 @@ class Supervisor {
 
   /** Stops a failed graphile-worker run and unlocks its jobs. A job whose completion was not recorded runs again. */
   async #retire(run: WorkerRun): Promise<void> {
-    // Wait for queries that fetch jobs first: graphile-worker prints a stack trace if it is stopped while one fails.
+    // Let running job fetches end first. graphile-worker prints a stack trace if a fetch fails while it is stopping.
     await Promise.race([run.fetchesDone(), wait(1_000)])
     await run.stop()
     if ((await this.#again(() => run.unlockJobs(), backoffMs.first)) !== null) this.#runs.delete(run)

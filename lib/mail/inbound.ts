@@ -14,8 +14,8 @@ export async function recordInboundWebhookCall(tx: Tx, posted: InboundPost): Pro
 }
 
 /**
- * Marks an email as bounced, and blocks its address if that is dead. Anyone can send us a bounce, so this ignores one
- * without the id of one of our emails, and then returns false.
+ * Marks an email as bounced, and blocks the recipient's address if it no longer exists. Anyone can forge a bounce, so
+ * one that doesn't name the id of an email we sent is ignored, and the result is false.
  */
 export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolean> {
   const mailId = await findBouncedMailId(tx, bounce.ids)

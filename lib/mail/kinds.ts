@@ -34,8 +34,8 @@ export type MailPayloads = {
   farewell: Record<string, never>
   'rsvp-request': { requestId: string }
   /**
-   * Sent to a person who asks for their RSVP's link, if they have an RSVP. With `declined`, it asks them to confirm a
-   * “No” that a calendar sent for them from another address.
+   * Sends a guest the link to their RSVP when they ask for it. With `declined`, it instead asks the guest to confirm a
+   * “No” in a calendar reply, which came from an address other than theirs and could be forged.
    */
   'rsvp-link': { eventId: string; declined?: true }
   /** `added` means that an organizer put the recipient on the guest list. */
@@ -73,15 +73,15 @@ export type MailPayloads = {
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
-  /** Reminds people with a role at an event but no seat. `startsAt` is the start that it states, as an ISO string. */
+  /** Reminds people who have a role at an event but no seat. `startsAt` is the start time in the email (ISO string). */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }
   /**
-   * An organizer's message. It has none of `rsvpId`, `subscriptionId` and `tagged` if it goes to guests of the last
-   * event. `tagged` means that the recipient was chosen by a tag, `test` that it goes to the organizer who wrote it,
-   * and `published` that the event was published when the email was queued.
+   * An organizer's message. The recipient is a guest (`rsvpId`), a subscriber (`subscriptionId`), someone chosen by a
+   * tag (`tagged`), the author (`test`), or otherwise a guest of the last event. `published` means that the event was
+   * already published when the email was queued.
    */
   'guest-message': {
     messageId: string

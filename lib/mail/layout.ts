@@ -9,7 +9,7 @@ import type { MailPicture, RenderedMail } from './kinds.ts'
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
 export type MailLink = { label: string; url: string }
 
-/** `facts` are the date and place, one per line. `cover` needs an absolute URL, and is shown only in HTML emails. */
+/** An email's card for an event. `facts` are its date and place. `cover` needs an absolute URL, and is HTML-only. */
 export type EventCard = {
   title: string
   facts: readonly (string | MailLink)[]

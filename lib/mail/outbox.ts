@@ -10,10 +10,10 @@ export const maxMailsPerHour = 3
 
 /**
  * Queues an email in the transaction of the change that it reports, so that both are committed or neither. It is
- * rendered when it is sent, and its id becomes the Message-ID. Past the hourly limit it is saved as `dropped`, because
- * the response must not reveal whether an email was sent.
- * @param mail.late - delays the first email past the limit instead of dropping it. Later ones are dropped, and the
- * delayed email substitutes for them.
+ * rendered when it is sent, and its id becomes the Message-ID. Past the recipient's hourly limit, it is silently saved
+ * as `dropped`: an error would reveal to the requester whether emails were sent to that address.
+ * @param mail.late - the first email past the limit is delayed, not dropped. It stands in for any later ones, which are
+ * still dropped.
  */
 export async function enqueueMail<K extends MailKind>(
   tx: Tx,
@@ -27,7 +27,7 @@ export async function enqueueMail<K extends MailKind>(
   await tx.outgoingMail.create({
     data: { id, kind, limit, recipient: to, payload, droppedAt: dropped ? new Date() : null },
   })
-  // Dropped emails get a job too, so that response times do not reveal them. The worker skips them.
+  // Queue a job even for a dropped email, or a faster response would reveal the drop. The worker skips such emails.
   await enqueueJob(tx, 'send-mail', { mailId: id }, { key: `mail:${id}`, ...(waits && next && { runAt: next }) })
   return { id, dropped }
 }
@@ -53,7 +53,7 @@ export async function enqueueMails(
   await enqueueJobs(tx, 'send-mail', jobs, options)
 }
 
-/** Whether an email with this kind, recipient and payload was dropped, as past its hourly limit or out of date. */
+/** Whether an email with this kind, recipient and payload was dropped, for exceeding its limit or being out of date. */
 export async function wasMailDropped<K extends MailKind>(
   tx: Tx,
   mail: { kind: K; to: string; payload: MailPayloads[K] },

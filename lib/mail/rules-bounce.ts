@@ -85,7 +85,7 @@ export function isProbablyDeadAddress(reason: string): boolean {
 
 export type FailedDelivery = { failedAt: Date; errorResponse: string }
 
-/** Whether two ambiguous bounces since the last delivery are at least a day apart, as one outage can cause several. */
+/** Whether two of these failures suggest a dead address and are a day or more apart. Closer ones may be one outage. */
 export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
   const times = failed
     .filter(({ errorResponse }) => isProbablyDeadAddress(errorResponse))
@@ -94,8 +94,8 @@ export function hasRepeatedBounces(failed: readonly FailedDelivery[]): boolean {
 }
 
 /**
- * Extracts the Message-IDs in a bounce report, since any of them, ours or a provider's, may identify the email. Short
- * ids are skipped, because they can be guessed.
+ * Extracts all Message-IDs in a bounce report, since the bounced email may be named by our id or by the provider's.
+ * Short ids are skipped, because a forger could guess them.
  */
 export function bouncedMailIds(text: string): string[] {
   const found = text.matchAll(/<([\w-]{20,100})@[^\s<>]+>/g)

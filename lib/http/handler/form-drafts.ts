@@ -7,8 +7,8 @@ import type { Failure } from '#lib/result'
 export type Draft = { values: Record<string, string>; failure: Failure }
 
 /**
- * The key that ties a form draft to a browser. For code-of-conduct reports the browser's hash is hashed again: sign-in
- * requests store it next to an email address, which would identify the reporter.
+ * The key that ties a form draft to a browser: normally the browser's hash. Sign-in requests store that hash next to an
+ * email address, so drafts of code-of-conduct reports hash it a second time to keep the reporter anonymous.
  */
 const ownerOf = (browser: string, form: string) =>
   form === 'report' ? createHash('sha256').update(`${form} ${browser}`).digest('base64url') : browser

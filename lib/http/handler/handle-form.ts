@@ -18,7 +18,7 @@ type Schema = z.ZodType | undefined
 /** How to handle one form: its name for drafts, the page to return to, and fields that drafts must not store. */
 export type FormSpec<P extends Schema> = {
   name: string
-  /** The page to return to if the form is rejected. Gets the raw, unvalidated values, truncated. */
+  /** Builds the URL to return to if the form is rejected. `values` are its fields, truncated but not validated. */
   back: (params: SchemaOutput<P>, values: Record<string, string>) => string
   neverStore?: readonly string[]
   /** The fields with long text, for which drafts have a higher length limit. */

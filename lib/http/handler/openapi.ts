@@ -27,7 +27,7 @@ function toJsonSchema(schema: z.ZodType, io: 'input' | 'output'): Json {
   return json
 }
 
-/** The errors that the request handler, route wrapper and schemas can return for any operation of this kind. */
+/** The generic error codes of an operation. They follow from its declaration, such as 413 if it takes a body. */
 function commonErrorCodesOf({ params, query, body, form, method, byToken }: Operation): Refusals {
   const posts = method === 'POST'
   return {
@@ -91,7 +91,7 @@ function parametersOf(schema: z.ZodType, place: 'path' | 'query'): Json[] {
     properties?: Record<string, Json>
     required?: string[]
   }
-  // API viewers show a parameter's own description, not that of its schema.
+  // Move the description from the schema to the parameter, since API viewers show only the parameter's.
   return Object.entries(properties).map(([name, { description, ...rest }]) => ({
     name,
     in: place,

@@ -6,7 +6,7 @@ export function statusOf(failure: Failure): number {
   return statusOfKind[failure.kind]
 }
 
-/** Follows RFC 9457. `detail` is the message for people; `title` repeats it for programs that show only the title. */
+/** Builds an RFC 9457 error body. `detail` is the message; `title` repeats it for programs that show only titles. */
 export function serializeProblemJson(
   status: number,
   { code, message, fields }: Pick<Failure, 'code' | 'message' | 'fields'>,

@@ -29,8 +29,8 @@ function bufferBody(response: ServerResponse): void {
 }
 
 /**
- * Removes the nonce from script tags with a `src`, which our CSP allows without one. Browsers reuse a tab's compiled
- * scripts on the next page only if the nonce is the same. A new one makes them compile all of Next and React again.
+ * Removes the nonce from script tags with a `src`, which our CSP allows without one. Each page has a new nonce, and
+ * browsers recompile a script whose nonce has changed. They would compile all of Next and React on every page.
  */
 function withoutScriptSrcNonces(html: string): string {
   return html.replace(/<script [^<>]*/g, (tag) => (tag.includes(' src="') ? tag.replace(/ nonce="[^"]*"/, '') : tag))

@@ -56,7 +56,7 @@ function methodNotAllowed(allowed: readonly string[]): Verdict {
 }
 
 function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {
-  // Refuse HTTP/1.0 in local mode. Browsers and API clients use HTTP/1.1, so it points to a proxy that adds no headers.
+  // Refuse HTTP/1.0 in local mode. Browsers and API clients use HTTP/1.1, so the sender is probably a hidden proxy.
   if (request.httpVersion !== '1.0') return checkLocalModeHost(request.headers, url, host, method)
   const message = 'Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.'
   return { status: 403, code: 'proxied', message }

@@ -3,8 +3,8 @@ import { defaultBodyLimit } from '#lib/http/handler/body'
 import type { Handler as Route } from '#lib/http/handler/operation'
 import type { Handler } from './request-handler.ts'
 
-// Next takes longer to reach a route's handler than a vote takes to process and save. So our request handler calls the
-// busiest routes directly, once Next has loaded them. Unusual requests still reach the same route through Next.
+// Our request handler calls the busiest routes directly, once Next has loaded them, because Next's routing takes longer
+// than processing and saving a vote. Unusual requests to these routes still go through Next.
 
 // The registered routes are kept on globalThis, because Next's bundles and plain Node do not share modules.
 const shared = globalThis as { __quorumDirectRoutes?: Map<Route, RegExp> }

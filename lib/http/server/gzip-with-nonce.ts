@@ -1,12 +1,12 @@
 import { constants, crc32, deflateRawSync } from 'node:zlib'
 
-// Gzips a cached page with a new CSP nonce for each response. Compressing it again would cost more than the rest of the
-// request, so the parts between the nonces are compressed once, and joined with the nonce in uncompressed blocks (RFC
-// 1951 and 1952).
+// Gzips a cached page, which needs a new CSP nonce in each response. Compressing the whole page each time would cost
+// more than the rest of the request. So the parts between the nonces are compressed once, and each response inserts its
+// nonce between them as uncompressed blocks (RFC 1951 and 1952).
 
 const gzipHeader = Buffer.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff])
 const lastBlock = Buffer.from([3, 0])
-/** Never occurs in UTF-8. It replaces the nonce in the dictionary, so no compressed part refers to the old nonce. */
+/** A byte that UTF-8 never has. It masks the nonce in zlib's dictionary, so no compressed part refers to the nonce. */
 const placeholderByte = 0xff
 
 /** A text in which a nonce can be replaced with another of the same length. */

@@ -19,9 +19,10 @@ function browserHostOf(headers: IncomingHttpHeaders): string | null {
 }
 
 /**
- * Checks a request in local mode. Accepts only loopback host names or, if HOST opens the site to the network, IP
- * addresses. Rejects DNS names, which an attacker could point here (DNS rebinding), and proxied requests, so that a
- * production site that lost its SITE_URL fails. A proxy that adds no headers is detected by Origin or Referer.
+ * Checks the host of a request in local mode. Accepts loopback names, and IP addresses if HOST opens the site to the
+ * network. Rejects DNS names, which an attacker could point here (DNS rebinding). Rejects proxied requests, so that a
+ * production site that lost its SITE_URL doesn't serve the public in local mode. A proxy is detected by its headers, or
+ * by a different host in Origin or Referer.
  * @param listens - the address that the server listens on
  */
 export function checkLocalModeHost(

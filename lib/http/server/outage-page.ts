@@ -1,4 +1,4 @@
-/** Uses no React, scripts or data, because during a database outage Next could only send an empty document. */
+/** The page for a database outage. It uses no React, scripts or data, since Next could only send an empty page. */
 export function outagePage(nonce: string, diskFull = false): string {
   return `<!doctype html>
 <html lang="en">

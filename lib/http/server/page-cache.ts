@@ -74,7 +74,7 @@ export class PageCache {
     if (!key || !response.socket) return false
     const name = JSON.stringify(key)
     if (!this.#entries.has(name)) {
-      // Only cache a path after it has answered 200, so that made-up URLs don't cost a second render.
+      // Cache a path only after it has answered 200. Filling the cache takes an extra render, wasted on a made-up URL.
       response.once('finish', () => response.statusCode === 200 && this.#admit(name))
       return false
     }
@@ -87,7 +87,7 @@ export class PageCache {
     if (!this.#entries.has(name)) this.#store(name, { page: Promise.resolve(null), began: { generation: -1, at: 0 } })
   }
 
-  /** The map is ordered by last render, so a full cache evicts the page that was rendered longest ago. */
+  /** Stores an entry at the end of the map. A full cache evicts the first entry, which was rendered longest ago. */
   #store(name: string, slot: CacheEntry): void {
     this.#entries.delete(name)
     this.#entries.set(name, slot)

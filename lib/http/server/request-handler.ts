@@ -66,7 +66,7 @@ export function makeRequestHandler(
       request.headers['content-security-policy'] = policy
       response.setHeader('Content-Security-Policy', policy)
       bufferPage(response)
-      // Without a user agent, Next would move the metadata out of the head, whatever next.config.ts says.
+      // Supply a missing User-Agent, or Next would move the metadata out of `<head>`, whatever next.config.ts says.
       if (request.method === 'GET' && !isApiUrl(url)) request.headers['user-agent'] ||= 'unknown'
     }
     if (pathOf(url) === paths.embed()) {
@@ -75,7 +75,7 @@ export function makeRequestHandler(
     }
     const begin = () =>
       withRequestContext(context, () => handler(request, response).catch(() => void response.destroy()))
-    // Only page requests wait in the render queue. An internal request belongs to a page that already has a slot.
+    // Only pages wait in the render queue. Internal requests skip it: the request that caused them already has a slot.
     if (!page || isApiUrl(url) || internalAddress !== null) return void begin()
     const render = () => renderQueue.enqueue({ request, response, begin })
     if (cache)

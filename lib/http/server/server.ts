@@ -54,12 +54,12 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     // Next requests the target of a server action's redirect from this host and port.
     hostname,
     port: options.port,
-    // In production, Next gets an unused server for its HTTP Upgrade (WebSocket) listener, which would leave unknown
-    // upgrades open forever. Node then treats an upgrade as a normal request, which our request handler checks.
+    // In production, give Next a dummy server for its WebSocket listener, which would leave unknown Upgrade requests
+    // open forever. Our real server then has no such listener, and checks an Upgrade request like any other.
     httpServer: options.dev ? server : createServer(),
   })
   await app.prepare()
-  // In development, Next must see every request to reload a changed route.
+  // Bypass Next for busy routes only in production. In development, it must see every request to reload changed code.
   const routes = options.dev ? app.getRequestHandler() : withDirectRoutes(app.getRequestHandler())
   const handler = withStaticFiles(routes, options.builds)
   server.on(
@@ -102,9 +102,9 @@ function withStaticFiles(handler: Handler, builds: string | undefined): Handler 
 }
 
 /**
- * Waits until the event loop is idle. After `prepare`, Next loads all pages, which blocks the loop for seconds and has
- * no completion event. Requests would go unanswered if we took the port during that time. Measures utilization, because
- * timer delays are unreliable on a busy machine.
+ * Waits until the event loop is idle, which shows that Next has loaded all pages after `prepare`. Loading blocks the
+ * loop for seconds and has no completion event, and requests would go unanswered if we took the port meanwhile.
+ * Idleness is measured by the loop's utilization, because timer delays are unreliable on a busy machine.
  */
 async function waitForIdleEventLoop(): Promise<void> {
   const end = Date.now() + loadTimeoutMs

@@ -1,16 +1,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 
 /**
- * The limits, in bytes and ms, for draining an unread request body. The size is the most that a proxy passes on
- * (lib/cli/deploy). A proxy that is cut off while sending would answer 502 instead of our error.
+ * How many bytes of an unread request body we read and discard, and for how many ms. The size is the most that a proxy
+ * passes on (lib/cli/deploy). If we closed the connection sooner, the proxy would answer 502 instead of our error.
  */
 const maxDrainBytes = 28_000_000
 const maxDrainMs = 2_000
 
 /**
- * Closes the connection after the response if the request's body was not fully read. Otherwise the rest would be parsed
- * as the next request, which behind a proxy may be another client's (RFC 9112, 9.3). First discards the rest up to a
- * limit, because a client that is cut off while sending never reads the response (9.6).
+ * Closes the connection after the response if the request's body was not fully read. Otherwise the unread bytes would
+ * be parsed as the next request, which behind a proxy may be another client's (RFC 9112, 9.3). Before closing, it
+ * discards those bytes up to a limit, because a client that is cut off while sending never reads the response (9.6).
  */
 export function closeIfBodyUnread(request: IncomingMessage, response: ServerResponse): void {
   const { headers } = request

@@ -16,7 +16,7 @@ class BoundedIterator extends ical.RecurIterator {
   }
 }
 
-/** Lists the days up to `last` or the rule's COUNT, or says why it can't. `goesOn` means it continues after `last`. */
+/** Lists a rule's days up to `last` or its COUNT, or says why it can't. `goesOn` means more follow after `last`. */
 export async function expandRecurrence(
   written: ical.Recur,
   first: string,

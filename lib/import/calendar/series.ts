@@ -10,8 +10,8 @@ import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 
 /**
- * One date of a recurring event. `planned` is the event as the recurrence rule gives it. `actual` is the same event,
- * its modified version, or null if the calendar excludes that date.
+ * One date of a recurring event. `planned` is the event as the recurrence rule gives it. `actual` includes any changes
+ * that the calendar makes to this one date, and is null if the calendar excludes the date.
  */
 type Occurrence = { planned: PlannedEvent; actual: PlannedEvent | null }
 

@@ -155,7 +155,7 @@ function moveVideoCallToGuestFields(
   Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
   if (all.some(indicatesCall) || eventModeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
-  // Drop the passcode: an event without a call has no field that only its guests can see.
+  // Drop the passcode. It must not be public, and an event that isn't online has no guests-only field to put it in.
   else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFoundCallDetails(findings)}` }
   item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
     .filter((text) => text && text !== joinUrl)

@@ -170,7 +170,7 @@ function parseLinesAndSentences(markdown: string): Line[] {
     const isFence = /^[\s>]*(?:```|~~~)/.test(whole)
     if (isFence) isCode = !isCode
     const start = isFence ? whole : (/^(?:[ \t>]|(?:[-*+]|\d+[.)]|#+|\[[ x]\]) )*/.exec(whole)?.[0] ?? '')
-    // A heading with a URL doesn't begin a section: it may be a call link that was mistaken for a list's title.
+    // A heading with a URL doesn't begin a section. It may be a call link that was wrongly converted to a heading.
     const beginsSection = start.includes('#') && !/https?:/.test(whole)
     if (whole.length > start.length) row += beginsSection ? maxLineDistance + 1 : 1
     isTop &&= row < 15 && !beginsSection

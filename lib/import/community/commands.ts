@@ -23,9 +23,9 @@ import { type CommunityPlan, type ExportPlan, importKeyOf } from './view.ts'
 type OnProgress = (progress: Progress) => void
 
 /**
- * Adds everything in an export that the site lacks, except in a dry run. It inserts rows instead of running commands,
- * so the records keep their ids and dates and no one is notified. Idempotent. After a refusal, the caller must roll
- * back.
+ * Adds everything in an export that the site lacks; a dry run writes nothing. It inserts rows directly, so records keep
+ * their ids and dates and no one is notified. Importing the same export again adds nothing. If this function returns a
+ * failure, the caller must roll back the transaction.
  */
 export async function importCommunity(
   tx: Tx,
@@ -52,8 +52,8 @@ export async function importCommunity(
 }
 
 /**
- * Finds the export's email addresses whose owners deleted their account or changed their address on this site. A
- * deletion or change that the export also records is ignored, since that person signed up again afterwards.
+ * Finds the export's email addresses whose owners have deleted their account or changed their address on this site. A
+ * deletion or change from before the export doesn't count: if the export lists it too, the person signed up again.
  */
 async function findDeletedOrChangedEmails(tx: Tx, lists: Lists): Promise<Set<string>> {
   const before = new Map(lists['retired-emails'].map(({ hash, retiredAt }) => [hash, new Date(retiredAt)]))
@@ -101,8 +101,8 @@ async function writeCommunity(
 }
 
 /**
- * The keys of the exported records that this site already has or imported before. Once the site has events or a
- * library, the keys of its settings and non-empty texts are included, so that those are not replaced.
+ * The keys of the exported records to skip, because this site has them or imported them before. If the site already has
+ * events or a library, the result also has the keys of its settings and non-empty texts, which must not be replaced.
  */
 async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await findImportedKeys(tx, [peopleKey, ...rows.map(({ key }) => key)])

@@ -55,8 +55,8 @@ export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number)
 }
 
 /**
- * An event's privacy settings. Exports of version 0.3.0 store them with the board. In that version, checking in didn't
- * give access to the board's notes, so `checkInsRead` is false for their events with a board.
+ * An exported event's privacy settings. Version 0.3.0 exported them with the board, and had no `checkInsRead`. Checking
+ * in gave no access to a board's notes in that version, so the setting defaults to false for an event with a board.
  */
 function privacySettingsOf(
   event: Omit<RecordOf<'events'>, 'formerSlugs' | 'boundLinks'>,
@@ -67,8 +67,8 @@ function privacySettingsOf(
 }
 
 /**
- * Turns off the privacy settings that were off in the export, for events with a board. This is needed because
- * prisma/sql/privacy.sql applies the site's defaults to each new event.
+ * Turns off the privacy settings that were off in the export, for events with a board. A trigger
+ * (prisma/sql/privacy.sql) may have turned them on, since it applies this site's defaults to each inserted event.
  */
 async function restorePrivacySettings(tx: Tx, boards: Lists['boards']): Promise<void> {
   for (const setting of ['chathamHouse', 'notesHidden'] as const) {

@@ -149,8 +149,8 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
 }
 
 /**
- * Appends the start of the record's id to each slug that is taken. Also does so for the slugs `.` and `..` of old
- * records, which no browser can request.
+ * Makes slugs unique by appending the start of the record's id to each one that is taken. Old records can have the slug
+ * `.` or `..`, which no browser can request, so those get the suffix too.
  */
 export function withUniqueSlugs<Named extends { id: string; slug: string }>(
   records: readonly Named[],

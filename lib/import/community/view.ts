@@ -5,8 +5,8 @@ import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/mod
 export type ExportRow = ExportedItem & { detail: string }
 
 /**
- * An export to import. `verdicts` say which preview rows the organizer selected. `remarks` are the warnings about the
- * export's people, made before they are compared with the people on this site.
+ * An export to import. `verdicts` say which preview rows the organizer selected. `remarks` are preliminary warnings
+ * about the export's people, used until the export has been compared with this site.
  */
 export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[]; file: string; remarks: Problem[] }
 
@@ -16,7 +16,7 @@ export type CommunityPlan = {
   rows: ExportRow[]
   /** The number of distinct email addresses in the export. */
   people: number
-  /** The key that marks all the export's people as imported, so that a second import restores no deleted person. */
+  /** Once this key is recorded, later imports skip the export's people. Otherwise deleted people would come back. */
   peopleKey: string
   site: SiteRecord | null
   logo: SourceFile | null

@@ -36,15 +36,18 @@ function newItemsOfKind<K extends ItemKind>(verdicts: readonly Verdict[], kind: 
 }
 
 /**
- * The key that marks an item as imported. It includes a site text's content and a resource's status, so that a later
- * import can still bring a changed text, or publish a link that was only suggested.
+ * The key that marks an item as imported; later imports skip items with a known key. A changed site text gets a new
+ * key, and so does a suggested link that is now to be published, so both can be imported again.
  */
 function importedKeyOf(item: Item): string {
   if (item.kind === 'text') return `${item.key}:${item.text}`
   return item.kind === 'resource' && item.status ? `${item.key}:suggested` : item.key
 }
 
-/** Compares a plan's items with the site and, except in a dry run, writes the new ones. After a refusal, the caller must roll back. */
+/**
+ * Compares a plan's items with the site and, except in a dry run, writes the new ones. If it returns a failure, the
+ * caller must roll back the transaction.
+ */
 export async function importItems(
   tx: Tx,
   plan: Plan,
@@ -134,7 +137,9 @@ export async function importItems(
 
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
-/** The "only guests see the call" warnings for events that the site already has, as only their notes are imported. */
+/**
+ * Finds "only guests see the call" warnings to withdraw: the site has those events, so only their notes are imported.
+ */
 function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
   const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatFileAndLine(item) : [])))
@@ -229,7 +234,7 @@ async function writeEvents(
       ),
     )
   await writeEventsAndNotes(writing, eventTargets, seriesIds, before)
-  // Create the series' upcoming events now, or the series job would do so within the hour and trigger webhooks.
+  // Create the series' upcoming events now. If the hourly series job created them, they would trigger webhooks.
   for (const id of seriesIds.values()) {
     const locked = await lockSeriesAndEvents(tx, id)
     if (locked) await createMissingSeriesEvents(tx, locked.series, now)

@@ -71,7 +71,7 @@ export function unpublishPrivateItems(
   problems: Problem[],
 ): Set<Item> {
   const leftOut = new Set<Item>()
-  // Kiritimati is the first time zone to reach each day, so any later day is in the future everywhere.
+  // Use today's date in Kiritimati, the first time zone to reach each day. Any later date is in the future everywhere.
   const today = localDateOf(now, 'Pacific/Kiritimati')
   for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
     const page = own.find((item) => item.kind === 'entry')
@@ -81,7 +81,7 @@ export function unpublishPrivateItems(
       (folder && `is in the folder “${folder}”`) ??
       ((page?.day ?? '') > today && 'is dated in the future')
     if (reason) problems.push({ file, line: null, message: `This file ${reason}, so nothing of it becomes public.` })
-    // For a draft page, also unpublish the tag and resources from its file, since they quote its text.
+    // If a page will be a draft, keep the tag and resources from its file unpublished too, since they quote its text.
     else if (!page || !(asDrafts || page.status)) continue
     for (const item of own)
       if (item.kind === 'event' || item.kind === 'entry' || item.kind === 'resource') item.status = 'draft'
@@ -91,7 +91,10 @@ export function unpublishPrivateItems(
   return leftOut
 }
 
-/** Several email addresses in the notes probably belong to attendees. A single one is more likely a public contact. */
+/**
+ * Makes an event a draft if its notes have several email addresses, which are probably those of attendees. A single
+ * address is more likely a public contact.
+ */
 function makeDraftIfNotesListEmails(event: PlannedEvent, problems: Problem[]): void {
   if (event.status || !event.notes?.includes('@')) return
   const words = event.notes.toLowerCase().split(/mailto:|[\s,;<>()[\]]/)

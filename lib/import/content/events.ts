@@ -25,9 +25,9 @@ import { unwrapOrAbort, type WriteContext, writeInBatches } from './write-contex
 export type EventTargets = Map<PlannedEvent, { id: string; exists: boolean }>
 
 /**
- * Matches the events in the files with those on the site or in an imported calendar. Notes rarely have the event's
- * title, so they also match the only uncanceled event of their day. A matched event gets only the notes; what else
- * their file has is reported in `problems`.
+ * Matches the events in the files with those on the site or in an imported calendar, by day and title. Notes rarely
+ * have the event's title, so they also match if their day has only one uncanceled event. A matched event receives only
+ * the notes. The file's description, links and call details are left out, and reported in `problems`.
  */
 export async function matchEventsWithSite(
   tx: Tx,
@@ -80,8 +80,8 @@ export async function matchEventsWithSite(
 }
 
 /**
- * Keeps notes as drafts if their event's privacy settings forbid publishing them, and reports why. The notes of a new
- * event are also checked against the other events of that day, since they may really be about one of those.
+ * Keeps notes as drafts if their event's privacy settings forbid publishing them, and reports why. Notes that become a
+ * new event must also pass the settings of the other events on that day, since they may really be about one of those.
  */
 async function keepConfidentialNotesAsDrafts(
   tx: Tx,
@@ -183,8 +183,8 @@ function eventAndNotesRowsOf(
   // Backdate the event, so that feeds don't show old events and notes as news.
   const at = new Date(Math.min(row.endsAt.getTime(), now.getTime()))
   const inSeries = seriesId && event.series && { seriesId, seriesDate: event.series.date }
-  // A canceled event of a series stays canceled even when importing as drafts. As a draft, it could be published, which
-  // would undo the cancellation.
+  // A canceled event of a series stays canceled even when importing as drafts. If it became a draft, someone could
+  // publish it and so undo the cancellation.
   const state =
     event.status === 'cancelled' && (!isDraft || inSeries)
       ? ({ status: 'cancelled', updatedAt: at } as const)

@@ -28,7 +28,7 @@ const link =
   /(?<!!)\[([^[\]\n]{1,300})\]\(<?(https?:[^\s()<>]+)>?(?: "[^"\n]*")?\)|<?(https?:\/\/[^\s<>()[\]]*[^\s<>()[\].,;:!?*_\\])>?/g
 const serviceNamePattern = /google|typeform|trello|luma|lu\.ma|meetup\.com|on meetup|eventbrite|^https?:/i
 
-/** The site texts that say how to take part. Others, such as the credits, may link to other communities. */
+/** The site texts to check for old links. Others, such as the credits, may rightly link to other communities. */
 const participationFields = /^(?:about|format|call)$/
 
 /**

@@ -42,8 +42,8 @@ export async function decideItemsToImport(
       isSkipped(item) || (item.kind !== 'text' && (options.draft || ('status' in item && item.status === 'draft'))),
   )
   const firsts = new Map<string, Item>()
-  // Of duplicates, the first is kept. So suggested links sort last, as do READMEs, which often describe only their
-  // folder.
+  // The first of several duplicates is kept, so sort the worse sources last: links that are only suggestions, and site
+  // texts from a README, which often describes only its folder.
   const rank = (item: Item) =>
     Number(item.kind === 'resource' ? Boolean(item.status) : item.kind === 'text' && /^readme\./i.test(item.file))
   const verdicts = all

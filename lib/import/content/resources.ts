@@ -10,7 +10,7 @@ export function toResourceInput({ title, url, type, author, year, description, t
   return { title, url: url ?? null, kind, author: author ?? null, year: year ?? null, line: description, tags }
 }
 
-/** A link that would become a library suggestion needs a valid URL, since the URL identifies the suggestion. */
+/** Excludes would-be library suggestions that have no valid URL, since a suggestion is identified by its URL. */
 export function excludeInvalidSuggestions(verdicts: readonly Verdict<PlannedResource>[]): void {
   const note = 'It isn’t for the public yet, and a suggestion needs a web address of up to 500 characters.'
   for (const verdict of verdicts)

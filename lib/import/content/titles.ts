@@ -8,7 +8,7 @@ import { truncateText } from '#lib/text'
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
   const suffixChoices = [
-    // First try adding "study notes" to the title of study notes, so that a page on that subject keeps the plain title.
+    // Try these suffixes in order. The first marks only study notes, so an article with the same title keeps its title.
     (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds[page.type].toLowerCase() : ''),
     (page: PlannedEntry) => page.file.split('/').at(-2) ?? '',
     (page: PlannedEntry) => page.day ?? '',

@@ -27,8 +27,8 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
   const folders: string[] = []
   let heading: TextBuffer = { text: '' }
   /**
-   * `activeBuffer` receives the text being parsed, and `noteBuffer` is the last link's description, which follows a
-   * `<DD>`. The format leaves most tags unclosed, so a text ends at the next tag.
+   * Parsed text is appended to `activeBuffer`. `noteBuffer` holds the last link's description, and becomes the active
+   * buffer at a `<DD>`. Bookmark files leave most tags unclosed, so a text ends at the next tag.
    */
   let [activeBuffer, noteBuffer]: (TextBuffer | undefined)[] = []
   let [line, seen] = [1, 0]

@@ -107,7 +107,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
     // Keep a legal text in one piece: a heading such as "Events" in a code of conduct is not another part of the site.
     const isWhole = /^(?:conduct|privacy|imprint)$/.test(outer)
     const dateLine = isWhole ? undefined : dated.get(section)
-    // A date below the heading doesn't turn the whole README, or a section such as About, into an event.
+    // The README's top section, or a section such as About, is not an event just because its text has a date.
     const isPart = () =>
       (section === top && isName) ||
       (outer !== 'events' && (siteSectionOfHeading(section.title) ?? 'events') !== 'events')

@@ -9,7 +9,7 @@ import { readMarkdown } from './markdown.ts'
 import { readLinkJson, readOpml } from './opml-and-json-links.ts'
 import { readTrello } from './trello.ts'
 
-/** `as` is how a text file was interpreted, such as `notes`. The organizer can override it. */
+/** The items of one file. `as` is the kind a text was read as, such as `notes`; the organizer can override it. */
 type ReadResult = { items: Item[]; as?: TextKind }
 
 type Format = {

@@ -25,7 +25,7 @@ function toRowUnlessEmpty(values: readonly unknown[], at: number): Row[] {
   return cells.some(Boolean) ? [{ line: at + 1, cells }] : []
 }
 
-/** The Excel parser has no limits of its own: it unpacks everything and fills each sheet up to its last cell. */
+/** Refuses a workbook that is too large. The Excel parser has no limits, and would unpack and fill every sheet. */
 function checkWorkbookSize(bytes: Buffer): Result<null> {
   let unpacked = 0
   const sheets = unzipSync(bytes, {

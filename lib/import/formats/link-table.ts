@@ -60,8 +60,8 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
 /** Whether a CSV text lists links, and not people. */
 export async function isLinkTable(text: string): Promise<boolean> {
   if (!/https?:\/\/|www\./i.test(text.slice(0, sampleSize))) return false
-  // Blank out quotation marks and delimiters in quoted cells. Otherwise the sample would not parse if it ends inside
-  // such a cell, or if a quotation mark is never closed.
+  // Replace quotation marks, and the delimiters between them, with spaces. The sample may end inside a quoted cell or
+  // have an unclosed quotation mark, and would then fail to parse.
   const lines = text.slice(0, sampleSize).split('\n', 200).join('\n')
   const rows = await readCsv(
     lines.replace(/"[^"]*"?/g, (quoted) => (isUrl(quoted.slice(1, -1)) ? quoted : quoted.replace(/["\n,;|\t]/g, ' '))),

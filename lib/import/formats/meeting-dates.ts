@@ -99,8 +99,8 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
   const ofPath = (written: FoundDate | null | undefined) => written && { text: '', line: null, written }
   const year = findYear(reading.file)
   const path = reading.file.replace(/\.[a-z]+$/i, '')
-  // The name of the imported folder or archive often says only when it was created, so take a month from it only for a
-  // README or index file.
+  // The names to search for the meeting's month. The imported folder's or archive's own name counts only for a README
+  // or index file, since it often just says when the folder was created.
   const names = [path, ...path.split('/'), /^(?:readme|index)$/i.test(path) ? reading.root : '']
   return (
     firstLineWithDate(labeled, findLabeledDate) ??
@@ -158,7 +158,7 @@ export type Meetings = {
   dated: Map<Section, DateLine>
   /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
-  /** For each meeting and the whole text, how many subsections have another date but were not split off as meetings. */
+  /** For each meeting and for the whole text, the number of subsections that stay in it despite having another date. */
   within: Map<Section, number>
 }
 
@@ -191,8 +191,8 @@ export async function findMeetings(document: Document): Promise<Meetings> {
     return section === root ? [] : [[section, own]]
   }
 
-  // The file's date counts for the whole text only if it comes before the first heading. Even then, a month in the path
-  // may cover several meetings.
+  // The file's date applies to the whole text only if it comes before the first heading. If that date is only a month,
+  // sections with a full date still become separate meetings.
   const ofFile = dateOfFile(document)
   const isOfAll = ofFile && (ofFile.line ?? 0) < (root.children[0]?.line ?? 0)
   const named = [data.get('year'), data.get('title')].map((value) => value?.values.join(' ') ?? '')

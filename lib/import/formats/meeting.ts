@@ -155,7 +155,7 @@ const linkLabelOf = (name: string) =>
 
 /**
  * Makes an event's title from a text by removing the date and time. A generic title becomes "Meetup on March 2, 2024".
- * The name in `community` is put before a leading number, as in "Lean Coffee #12".
+ * A title that starts with a number gets the name in `community`, so "12" becomes "Lean Coffee #12".
  */
 function meetingTitleOf(text: string, date: string, found: FoundDate, community = ''): Title {
   const name = community || 'Meetup'

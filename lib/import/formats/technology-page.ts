@@ -60,7 +60,7 @@ export function readTechnologyPage(document: Document): Item[] {
         ?.text.push(text.endsWith('?') && text.length < 200 ? `**${escapeMarkdown(whole)}**` : escapeMarkdown(whole))
   }
   const printed = interviews.filter(({ text }) => text.length > 0)
-  // Add "(interview)" to a title that a talk also has, since `[[links]]` find resources by title.
+  // If an interview and a talk share a title, add "(interview)", so that `[[links]]` can tell them apart.
   const others = new Set(resources.filter(({ type }) => type !== 'interview').map((resource) => resource.title))
   for (const { resource } of printed) if (others.has(resource.title)) resource.title += ' (interview)'
   const quoted = printed.flatMap(({ resource, title: words, text }) => [

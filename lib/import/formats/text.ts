@@ -31,7 +31,7 @@ function repairMojibake(text: string): string {
   return text.replace(/[\xC2-\xF4][\x80-\u2122]{1,200}/g, (run) => {
     const codes = [...run].map((character) => windowsCharacters.indexOf(character))
     const bytes = Buffer.from(codes)
-    // Don't repair two characters that can also be a real word's end plus a quotation mark, as in „Strauß“ and “JOSÉ”.
+    // Leave pairs like ß“ and É” alone. They look garbled, but are correct in „Strauß“ and “JOSÉ”.
     return codes.includes(-1) || !isUtf8(bytes) || /^[É-ß].$/.test(run) ? run : bytes.toString()
   })
 }

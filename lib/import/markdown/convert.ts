@@ -8,11 +8,11 @@ import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildr
 import { blockToMarkdown } from './write.ts'
 
 /**
- * How to convert line breaks.
- * `text`: the site shows every line break, so join the lines that an editor wrapped.
- * `field`: the site shows every line break, and all are kept.
- * `article`: the site joins lines itself.
- * `lines`: an article from a notes app, whose line breaks must be made explicit.
+ * How to convert line breaks, depending on how the site will show the text.
+ * `text` (notes, most site texts): the site shows every line break, so lines that an editor wrapped are joined.
+ * `field` (a short text, such as a description): the site shows every line break, and all are kept.
+ * `article` (such as a library page): the site joins lines itself.
+ * `lines` (an article from a notes app): line breaks become hard breaks, so that the site keeps them.
  */
 export type LineBreakStyle = 'text' | 'field' | 'article' | 'lines'
 

@@ -116,8 +116,9 @@ function parseHtmlPage(html: string, reading: ReaderContext): RootContent[] {
 }
 
 /**
- * Returns a test for whether the next chunk of a file must be parsed in full. A text far over the length limit is
- * refused anyway, so after that only its links matter, until a heading or date starts another text.
+ * Returns a test for whether the next chunk of a file must be parsed in full. Once a text is far over the length limit,
+ * it will be refused, so only the links in its remaining chunks are needed. Full parsing resumes when a heading or date
+ * starts another text in the file.
  */
 function makeFullParseCheck(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
   let [length, inList] = [0, false]

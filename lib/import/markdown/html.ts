@@ -61,7 +61,7 @@ export function convertInlineHtml(nodes: readonly RootContent[]): RootContent[] 
   }
   const converted = htmlToMarkdownNodes(`<span>\uFDD2${html.join('')}\uFDD2</span>`, converter)
   if (!converted) return nodes.map(asText)
-  // Drop the positions, which refer to the generated HTML, and the markers that preserved the spaces at both ends.
+  // Drop source positions, which refer to the temporary HTML, and the U+FDD2 markers that protected its outer spaces.
   for (const node of converted.flatMap(nodesIn)) {
     node.position = undefined
     if ('value' in node) node.value = node.value.replaceAll('\uFDD2', '')

@@ -77,7 +77,7 @@ export function isInternalLinkLine({ runs }: Line): boolean {
 type LineContext = {
   tags: string[]
   type?: ResourceKind | undefined
-  /** Whether the line is prose that also stays in a page or site text, not a "title: description" list entry. */
+  /** Whether the line is prose that also stays in a page or site text. Otherwise it is a "title: description" entry. */
   inText?: boolean
 }
 
@@ -105,7 +105,7 @@ export function resourceOfLine(
   return resourceOf(common)
 }
 
-/** The parts of a line with a link. With `isAround`, the description is the whole line, including the title. */
+/** The parts of a line with a link. `isAround` means the link is mid-sentence, so the whole line is the description. */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
 function splitLinkLine({ runs }: Line, type: ResourceKind | undefined): Parts {

@@ -73,7 +73,7 @@ function resolveHtmlAndRefsInBlocks(nodes: readonly RootContent[], text: string,
   const joined: RootContent[] = []
   for (const node of nodes) {
     const last = joined.at(-1)
-    // Rejoin HTML that the parser split: an empty line ends the block, and indented HTML after it becomes code.
+    // Rejoin HTML that the Markdown parser split at an empty line. If the rest was indented, it was parsed as code.
     const goesOn = node.type === 'html' || (node.type === 'code' && !/^[`~]/.test(sourceOf(node, text)))
     if (
       last?.type === 'html' &&
@@ -156,7 +156,7 @@ function resolveInlineHtmlAndRefs(nodes: readonly RootContent[], text: string, c
   return mergeTextNodes(convertInlineHtml(words))
 }
 
-/** Repairs a bare URL, in which the parser keeps backslash escapes and drops trailing underscores. */
+/** Repairs a bare URL: the Markdown parser leaves backslash escapes in it, and cuts off its trailing underscores. */
 function repairBareUrl(link: Link, next: RootContent | undefined): Link {
   const end = (next?.type === 'text' && /^_+(?![^\s.,)])/.exec(next.value)?.[0]) || ''
   if (next?.type === 'text') next.value = next.value.slice(end.length)

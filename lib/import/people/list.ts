@@ -70,8 +70,8 @@ const hasAtSign = ({ cells }: Row) => cells.some((cell) => cell.includes('@'))
 type ReadColumn = StatusColumn & ColumnStatuses
 
 /**
- * Finds the columns that may say who opted out or isn't coming. Skips the column numbers in `unread`, unless the
- * organizer chose one as the status column or assigned a meaning to its values.
+ * Finds the columns that may say who opted out or isn't coming. `unread` lists columns to skip, such as email and name.
+ * The organizer can override that by choosing one as the status column, or by giving its values a meaning.
  */
 async function readStatusColumns(
   rows: readonly Row[],

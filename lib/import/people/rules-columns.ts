@@ -35,7 +35,7 @@ const hasAddress = ({ cells }: Row) => cells.some(looksLikeEmail)
 /** Finds the header row, which may be below a title row; undefined if there is none. */
 export function findHeader(rows: readonly Row[]): Row | undefined {
   const top = rows.slice(0, headerSearchRows)
-  // Allow an email address above the header only in a title row, which has fewer cells than the header.
+  // A header can't be below an email address, unless that address is in a title row with fewer cells than the header.
   const isAboveData = (row: Row, at: number) =>
     !hasAddress(row) &&
     top
@@ -85,7 +85,7 @@ export function guessColumns(headers: readonly string[], rows: readonly Row[], w
   const [[name = 0], [first = 0], [last = 0]] = [titled('name'), titled('firstName'), titled('lastName')]
   const mostly = (column: number, pattern: RegExp) => count(column, (cell) => pattern.test(cell)) > rows.length / 2
   if (name && (first ? last || mostly(name, / /) : !last)) return { email, name, lastName: 0, status }
-  // "Name" or "Nombre" can be either name: it is the last name beside "Vorname", the first name beside "Apellido".
+  // "Name" and "Nombre" are ambiguous. Beside "Vorname" the column is the last name; beside "Apellido", the first name.
   if (first || name) return { email, name: first || name, lastName: last || name, status }
   if (headers.some(isKnownHeader)) return { email, name: 0, lastName: last, status }
   const varies = (column: number) =>

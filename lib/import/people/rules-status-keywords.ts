@@ -3,7 +3,7 @@ import type { Meaning } from './view.ts'
 // This file lists the words that mark a person's status in an imported list. A word that is missing here never gets
 // someone imported by mistake, since the organizer is asked about unknown statuses.
 
-/** A person's status in an imported list. Unlike `no`, `unsubscribed` also overrides a valid ticket in another row. */
+/** A person's status in an imported list. A ticket in another row outweighs `no`, but not `unsubscribed`. */
 export type Status = Meaning | 'unsubscribed' | 'unknown'
 
 /** Only the letters of a text, in lower case and without accents. */
@@ -122,7 +122,7 @@ export type ColumnRules = {
   no?: Status
   date?: Status
   empty?: Status
-  /** Whether the header is negative, like "Unsubscribed", so that a value such as "confirmed" could mean an opt-out. */
+  /** Whether the header is negative, like "Unsubscribed". In such a column, even "confirmed" could mean an opt-out. */
   inverts?: boolean
   isStatus?: boolean
 }
@@ -193,7 +193,7 @@ export function columnRulesOf(header: string, forGuests: boolean): ColumnRules {
   )
     return { asks: 'never' }
   if (isOpenQuestion(all[0] ?? '')) return { asks: 'if-answers', inverts }
-  // Ask about a short unknown header even if all values are equal: it may mean "Unsubscribed" in another language.
+  // The header is unknown. If it is short, it may be "Unsubscribed" in another language, so ask even if all rows agree.
   return { asks: all.length <= 2 ? 'if-any' : 'if-mixed', inverts }
 }
 

@@ -59,7 +59,7 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   if (asks === 'if-answers') return false
   if (mostly(isDate)) return values.has('') || inverts === true
   const rows = filled.reduce((sum, { count }) => sum + count, 0)
-  // Accept up to three distinct values even if none repeats, since a short list may have each status once.
+  // Statuses usually repeat, but a short list may have each only once. So up to three values count without repeats.
   const isShort = filled.length <= 3 && filled.some(({ value }) => value.length <= 25)
   const repeats = isFew && filled.length <= rows * 0.7
   // Databases often store a status as one digit.

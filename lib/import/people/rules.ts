@@ -40,8 +40,8 @@ export function checkConsent({ consent, source, message }: ImportOptions): Resul
 }
 
 /**
- * Decides whether a listed person is imported. `skipReason` is what this site knows against it, such as an earlier
- * bounce. `asks` is whether the import emails people to ask them to confirm.
+ * Decides whether a listed person is imported. `skipReason` is this site's reason to skip the address, such as an
+ * earlier bounce. `asks` is whether the import emails people to ask them to confirm.
  */
 export function decidePersonOutcome(
   entry: PersonEntry,
@@ -77,7 +77,9 @@ export function undecidedStatusWarning(
   return `We leave out ${formatPeopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
 }
 
-/** Gives the `free` seats to new guests in list order, those marked as waitlisted last. Returns them in that order. */
+/**
+ * Gives the `free` seats to new guests in list order, but to waitlisted ones last. Returns the guests in that order.
+ */
 export function assignSeats(entries: readonly PersonEntry[], free: number): PersonEntry[] {
   const waits = ({ outcome, status }: PersonEntry) => Number(outcome === 'new' && status === 'waitlist')
   let taken = 0

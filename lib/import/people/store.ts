@@ -18,7 +18,7 @@ export function findDeletedOrChangedAddresses(
   tx: Tx,
   emails: string[],
 ): Promise<{ email: string; hash: string; retiredAt: Date }[]> {
-  // Addresses are stored as keyed hashes, so try every key: this site's, and that of each imported export.
+  // Deleted addresses are stored as keyed hashes. Try every hash key: this site's, and that of each imported export.
   return tx.$queryRaw`
     SELECT a."email", encode(r."hash", 'hex') AS "hash", r."retiredAt"
       FROM (SELECT DISTINCT "key" FROM "RetiredEmail") k, unnest(${emails}::text[]) a("email"),
