@@ -31,7 +31,7 @@ export const aResource = resourceBody.parse({ title: 'Raft', kind: 'paper', line
 
 /** The organizers' commands for the library, and for people's names. */
 export const libraryCommands: Record<string, () => Promise<Case>> = {
-  hideName: async () => {
+  setNameHiddenOnAllBoards: async () => {
     const { id } = await aPerson('Mo')
     const run = (actor: Actor) => setNameHiddenOnAllBoards(actor, { personId: id, hidden: true })
     return { run, act: 'name-hidden', subjectId: id, again: 'ok' }

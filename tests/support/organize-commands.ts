@@ -212,7 +212,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => editSeries(actor, id, 0, seriesInput())
     return { run, act: 'series-edited', subjectId: id, again: 'edited-meanwhile' }
   },
-  publishDrafts: async () => {
+  publishSeriesDrafts: async () => {
     const { id: seriesId } = await aSeries()
     const { id } = await anEvent({ status: 'draft', seriesId, seriesDate: '2098-01-01' })
     return { run: (actor) => publishSeriesDrafts(actor, seriesId), act: 'event-published', subjectId: id, again: 'ok' }
@@ -254,7 +254,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id, email } = await aMember('Mo')
     return { run: (actor) => addOrganizer(actor, { email }), act: 'role-changed', subjectId: id, again: 'ok' }
   },
-  setTags: async () => {
+  setPersonTags: async () => {
     const { id } = await aPerson('Mo')
     const run = (actor: Actor) => setPersonTags(actor, { personId: id, tags: ['speaker'] })
     return { run, act: 'person-tagged', subjectId: id, again: 'ok' }
@@ -297,7 +297,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => deleteOfferNote(actor, { id, noteId })
     return { run, act: 'offer-note-deleted', subjectId: id, again: 'ok' }
   },
-  hideName: async () => {
+  setNameHiddenOnAllBoards: async () => {
     const { id } = await aPerson('Mo')
     const run = (actor: Actor) => setNameHiddenOnAllBoards(actor, { personId: id, hidden: true })
     return { run, act: 'name-hidden', subjectId: id, again: 'ok' }
