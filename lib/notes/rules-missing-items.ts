@@ -21,9 +21,9 @@ const withoutMarker = (line: string) =>
 const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
 
 /**
- * Returns a function that tells whether a board item is in the notes. Only a whole phrase matches: "Ship on Fridays" is
- * not found in "We don't ship on Fridays". An item of one or two words must also start its line, or it could match by
- * chance.
+ * Returns a function that tells whether a board item's text is in the notes. The text counts only if it has punctuation
+ * or a line's start or end on both sides, so it is not just part of a longer phrase. A text of one or two words must
+ * also start its line, since it could easily appear by chance.
  */
 export function createIsItemInNotesCheck(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown

@@ -157,8 +157,8 @@ export function appendLogEntry(board: Board, event: Extract<BoardEvent, { type: 
 /**
  * The board as if a moderator's action had not happened, with its log entry marked as undone. Participants who have
  * voted since keep their votes.
- * @param whole - if true, those later votes follow topics that the undo merges or separates, and participants whom the
- * undo removes lose theirs
+ * @param whole - false only for undo events in older logs. If true, votes cast since the action move with their topic
+ * when the undo merges or separates it, and anyone whom the undo removes from the board loses their votes.
  */
 export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id | null = null): Board {
   const act = board.acts.get(actId)

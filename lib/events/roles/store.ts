@@ -70,7 +70,7 @@ export async function addRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   return (await tx.eventRole.createMany({ data: [key], skipDuplicates: true })).count === 1
 }
 
-/** Gives someone a role on behalf of an organizer, or accepts a host. Returns false if they already had it. */
+/** Assigns a role and marks it as accepted. Returns true if the role is new or a volunteer host was just accepted. */
 export async function addAcceptedRoleHolder(tx: Tx, key: Key): Promise<boolean> {
   const isNew = await addRoleHolder(tx, key)
   const { count } = await tx.eventRole.updateMany({ where: { ...key, accepted: false }, data: { accepted: true } })
