@@ -11,6 +11,11 @@ export const chathamHouseCheckbox = {
 } as const
 
 export const boardCheckboxes = [
+  {
+    name: 'realThumbs',
+    label: 'We use real thumbs',
+    hint: 'No one votes on a screen. The moderator presses More time or Next topic.',
+  },
   notesHiddenCheckbox,
   chathamHouseCheckbox,
   {

@@ -43,7 +43,10 @@ const rules = {
     .int(range('The thumb vote', 0, 300))
     .min(0, range('The thumb vote', 0, 300))
     .max(300, range('The thumb vote', 0, 300))
-    .describe('How long a thumb vote is open. At 0, it is open until the moderator ends it.'),
+    .describe(
+      'How long a thumb vote is open at most: it ends two seconds after everyone has voted. At 0, it is open until the moderator ends it.',
+    ),
+  realThumbs: yesOrNo.describe('Whether people vote with their hands. A thumb vote then waits for the moderator.'),
 }
 
 /** The schema of a board's rules in JSON. `siteSettings` parses the same rules from a form. */
@@ -66,6 +69,7 @@ export const boardRuleChanges = z
     admission: rules.admission.exactOptional(),
     ladder: rules.ladder.exactOptional(),
     romanVoteSeconds: rules.romanVoteSeconds.exactOptional(),
+    realThumbs: rules.realThumbs.exactOptional(),
   })
   .refine((changes) => Object.keys(changes).length > 0, 'Change something.')
 

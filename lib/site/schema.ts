@@ -76,6 +76,7 @@ export const siteSettings = z
     ),
     /** If checked, thumb votes have no time limit, whatever `romanVoteSeconds` says. */
     noThumbLimit: checkbox,
+    realThumbs: checkbox,
   })
   .refine(({ ladder, extensions = [] }) => ladder.length + extensions.length <= maxTimeboxes, {
     path: ['extensions'],

@@ -44,6 +44,7 @@ const columns = {
   admission: true,
   ladder: true,
   romanVoteSeconds: true,
+  realThumbs: true,
 } as const
 
 export async function readSite(tx: Tx): Promise<SiteView | null> {

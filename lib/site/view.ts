@@ -61,6 +61,7 @@ export const defaultBoard: BoardDefaults = {
   admission: 'guests',
   ladder: [300, 180, 120],
   romanVoteSeconds: 20,
+  realThumbs: false,
 }
 
 export const defaultSite: SiteView = {

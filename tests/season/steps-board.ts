@@ -148,6 +148,18 @@ export const split = userStep('PERSON splits the room of EVENT', moderators, {},
   send(scene, () => ({ type: 'set-tables', count: 2 })),
 )
 
+export const nameTable = userStep('PERSON names a table of EVENT', moderators, {}, (scene) =>
+  send(scene, () => ({ type: 'name-table', table: 2, name: 'Online' })),
+)
+
+export const sit = userStep('PERSON chooses a table of EVENT', anyone, { which }, (scene, { which }) =>
+  send(scene, () => ({ type: 'sit', table: (which % 2) + 1 })),
+)
+
+export const useRealThumbs = userStep('PERSON switches EVENT to real thumbs', moderators, {}, (scene) =>
+  send(scene, () => ({ type: 'change-settings', settings: { realThumbs: true } })),
+)
+
 export const hide = userStep(
   'PERSON hides something on the board of EVENT',
   moderators,
@@ -292,6 +304,9 @@ export const anyOpenStep = weighted(
   [3, vote],
   [3, note],
   [2, split],
+  [1, nameTable],
+  [1, sit],
+  [1, useRealThumbs],
   [3, hide],
   [1, takeOver],
   [1, tighten],

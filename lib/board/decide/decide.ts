@@ -272,6 +272,8 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
 
     case 'set-tables':
       return command.count === board.tableCount ? [] : [{ type: 'tables-set', count: command.count, at }]
+    case 'name-table':
+      return [{ type: 'table-named', number: command.table, name: command.name ?? '', at }]
     case 'sit':
       return [{ type: 'sat', participantId, table: command.table, at }]
     case 'start-topic': {

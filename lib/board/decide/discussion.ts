@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/model/tables'
-import { OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
+import { earlierEndAfterThumb, OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
 import { withUndoableEntry } from './moderator-log.ts'
@@ -46,8 +46,14 @@ function eventsOfTimeboxCommand(
       return finishTopics(board, [current], at)
     case 'hold-outcome':
       return roundId ? [{ type: 'outcome-held', roundId, at }] : []
-    case 'thumb':
-      return roundId ? [{ type: 'thumb-raised', roundId, participantId, value: command.value, at }] : []
+    case 'thumb': {
+      const round = board.rounds.get(roundId ?? '')
+      if (!round) return []
+      const endsAt = earlierEndAfterThumb(round, participantId, at)
+      return [
+        { type: 'thumb-raised', roundId: round.id, participantId, value: command.value, ...(endsAt && { endsAt }), at },
+      ]
+    }
     default:
       return command satisfies never
   }
@@ -71,8 +77,8 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
       if (current.timebox.endsAt !== command.endsAt || current.roundId) return refuse('timebox-gone')
       if (at < command.endsAt) return refuse('not-time-yet')
       const { timeboxId: roundId, headCount } = command
-      const { romanVoteSeconds } = board.settings
-      const endsAt = romanVoteSeconds > 0 ? at + romanVoteSeconds * 1000 : null
+      const { romanVoteSeconds, realThumbs } = board.settings
+      const endsAt = romanVoteSeconds > 0 && !realThumbs ? at + romanVoteSeconds * 1000 : null
       const { topicId, table } = current
       return ok([{ type: 'round-opened', roundId, topicId, headCount, endsAt, ...tableFieldOf(board, table), at }])
     }

@@ -43,7 +43,8 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
     case 'thumb-raised': {
       const round = board.rounds.get(event.roundId)
       if (!round) return board
-      return withThumbVoteChange(board, round.id, { thumbs: withEntry(round.thumbs, event.participantId, event.value) })
+      const thumbs = withEntry(round.thumbs, event.participantId, event.value)
+      return withThumbVoteChange(board, round.id, { thumbs, endsAt: event.endsAt ?? round.endsAt })
     }
     case 'round-closed':
       return withThumbVoteChange(board, event.roundId, { closedAt: at, outcome: event.outcome, actsAt: event.actsAt })

@@ -11,7 +11,7 @@ import {
 import { tableNumberOf, withTableState } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
-import { moveParticipantToTable, setTables } from './tables.ts'
+import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
 import { reassignGuestInUndo, removeRolesFromUndo } from './undo-people.ts'
 import {
@@ -112,6 +112,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
 
     case 'tables-set':
       return setTables(board, event.count)
+    case 'table-named':
+      return withTableName(board, event.number, event.name)
     case 'sat':
       return moveParticipantToTable(board, event.participantId, event.table)
     case 'topic-started':

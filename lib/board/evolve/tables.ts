@@ -35,3 +35,9 @@ export function withoutThumb(board: Board, id: Id): Board {
   if (round?.closedAt !== null || !round.thumbs.has(id)) return board
   return { ...board, rounds: withFields(board.rounds, round.id, { thumbs: withoutEntry(round.thumbs, id) }) }
 }
+
+export function withTableName(board: Board, number: number, name: string): Board {
+  const length = Math.max(number, board.tableNames.length)
+  const tableNames = Array.from({ length }, (_, at) => (at === number - 1 ? name : (board.tableNames[at] ?? '')))
+  return { ...board, tableNames }
+}

@@ -16,7 +16,7 @@ const COMPARED_BY_FIELD = ['topics', 'lines', 'participants', 'rounds', 'otherTa
 const TEXT_FIELDS: ReadonlySet<string> = new Set(['title', 'details', 'text', 'name'])
 /** The board's maps in which undo compares whole entries: a participant's ballot, or the votes of a merged topic. */
 const COMPARED_BY_ENTRY = ['ballots', 'merged'] as const
-type NotUndone = 'version' | 'lastAt' | 'acts' | 'tableCount'
+type NotUndone = 'version' | 'lastAt' | 'acts' | 'tableCount' | 'tableNames'
 /** The board's fields that undo compares as single values. */
 const SCALARS = Object.keys({
   ...{ stage: true, phase: true, proposing: true, voting: true, sealed: true, settings: true, locked: true },

@@ -51,6 +51,7 @@ type PlainEvent =
   /** `lot` is the new seed for breaking ties, and `byVotes` discards the manual order. Older logs lack both fields. */
   | { type: 'phase-set'; phase: Phase; stage: Stage; proposing: boolean; voting: boolean; lot?: number; byVotes?: true }
   | { type: 'tables-set'; count: number }
+  | { type: 'table-named'; number: number; name: string }
   | { type: 'sat'; participantId: Id; table: number }
   | TableEvent
   | ({ type: 'line-added'; lineId: Id; topicId: Id | null; authorId: Id; position: number } & LineContent)
@@ -70,7 +71,8 @@ type TableEvent = { table?: number } & (
   | { type: 'round-opened'; roundId: Id; topicId: Id; headCount: number; endsAt?: Instant | null }
   | { type: 'round-closed'; roundId: Id; outcome: Outcome; actsAt: Instant | null }
   | { type: 'outcome-held'; roundId: Id }
-  | { type: 'thumb-raised'; roundId: Id; participantId: Id; value: ThumbValue }
+  /** `endsAt` is the vote's new, earlier end, if this was the last missing thumb. */
+  | { type: 'thumb-raised'; roundId: Id; participantId: Id; value: ThumbValue; endsAt?: Instant }
   | { type: 'topic-continued'; topicId: Id; timebox: Timebox }
   | { type: 'topic-finished'; topicId: Id; discussedOrder: number }
   | { type: 'floor-given'; participantId: Id | null }

@@ -51,6 +51,11 @@ export const participantBody = z.strictObject({
     .max(40, 'That code is too long.')
     .optional()
     .describe('The admission code, if the board requires one.'),
+  joinToken: z
+    .string()
+    .max(200, 'That token is too long.')
+    .optional()
+    .describe('The token of a guest’s personal link to the call, so that they count as one person. It admits no one.'),
 })
 
 const topicRef = { id, topicId: id }
@@ -136,6 +141,12 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ id, type: z.literal('undo'), actId: id }),
 
     z.strictObject({ id, type: z.literal('set-tables'), count: oneToTwelve(`Choose 1 to ${MAX_TABLES} tables.`) }),
+    z.strictObject({
+      id,
+      type: z.literal('name-table'),
+      table,
+      name: label('The name', 30).nullable().describe('Everyone can read it. Null removes the name.'),
+    }),
     z.strictObject({ id, type: z.literal('sit'), table }),
     z.strictObject({
       ...topicRef,

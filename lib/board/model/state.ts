@@ -143,7 +143,7 @@ export type Participant = {
   spoke: number
   /** The participant's rating of the meeting, from 1 to 5. */
   rating: number | null
-  /** The table that the participant chose. Null counts as table 1. */
+  /** The table that the participant chose. Without one, they follow table 1, but have no thumb in its vote. */
   table: number | null
 }
 
@@ -166,6 +166,7 @@ export type Meeting = {
   timeZone: string
   /** The meeting's notes are published. */
   hasNotes?: boolean
+  mode?: 'in-person' | 'online' | 'hybrid'
 }
 
 /** Whether the meeting of a board that is still open has ended: by the clock, or because its notes are published. */
@@ -226,6 +227,8 @@ export type Board = {
   deputy: Deputy | null
   /** How many tables the room is split into; 1 if it is not split. */
   tableCount: number
+  /** The names that a moderator gave to the tables, from table 1. An empty or missing one means none. */
+  tableNames: readonly string[]
   /** `current` and `speakerId` belong to table 1. Use `tableStateOf` to read them for any table. */
   current: Current | null
   speakerId: Id | null
@@ -259,6 +262,7 @@ export function newBoard(settings: Settings, createdAt: Instant): Board {
     speakerId: null,
     deputy: null,
     tableCount: 1,
+    tableNames: [],
     current: null,
     otherTables: IDLE_TABLES,
     topics: new Map(),

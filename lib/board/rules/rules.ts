@@ -87,6 +87,7 @@ const ACCESS = {
   undo: { by: 'table', closed: true },
 
   'set-tables': { by: 'moderators', logged: true },
+  'name-table': { by: 'moderators' },
   sit: { by: 'participants' },
   'start-topic': { by: 'table', logged: true },
   'pause-timebox': { by: 'table', logged: true },
@@ -136,7 +137,7 @@ export function refusalOfCommand(situation: Situation, command: BoardCommand, no
     return fail(
       'conflict',
       code,
-      `Table ${findTableDiscussingTopic(situation, command.topicId)} is already discussing this topic.`,
+      `Table ${findTableDiscussingTopic(situation, command.topicId)} is already discussing the topic you chose.`,
     )
   return code === null ? null : refuse(code)
 }
@@ -225,6 +226,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
 
     case 'set-tables':
       return checkSetTables(situation, command.count)
+    case 'name-table':
     case 'sit':
       return checkChooseTable(situation, command.table)
     case 'start-topic':

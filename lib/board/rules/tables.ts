@@ -8,9 +8,14 @@ export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): nu
 }
 
 /** Moderators may control every table. In a split room, other participants may control only their own table. */
-export function checkControlsTable({ me, tables }: Situation, table: number): RefusalCode | null {
-  if (me?.moderator) return null
-  if (tables.length === 1) return 'not-moderator'
+export function checkControlsTable(situation: Situation, table: number): RefusalCode | null {
+  if (situation.me?.moderator) return null
+  return situation.tables.length === 1 ? 'not-moderator' : checkSitsAtTable(situation, table)
+}
+
+/** Unless the room is split, everyone sits at its one table. */
+export function checkSitsAtTable({ me, tables }: Situation, table: number): RefusalCode | null {
+  if (tables.length === 1) return null
   if (!me?.table) return 'no-table-yet'
   return me.table === table ? null : 'other-table'
 }

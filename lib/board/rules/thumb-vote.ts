@@ -1,15 +1,26 @@
-import type { Board, Id, Outcome, Round, ThumbValue } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf } from '#lib/board/model/tables'
+import type { Board, Id, Instant, Outcome, Round, ThumbValue } from '#lib/board/model/state'
+import { runningTopicsOf } from '#lib/board/model/tables'
 
 /** How long a moderator can overrule the outcome of a thumb vote, in ms. */
 export const OVERRULE_MS = 5_000
 
 export type Tally = Record<ThumbValue, number>
 
+/** How long a thumb vote stays open after everyone has voted, in ms, so that the last voter can correct a slip. */
+export const LAST_THUMB_MS = 2_000
+
+/** How many people of `room` may vote on this timebox. In a split room, only those who chose its table. */
 export function headCountForThumbVote(board: Board, timeboxId: Id, room: readonly Id[]): number {
   const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
   const people = room.map((id) => board.participants.get(id))
-  return people.filter((one) => one?.removedAt === null && tableNumberOf(one) === table).length
+  return people.filter((one) => one?.removedAt === null && (board.tableCount === 1 || one.table === table)).length
+}
+
+/** The vote's new end if everyone has voted with this thumb, else null. A vote without a time limit stays open. */
+export function earlierEndAfterThumb({ thumbs, headCount, endsAt }: Round, voterId: Id, at: Instant): Instant | null {
+  const voted = thumbs.size + (thumbs.has(voterId) ? 0 : 1)
+  const soon = at + LAST_THUMB_MS
+  return headCount > 0 && voted >= headCount && endsAt !== null && soon < endsAt ? soon : null
 }
 
 export function thumbCountsOf(round: Pick<Round, 'thumbs'>): Tally {

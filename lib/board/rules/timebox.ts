@@ -2,7 +2,7 @@ import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Instant } from '#lib/board/model/state'
 import type { Situation, TableFacts } from './situation.ts'
-import { checkControlsTable, staleCommandRefusal } from './tables.ts'
+import { checkControlsTable, checkSitsAtTable, staleCommandRefusal } from './tables.ts'
 
 /** The most time that a timebox may have left. */
 export const LONGEST_TIMEBOX_MS = 60 * 60 * 1000
@@ -16,8 +16,7 @@ export function checkTimeboxCommand(situation: Situation, command: TimeboxComman
     const over = staleCommandRefusal(situation)
     return over === 'no-current-topic' && command.type === 'thumb' ? 'no-round' : over
   }
-  const sitsThere = (situation.me?.table ?? 1) === table
-  const refused = command.type === 'thumb' ? (sitsThere ? null : 'other-table') : checkControlsTable(situation, table)
+  const refused = (command.type === 'thumb' ? checkSitsAtTable : checkControlsTable)(situation, table)
   return refused ?? checkTimeboxState(facts, facts.current, command, now)
 }
 

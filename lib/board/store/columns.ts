@@ -187,6 +187,7 @@ export const boardColumns = {
     paperVoters: 'int',
     speakerId: 'uuid',
     tableCount: 'int',
+    tableNames: 'text[]',
   } satisfies Columns<OwnFields, Prisma.BoardScalarFieldEnum>,
   settings: {
     votesEach: 'int',
@@ -200,6 +201,7 @@ export const boardColumns = {
     admission: '"Admission"',
     ladder: 'int[]',
     romanVoteSeconds: 'int',
+    realThumbs: 'boolean',
   } satisfies Columns<Omit<Settings, keyof Privacy>, Prisma.BoardScalarFieldEnum>,
   parts: {
     deputyId: 'uuid',

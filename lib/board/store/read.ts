@@ -131,7 +131,7 @@ export async function readBoard(tx: Tx, boardId: Id): Promise<StoredBoard | null
       'joinCode', b."joinCode",
       'revision', e."revision",
       'meeting', json_build_object('title', e."title", 'startsAt', e."startsAt", 'endsAt', e."endsAt",
-        'hasTime', e."startTime" IS NOT NULL, 'timeZone', e."timeZone", 'hasNotes', ${hasNotes}),
+        'hasTime', e."startTime" IS NOT NULL, 'timeZone', e."timeZone", 'mode', e."mode", 'hasNotes', ${hasNotes}),
       'own', ${jsonObjectSql(boardColumns.own, {}, 'b')},
       'settings', ${jsonObjectSql(boardColumns.settings, PRIVACY, 'b')},
       'parts', ${jsonObjectSql(boardColumns.parts, {}, 'b')},

@@ -46,13 +46,15 @@ async function tryInsertBoard(tx: Tx, eventId: Id, byOrganizer: boolean): Promis
   const joinCode = newShortCode()
   await tx.$executeRaw`
     INSERT INTO "Board" ("id", "votesEach", "stacking", "votesHidden", "votesNamed", "topicsHidden",
-      "authorsHidden", "selfVotes", "earlyVoting", "admission", "ladder", "romanVoteSeconds", "joinCode", "voting", "lastAt")
+      "authorsHidden", "selfVotes", "earlyVoting", "admission", "ladder", "romanVoteSeconds", "realThumbs", "joinCode",
+      "voting", "lastAt")
     SELECT e."id", coalesce(s."votesEach", ${unset.votesEach}), coalesce(s."stacking", ${unset.stacking}),
       coalesce(s."votesHidden", ${unset.votesHidden}), coalesce(s."votesNamed", ${unset.votesNamed}),
       coalesce(s."topicsHidden", ${unset.topicsHidden}), coalesce(s."authorsHidden", ${unset.authorsHidden}),
       coalesce(s."selfVotes", ${unset.selfVotes}), coalesce(s."earlyVoting", ${unset.earlyVoting}),
       coalesce(s."admission", ${unset.admission}::"Admission"), coalesce(s."ladder", ${unset.ladder}::int[]),
-      coalesce(s."romanVoteSeconds", ${unset.romanVoteSeconds}), ${joinCode},
+      coalesce(s."romanVoteSeconds", ${unset.romanVoteSeconds}),
+      coalesce(s."realThumbs", ${unset.realThumbs}), ${joinCode},
       coalesce(s."earlyVoting" AND NOT s."topicsHidden", ${unset.earlyVoting && !unset.topicsHidden}),
       date_trunc('milliseconds', clock_timestamp())
     FROM "Event" e LEFT JOIN "Site" s ON s."id" = 1

@@ -16,18 +16,18 @@ export function viewForTable(view: BoardView, number: number): BoardView {
   return { ...view, current, round, speakerId, undoable, people, counts: { ...view.counts, hands } }
 }
 
-/**
- * Marks the open topics that belong to other tables, and sorts them after this table's own. A topic belongs to the
- * table where its introducer, or else its author, sits. If the view names neither, the topic belongs to every table, so
- * the order can't reveal a hidden author.
- */
+/** Marks the open topics that wait in other tables' queues, and sorts them after this table's own. */
 export function sortTopicsForTable(view: BoardView, number: number): BoardView {
   if (!view.tables) return view
-  const seats = new Map(view.people.map(({ id, table }) => [id, table]))
-  const marked = view.topics.map((topic): TopicView => {
-    const table = topic.status === 'open' && seats.get(topic.introducerId ?? topic.authorId ?? '')
-    return table && table !== number ? { ...topic, elsewhere: table } : topic
-  })
+  const marked = view.topics.map(
+    (topic): TopicView => (topic.queue && topic.queue !== number ? { ...topic, elsewhere: topic.queue } : topic),
+  )
   const sortGroupOf = ({ status, elsewhere }: TopicView) => (elsewhere ? 1 : status === 'open' ? 0 : 2)
   return { ...view, topics: marked.toSorted((a, b) => sortGroupOf(a) - sortGroupOf(b)) }
+}
+
+/** “Table 4”, or “Table 4: Online” if it has a name. */
+export function tableLabelOf({ tableNames }: Pick<BoardView, 'tableNames'>, number: number): string {
+  const name = tableNames?.[number - 1]
+  return name ? `Table ${number}: ${name}` : `Table ${number}`
 }

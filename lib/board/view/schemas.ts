@@ -90,11 +90,12 @@ const topic = z.strictObject({
   continued: count.describe('How often the topic got another timebox.'),
   discussedOrder: count.nullable(),
   table: count.exactOptional().describe('In a split room: the table at which the topic is or was discussed.'),
+  queue: count.exactOptional().describe('In a split room: the table in whose queue this open topic waits.'),
   hidden: flag.describe('A moderator has hidden the topic. Only moderators get its text; others get a placeholder.'),
   secret: flag.describe('The text is a placeholder until voting starts. The author finds the text in `me.secrets`.'),
 })
 export type TopicView = z.infer<typeof topic> & {
-  /** Set in the browser: the number of another table, at which the topic's introducer or author sits. */
+  /** Set in the browser: the same as `queue`, but only if that is not the viewer's table. */
   elsewhere?: number
   /** Set in the browser: the topic was proposed or edited here, and is not saved yet. */
   pending?: true
@@ -167,6 +168,11 @@ const boardView = z.strictObject({
     .array(table)
     .exactOptional()
     .describe('Only while the room is split. Then `current`, `round` and `speakerId` are those of table 1.'),
+  tableNames: z
+    .array(z.string())
+    .readonly()
+    .exactOptional()
+    .describe('The tables’ names, from table 1; an empty one means none. Missing if no table was ever named.'),
   counts: z.strictObject({
     people: count,
     guests: count,

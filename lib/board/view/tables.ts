@@ -1,9 +1,11 @@
 import { undoableActionId } from '#lib/board/evolve/undo'
-import type { Board } from '#lib/board/model/state'
+import { authorsAreHidden, type Board, type Id, isHiddenUntilVoting, type Topic } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableStateOf } from '#lib/board/model/tables'
+import { countVotes, introducerOf } from '#lib/board/model/topic-order'
 import type { ViewKind } from '#lib/board/rules/policy'
 import type { TableView } from './schemas.ts'
 import { viewThumbVote } from './thumb-vote.ts'
+import { groupByMergeTarget } from './topics.ts'
 
 export type { TableView } from './schemas.ts'
 
@@ -22,4 +24,38 @@ export function viewTables(board: Board, kind: ViewKind): TableView[] {
       undoable: undoableActionId(board, number),
     }
   })
+}
+
+/**
+ * The table in whose queue each topic waits, by topic id: that of its introducer, or else of its author. Only names
+ * that participants see count, so a queue reveals no one. Once the discussion begins, the other topics are dealt out in
+ * turn, most votes first, to the tables that have people. Started topics keep their turn, so the rest don't move.
+ */
+export function assignTopicsToTables(board: Board): ReadonlyMap<Id, number> {
+  const merged = groupByMergeTarget(board)
+  const queues = new Map<Id, number>()
+  const toDeal: Topic[] = []
+  for (const topic of board.topics.values()) {
+    if (topic.status === 'removed' || topic.status === 'merged') continue
+    const person = board.participants.get(visiblePresenterOf(board, topic, merged.get(topic.id) ?? []) ?? '')
+    if (person?.table && person.removedAt === null) queues.set(topic.id, person.table)
+    else toDeal.push(topic)
+  }
+  if (board.phase !== 'discussing') return queues
+
+  const chosen = new Set([...board.participants.values()].map(({ table, removedAt }) => removedAt === null && table))
+  const occupied = tableNumbers(board).filter((number) => chosen.has(number))
+  const tables = occupied.length > 0 ? occupied : tableNumbers(board)
+  const votes = countVotes(board)
+  const votesOf = ({ id }: Topic) => votes.get(id)?.all ?? 0
+  for (const [turn, { id }] of toDeal.toSorted((a, b) => votesOf(b) - votesOf(a)).entries())
+    queues.set(id, tables[turn % tables.length] ?? 1)
+  return queues
+}
+
+/** The topic's introducer, or else its author. Null if participants can't see who that is. */
+function visiblePresenterOf(board: Board, topic: Topic, merged: readonly Topic[]): Id | null {
+  if (board.settings.chathamHouse) return null
+  const hidesAuthor = topic.anonymous || authorsAreHidden(board) || isHiddenUntilVoting(board, topic)
+  return introducerOf(board, topic, merged) ?? (hidesAuthor ? null : topic.authorId)
 }

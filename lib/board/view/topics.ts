@@ -13,11 +13,18 @@ import type { TopicView } from './schemas.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
 
 /** The topics as one kind of viewer sees them, in the order in which they are shown. */
-export function viewTopics(board: Board, kind: ViewKind, cancelled: boolean): TopicView[] {
+export function viewTopics(
+  board: Board,
+  kind: ViewKind,
+  cancelled: boolean,
+  queues: ReadonlyMap<Id, number> | null,
+): TopicView[] {
   const votes = votesAreHidden(board) ? null : countVotes(board)
   const topics = [...board.topics.values()].filter(({ status }) => status !== 'removed' && status !== 'merged')
   const merged = groupByMergeTarget(board)
-  return sortTopics(topics, board, votes).map((topic) => viewTopic(topic, board, { kind, cancelled, votes, merged }))
+  return sortTopics(topics, board, votes).map((topic) =>
+    viewTopic(topic, board, { kind, cancelled, votes, merged, queues }),
+  )
 }
 
 type TopicContext = {
@@ -25,9 +32,10 @@ type TopicContext = {
   cancelled: boolean
   votes: ReadonlyMap<Id, Votes> | null
   merged: ReadonlyMap<Id, Topic[]>
+  queues: ReadonlyMap<Id, number> | null
 }
 
-function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged }: TopicContext): TopicView {
+function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged, queues }: TopicContext): TopicView {
   const { id, position, spentMs, continued, discussedOrder } = topic
   const moderator = kind === 'moderator'
   const secret = !moderator && isHiddenUntilVoting(board, topic)
@@ -45,6 +53,8 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged 
   if (topic.rank !== null) shown.placed = true
   if (topic.dropped) shown.dropped = true
   if (topic.table !== null && (status === 'discussing' || status === 'discussed')) shown.table = topic.table
+  const queue = queues?.get(id)
+  if (queue && status === 'open') shown.queue = queue
   const introducerId = introducerOf(board, topic, others)
   if (introducerId && !named) shown.introduced = true
   else if (introducerId) shown.introducerId = introducerId
@@ -76,7 +86,7 @@ function visibleEarlierVotes({ interest, sealedInterest = 0 }: Topic, votesShown
   return votesShown ? interest : interest - sealedInterest
 }
 
-function groupByMergeTarget(board: Board): ReadonlyMap<Id, Topic[]> {
+export function groupByMergeTarget(board: Board): ReadonlyMap<Id, Topic[]> {
   const found = new Map<Id, Topic[]>()
   for (const topic of board.topics.values())
     if (topic.status === 'merged' && topic.mergedInto)

@@ -11,7 +11,7 @@ import { viewPeople } from './people.ts'
 import { viewRatings } from './ratings.ts'
 import type { BoardView, Me } from './schemas.ts'
 import { ownSecretTopicsOf } from './secret-topics.ts'
-import { viewTables } from './tables.ts'
+import { assignTopicsToTables, viewTables } from './tables.ts'
 import { viewThumbVote } from './thumb-vote.ts'
 import { viewTopics } from './topics.ts'
 
@@ -26,7 +26,7 @@ export function viewBoard(board: Board, kind: ViewKind, cancelled = false): Boar
   const over = cancelled || board.stage === 'closed'
   const split = board.tableCount > 1 && !over
   const { people, removed, counts, done } = viewPeople(board, kind, split)
-  const topics = viewTopics(board, kind, cancelled)
+  const topics = viewTopics(board, kind, cancelled, split ? assignTopicsToTables(board) : null)
   const closing = viewClosingRound(board, kind)
   return {
     version: board.version,
@@ -56,6 +56,7 @@ export function viewBoard(board: Board, kind: ViewKind, cancelled = false): Boar
     undoable: undoableActionId(board),
     ratings: viewRatings(board),
     removed,
+    ...(board.tableNames.length > 0 && { tableNames: board.tableNames }),
     ...(split && { tables: viewTables(board, kind) }),
   }
 }

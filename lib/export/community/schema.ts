@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { dueDate } from '#lib/board/model/schema'
+import { MAX_TABLES } from '#lib/board/model/state'
 import { isTimeZone } from '#lib/dates'
 import { largestSeed } from '#lib/events/pictures/view'
 import { eventRoles } from '#lib/events/roles/rules'
@@ -71,6 +72,9 @@ const question = z.object({
   withdrawn: flag,
 })
 
+/** Exports of 0.4.0 and earlier lack `realThumbs`. */
+const exportedBoardRules = { ...boardRules.shape, realThumbs: flag.default(false) }
+
 /** The community's settings. `logo` is the name of a file beside site.json. */
 export const siteRecord = z.object({
   name: shortText.min(1),
@@ -83,7 +87,7 @@ export const siteRecord = z.object({
   hourCycle: z.enum(['h12', 'h23']),
   contactEmail: email.nullable(),
   topics: list,
-  ...boardRules.shape,
+  ...exportedBoardRules,
   mutedReminders: list,
   logo: shortText.regex(/^logo\.[a-z]+$/).nullable(),
 })
@@ -237,7 +241,8 @@ export const recordSchemas = {
     closedAt: instant.nullable(),
     /** How many people came, if counted from the board's participants. An export has no participants to recount. */
     came: count.max(10_000).nullable().default(null),
-    ...boardRules.shape,
+    tableNames: z.array(shortText).max(MAX_TABLES).default([]),
+    ...exportedBoardRules,
   }),
   topics: z.object({
     eventId: id,

@@ -22,6 +22,7 @@ const ours: BoardDefaults = {
   admission: 'rsvps',
   ladder: [240, 90, 60, 30],
   romanVoteSeconds: 45,
+  realThumbs: true,
 }
 const unnamed = { name: 'Tea Chat', tagline: '', frequency: '', timeZone: 'UTC' }
 const say = (board: BoardDefaults) =>

@@ -46,6 +46,8 @@ async function aVote(thumbs: readonly [ThumbValue, ThumbValue, ThumbValue], ladd
   accepted(await run(moderator, boardId, { type: 'change-settings', settings: { ladder } }))
   const napsId = await aTopic(moderator, boardId, 'Naps')
   const people: Claim[] = [moderator, await aGuest(boardId), await aGuest(boardId, 'Cy')]
+  // Di never votes, so the vote doesn't end early.
+  await aGuest(boardId, 'Di')
   await endTimebox(boardId)
   await untilSaid(boardId, 'time-up')
   for (const [index, value] of thumbs.entries())
@@ -141,7 +143,7 @@ it('leaves the decision to the moderator without a quorum, or if they hold the o
   accepted(await run(moderator, boardId, { type: 'continue-topic' }))
   await db().participant.updateMany({ where: { boardId }, data: { seenAt: new Date() } })
   await endTimebox(boardId)
-  expect((await loaded(boardId)).round).toMatchObject({ open: true, headCount: 3 })
+  expect((await loaded(boardId)).round).toMatchObject({ open: true, headCount: 4 })
   accepted(await run(moderator, boardId, { type: 'thumb', value: 'down' }))
   await endRound(boardId)
   expect((await loaded(boardId)).round).toMatchObject({ open: false, outcome: 'undecided', actsAt: null })

@@ -73,11 +73,24 @@ it('opens a thumb vote with its own head count at each table, once, when two ser
   await expect
     .poll(async () => (await shown(boardId)).tables?.map(({ round }) => round), { timeout: 20_000 })
     .toMatchObject([
-      { topicId: tea, headCount: 2 },
+      { topicId: tea, headCount: 1 },
       { topicId: naps, headCount: 3 },
     ])
   for (const disarm of disarms) disarm()
   expect(await db().boardCommand.count({ where: { boardId, type: 'time-up' } })).toBe(2)
+})
+
+it('stores the names of tables, and closes a vote soon after its last thumb', async () => {
+  const { boardId, mo, tea, ana } = await aSplitRoom(1)
+  accepted(await run(mo, boardId, { type: 'name-table', table: 2, name: 'Zoë’s "{online}", 卓' }))
+  accepted(await run(mo, boardId, { type: 'change-settings', settings: { romanVoteSeconds: 300 } }))
+  const reader = await watch(ana, boardId)
+  accepted(await run(ana, boardId, { type: 'start-topic', topicId: tea }))
+  await expect.poll(async () => (await shown(boardId)).round?.open).toBe(true)
+  accepted(await run(ana, boardId, { type: 'thumb', timeboxId: (await shown(boardId)).round?.id ?? '', value: 'up' }))
+  await expect.poll(async () => (await shown(boardId)).round?.outcome).toBe('continue')
+  reader.close()
+  expect((await readBoard(db(), boardId))?.board.tableNames).toEqual(['', 'Zoë’s "{online}", 卓'])
 })
 
 it('saves a batch in which two tables swap their topics', async () => {

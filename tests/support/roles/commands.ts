@@ -83,6 +83,7 @@ export const commandRows: Readonly<Record<string, Row>> = {
   'set-tables': { cells: moderators, send: () => ({ count: 2 }) },
   // Who may run a table of a split room: tested in `tables.test`.
   sit: { cells: `not-joined ${'no-such-table '.repeat(6)}`, send: () => ({ table: 1 }) },
+  'name-table': { cells: refusing('no-such-table'), send: () => ({ table: 1, name: 'Online' }) },
   'start-topic': { cells: moderators, on: 'discussing', send: ({ mine }) => ({ topicId: mine }) },
   'pause-timebox': { cells: moderators, on: 'topic', send: aTimebox },
   'resume-timebox': { cells: moderators, on: 'paused', send: aTimebox },

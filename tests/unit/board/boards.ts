@@ -25,6 +25,7 @@ export const settings: Settings = {
   notesHidden: false,
   chathamHouse: false,
   earlyVoting: true,
+  realThumbs: false,
   admission: 'guests',
   ladder: [300, 180],
   romanVoteSeconds: 20,

@@ -250,8 +250,12 @@ describe('the browser', () => {
       // What `unnamed` lists is compared in the view, where it is marked.
       const own = (one: typeof me) => ({ ...one, votes: one?.votes.toSorted(), unnamed: null })
       expect(own(shown.me)).toEqual(own(me))
-      expect(shown.view.round).toEqual(saved.round)
-      expect(shown.view.tables?.map(({ round }) => round)).toEqual(saved.tables?.map(({ round }) => round))
+      // After the last thumb, the server's clock decides on the vote's earlier end.
+      const roundsOf = ({ round, tables = [] }: BoardView) =>
+        [round, ...tables.map((table) => table.round)].map((one) =>
+          one && command.type === 'thumb' && one.thumbs >= one.headCount ? { ...one, endsAt: null } : one,
+        )
+      expect(roundsOf(shown.view)).toEqual(roundsOf(saved))
       expect(content(shown.view)).toEqual(content(withOwnAuthorship(saved, me)))
     })
   })

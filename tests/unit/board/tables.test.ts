@@ -3,7 +3,7 @@ import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
-import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
+import { sortTopicsForTable, tableLabelOf, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateView, viewBoard } from '#lib/board/view/view'
@@ -76,7 +76,7 @@ describe('topics', () => {
   it('run at one table, and a second one is told where', () => {
     const board = act(ready(), bo, start('tea', 2))
     expect(decide(board, command(board, { ...start('tea', 3), id: 'other' }), cy, noon)).toMatchObject({
-      failure: { code: 'topic-elsewhere', message: 'Table 2 is already discussing this topic.' },
+      failure: { code: 'topic-elsewhere', message: 'Table 2 is already discussing the topic you chose.' },
     })
     expect(answer(act(board, bo, finish('tea')), cy, start('tea', 3))).toBe('topic-not-open')
   })
@@ -141,8 +141,9 @@ describe('topics', () => {
 })
 
 describe('thumbs and hands', () => {
-  it('have a quorum for each table, and people without a table count at the first', () => {
-    expect(viewBoard(thumbing(), 'public').tables?.map(({ round }) => round?.headCount)).toEqual([2, 2, 1])
+  it('have a quorum for each table, in which people without a table neither count nor vote', () => {
+    expect(viewBoard(thumbing(), 'public').tables?.map(({ round }) => round?.headCount)).toEqual([1, 2, 1])
+    expect(answer(thumbing(), mo, thumb('tea'))).toBe('no-table-yet')
   })
 
   it('count once for someone who moves during a vote', () => {
@@ -157,7 +158,7 @@ describe('thumbs and hands', () => {
     const board = act(thumbing(), di, sit(3))
     expect(answer(board, di, thumb('naps'))).toBe('other-table')
     expect(answer(board, di, hand('naps', 'di'))).toBe('other-table')
-    expect(answer(board, mo, thumb('naps'))).toBe('other-table')
+    expect(answer(act(board, mo, sit(1)), mo, thumb('naps'))).toBe('other-table')
     expect(answer(board, bo, { type: 'call-on', topicId: 'naps', participantId: 'di' })).toBe('sits-elsewhere')
   })
 
@@ -283,7 +284,32 @@ describe('a table’s queue', () => {
     },
   )
 
-  it('has an anonymous topic wherever its author sits', () => {
+  const firstOf = (board: Board, table: number) => queueAt(board, table)[0]?.[0]
+
+  it('gets its share of the topics without a visible author, by votes, wherever the authors sit', () => {
+    const voted = act(seated({ chathamHouse: true }), ana, { type: 'vote', topicId: 'cats' })
+    const swapped = all(voted, [cy, sit(1)], [ana, sit(3)])
+    for (const board of [ready(voted), ready(swapped)])
+      expect([1, 2, 3].map((table) => firstOf(board, table))).toEqual(['cats', 'tea', 'naps'])
+  })
+
+  it('keeps its share when another table starts a topic, and gets none while it is empty', () => {
+    const board = ready(seated({ chathamHouse: true }))
+    const queuesOf = (one: Board) =>
+      Object.fromEntries(viewBoard(one, 'public').topics.map(({ id, queue }) => [id, queue]))
+    expect(queuesOf(act(board, ana, start('tea', 1)))).toEqual({ tea: undefined, naps: 2, cats: 3 })
+    expect(queuesOf(act(board, ana, sit(2)))).toEqual({ tea: 2, naps: 3, cats: 2 })
+  })
+
+  it('is the same on the wall and for moderators', () => {
+    const board = ready(act(seated(), di, { type: 'propose', id: 'pay', title: 'Pay', details: '', anonymous: true }))
+    for (const kind of ['public', 'moderator'] as const)
+      expect(sortTopicsForTable(viewBoard(board, kind), 2).topics.map(({ id, elsewhere }) => [id, elsewhere])).toEqual(
+        queueAt(board, 2),
+      )
+  })
+
+  it('has an anonymous topic wherever its author sits, until the discussion begins', () => {
     const board = act(seated(), di, { type: 'propose', id: 'pay', title: 'Pay', details: '', anonymous: true })
     for (const table of [1, 2, 3]) expect(queueAt(board, table)).toContainEqual(['pay', undefined])
   })
@@ -321,5 +347,26 @@ describe('views', () => {
     const shown = [viewBoard(board, 'moderator'), privateView(board, 'ana', false), events]
     expect(events.ok).toBe(true)
     expect(JSON.stringify(shown)).not.toMatch(/table/i)
+  })
+})
+
+describe('a table’s name', () => {
+  const name = (table: number, text: string | null): CommandDraft => ({ type: 'name-table', table, name: text })
+  const labelsOf = (board: Board) => [1, 2, 3].map((table) => tableLabelOf(viewBoard(board, 'public'), table))
+
+  it('is given and removed by a moderator, for a table that exists', () => {
+    const named = act(seated(), mo, name(3, 'Online'))
+    expect(labelsOf(named)).toEqual(['Table 1', 'Table 2', 'Table 3: Online'])
+    expect(labelsOf(act(named, mo, name(3, null)))).toEqual(['Table 1', 'Table 2', 'Table 3'])
+    expect([answer(named, cy, name(3, 'Ours')), answer(named, mo, name(4, 'Hall'))]).toEqual([
+      'not-moderator',
+      'no-such-table',
+    ])
+  })
+
+  it('outlasts the board’s close, and does not end a table’s undo', () => {
+    const named = act(talking(), mo, name(2, 'Window'))
+    expect(topicsRunning(act(named, bo, undoAt(named, 2)))).toHaveLength(2)
+    expect(labelsOf(act(named, mo, { type: 'set-phase', phase: 'closed' }))[1]).toBe('Table 2: Window')
   })
 })

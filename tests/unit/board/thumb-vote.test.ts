@@ -45,10 +45,10 @@ describe('the outcome of a Roman vote', () => {
   })
 })
 
-/** All three have voted, and the 20 seconds are over. */
+/** All three have voted at the last moment, and the 20 seconds are over. */
 function decided(values: [ThumbValue, ThumbValue, ThumbValue]): Board {
   const raised = [ana, bo, mo].reduce(
-    (board, who, index) => act(board, who, { type: 'thumb', value: values[index] ?? 'up' }, opened),
+    (board, who, index) => act(board, who, { type: 'thumb', value: values[index] ?? 'up' }, ended - 1),
     votingOnTea(),
   )
   return act(raised, site, roundUp, ended)
@@ -62,6 +62,26 @@ describe('a Roman vote', () => {
     expect(answer(closed, ana, { type: 'thumb', value: 'down' }, ended)).toBe('no-round')
     expect(answer(closed, site, roundUp, ended)).toBe('timebox-gone')
   })
+
+  it('ends two seconds after everyone has voted, however often someone changes their thumb', () => {
+    const thumb = (board: Board, who: typeof ana, after: number) =>
+      act(board, who, { type: 'thumb', value: 'up' }, opened + seconds(after))
+    const two = thumb(thumb(thumb(votingOnTea(), ana, 1), bo, 2), bo, 3)
+    expect(two.rounds.get('box')?.endsAt).toBe(ended)
+    const everyone = thumb(thumb(two, mo, 4), ana, 5)
+    const endsAt = opened + seconds(6)
+    expect(act(everyone, site, { ...roundUp, endsAt }, endsAt).rounds.get('box')?.outcome).toBe('continue')
+  })
+
+  it.each([{ romanVoteSeconds: 0 }, { realThumbs: true }])(
+    'waits for the moderator after all thumbs, with %o',
+    (changes) => {
+      const open = votingOnTea(discussingTea(withTopics(aBoard(changes))))
+      const board = [ana, bo, mo].reduce((next, who) => act(next, who, { type: 'thumb', value: 'up' }, opened), open)
+      expect(board.rounds.get('box')).toMatchObject({ endsAt: null, closedAt: null })
+      expect(act(board, mo, { type: 'continue-topic' }, opened).current?.timebox.number).toBe(2)
+    },
+  )
 
   it('stays open until the moderator decides, if it has no time limit', () => {
     const open = discussingTea()
@@ -91,7 +111,7 @@ describe('a Roman vote', () => {
       const [up, voted] = [endsAt ?? 0, (endsAt ?? 0) + seconds(20)]
       const open = act(board, site, { type: 'time-up', timeboxId: id, endsAt: up, headCount: 3 }, up)
       const raised = [ana, bo, mo].reduce(
-        (there, who, index) => act(there, who, { type: 'thumb', value: values[index] ?? 'up' }, up),
+        (there, who, index) => act(there, who, { type: 'thumb', value: values[index] ?? 'up' }, voted - 1),
         open,
       )
       const closed = act(raised, site, { type: 'round-up', roundId: id, endsAt: voted }, voted)

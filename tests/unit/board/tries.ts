@@ -104,6 +104,8 @@ function chosenFor(
     }
     case 'set-tables':
       return { type, id, count: (pick % 3) + 1 }
+    case 'name-table':
+      return { type, id, table: (pick % 3) + 1, name: pick % 4 === 0 ? null : word }
     case 'sit':
       return { type, id, table: (pick % 3) + 1 }
     case 'start-topic':
@@ -231,7 +233,13 @@ function plain(type: PlainType, values: Plain): BoardCommand {
 const CHANGES: Partial<Settings>[] = [
   ...[{ votesEach: 1 }, { votesEach: 2 }, { votesEach: 5 }, { stacking: true }, { stacking: false }],
   ...[{ votesNamed: true }, { selfVotes: false }, { votesHidden: false }, { ladder: [60, 60, 60] }],
-  ...[{ romanVoteSeconds: 5 }, { earlyVoting: false }, { topicsHidden: true }, { authorsHidden: true }],
+  ...[
+    { romanVoteSeconds: 5 },
+    { realThumbs: true },
+    { earlyVoting: false },
+    { topicsHidden: true },
+    { authorsHidden: true },
+  ],
 ]
 
 function assigned(kind: string, ownerId: Id): { ownerId?: Id; due?: string } {
