@@ -35,7 +35,7 @@ type Props = {
   event: NotesEvent
   extras: NotesExtras
   when: ReactNode
-  discussedTopics: readonly { title: string; spentMs: number; continued: number }[] | null
+  discussedTopics: readonly { title: string; spentMs: number; continued: number; table: number | null }[] | null
   privacy: Privacy
   next: NextBoard | null
 }
@@ -78,7 +78,12 @@ export function NotesAside({ event, extras, when, discussedTopics: hour, privacy
             Where the hour went
           </h2>
           <TopicTimeRing
-            parts={hour.map(({ title, spentMs, continued }) => ({ label: title, ms: spentMs, extensions: continued }))}
+            parts={hour.map(({ title, spentMs, continued, table }) => ({
+              label: title,
+              ms: spentMs,
+              extensions: continued,
+              table,
+            }))}
             wholeMs={Date.parse(event.endsAt) - Date.parse(event.startsAt)}
           />
         </Card>

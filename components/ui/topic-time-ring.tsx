@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-export type TopicTime = { label: string; ms: number; extensions: number }
+export type TopicTime = { label: string; ms: number; extensions: number; table?: number | null | undefined }
 
 /** One topic's arc, with a notch for each time extension. All values are thousandths of the circle. */
 export type RingArc = { from: number; length: number; notches: number[] }
@@ -37,14 +37,24 @@ export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): nu
   return whole.map((minutes, at) => (up.has(at) ? minutes + 1 : minutes))
 }
 
+/** How long the topics took together. Tables talk at the same time, so only the table that talked longest counts. */
+export function minutesOnTheClock(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
+  const minutes = roundToWholeMinutes(parts)
+  const minutesAt = (number: number) =>
+    minutes.reduce((sum, each, at) => ((parts[at]?.table ?? 0) === number ? sum + each : sum), 0)
+  return minutesAt(0) + Math.max(0, ...parts.map(({ table }) => (table ? minutesAt(table) : 0)))
+}
+
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
   const minutes = roundToWholeMinutes(parts)
-  const total = minutes.reduce((sum, each) => sum + each, 0)
+  const total = minutesOnTheClock(parts)
+  // Parallel tables share the same minutes, so the ring stands for the meeting's length at all of them together.
+  const parallelism = minutes.reduce((sum, each) => sum + each, 0) / Math.max(total, 1)
   return (
     <figure className="hour">
       <svg viewBox="0 0 200 200" aria-hidden="true" className="hour-ring">
         <circle cx="100" cy="100" r="80" fill="none" strokeWidth="24" className="stroke-rim-soft" />
-        {ringArcsOf(parts, wholeMs).map(({ from, length, notches }) => (
+        {ringArcsOf(parts, wholeMs * parallelism).map(({ from, length, notches }) => (
           <g key={from} fill="none">
             <circle {...arcProps(from, length)} strokeWidth="24" className="stroke-coffee" />
             {notches.map((notch) => (

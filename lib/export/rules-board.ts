@@ -7,7 +7,10 @@ import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
-type VisibleBoard = Pick<BoardView, 'stage' | 'phase' | 'settings' | 'topics' | 'lines' | 'closing' | 'people'> & {
+type VisibleBoard = Pick<
+  BoardView,
+  'stage' | 'phase' | 'settings' | 'topics' | 'lines' | 'closing' | 'people' | 'tableNames'
+> & {
   me: Pick<Me, 'topics' | 'votes' | 'secrets'> | null
 }
 
@@ -33,7 +36,9 @@ export function exportedBoardOf(seen: VisibleBoard, event: BoardCopy['event']): 
       exportedMergedTopicOf(maskIfHidden(other, 'hidden' in other, false), topic),
     )
     const named = { proposedBy: unnamed ? null : nameOf(topic.authorId), introducedBy: nameOf(topic.introducerId) }
-    return [{ ...exportedTopicOf(topic, seen.me), ...named, lines: under }, ...merged]
+    const tableName = seen.tableNames?.[(topic.table ?? 0) - 1]
+    const table = { ...(topic.table && { table: topic.table }), ...(tableName && { tableName }) }
+    return [{ ...exportedTopicOf(topic, seen.me), ...named, ...table, lines: under }, ...merged]
   })
   const closing = seen.closing?.map((line) => ({
     text: maskIfHidden(line, line.hidden === true, false).text,
@@ -102,10 +107,13 @@ export function boardToCsv({ topics, closing }: BoardCopy): string {
       ...Object.fromEntries(of),
       'merged into': topic.mergedInto,
       'introduced by': topic.introducedBy,
+      table: topic.table ?? null,
+      'table name': topic.tableName ?? null,
     }
   })
   const last = closing ? [{ details: closingRoundTitle, takeaways: closing.map(({ text }) => text).join('\n') }] : []
-  return toSpreadsheetSafeCsv([...rows, ...last], columns)
+  const wasSplit = topics.some(({ table }) => table)
+  return toSpreadsheetSafeCsv([...rows, ...last], wasSplit ? [...columns, 'table', 'table name'] : columns)
 }
 
 const columns = [
@@ -137,13 +145,14 @@ export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCop
   return body ? `${head}\n${body}` : head
 }
 
-function toMeetingNotesTopic({ title, details, votes, minutes, order, lines }: TopicCopy): DraftTopic {
+function toMeetingNotesTopic({ title, details, votes, minutes, order, table, lines }: TopicCopy): DraftTopic {
   return {
     title,
     questions: details ? [details] : [],
     votes,
     spentMs: minutes * 60_000,
     discussedOrder: order,
+    ...(table && { table }),
     lines: lines.map(({ kind, text, owner, due }) => ({ kind, text, ...(owner && { owner }), ...(due && { due }) })),
   }
 }

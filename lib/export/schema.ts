@@ -25,6 +25,8 @@ const topic = z.strictObject({
   order: z.int().min(1).nullable().describe('Its place in the discussion; null if it was not discussed.'),
   minutes: z.number().min(0),
   extensions: z.int().min(0),
+  table: z.int().min(1).exactOptional().describe('In a split room: the table at which it is or was discussed.'),
+  tableName: z.string().exactOptional().describe('The name of that table, if it has one.'),
   mergedInto: z.string().nullable(),
   lines: z.array(line),
 })

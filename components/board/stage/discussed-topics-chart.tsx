@@ -11,7 +11,12 @@ export function DiscussedTopicsChart({ event }: { event: { startsAt: string; end
   if (discussed.length === 0) return null
   return (
     <TopicTimeRing
-      parts={discussed.map(({ title, spentMs, continued }) => ({ label: title, ms: spentMs, extensions: continued }))}
+      parts={discussed.map(({ title, spentMs, continued, table }) => ({
+        label: title,
+        ms: spentMs,
+        extensions: continued,
+        table,
+      }))}
       wholeMs={Date.parse(event.endsAt) - Date.parse(event.startsAt)}
     />
   )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ringArcsOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
+import { minutesOnTheClock, ringArcsOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })
@@ -45,4 +45,10 @@ describe('minutes beside the ring', () => {
     expect(minutesOf(10, 10, 10)).toEqual([1, 1, 1])
     expect(minutesOf()).toEqual([])
   })
+})
+
+it('counts the minutes of parallel tables once, after those before the split', () => {
+  const at = (table: number, minutes: number) => ({ ...part(minutes), table })
+  expect(minutesOnTheClock([part(5), at(1, 5), at(2, 8), at(1, 7), at(3, 10)])).toBe(17)
+  expect(minutesOnTheClock([part(5), part(8)])).toBe(13)
 })

@@ -106,3 +106,24 @@ it("writes Markdown like the draft of the notes, under the event's title", () =>
   )
   expect(boardToMarkdown(copy(aBoard(), 'ana'))).toMatch(/december>\n$/)
 })
+
+it('says at which table a topic was discussed, in every format', () => {
+  const board = [
+    { type: 'set-tables', count: 3 } as const,
+    { type: 'name-table', table: 3, name: '=Online' } as const,
+    { type: 'set-phase', phase: 'discussing' } as const,
+    { type: 'start-topic', topicId: 'naps', table: 3 } as const,
+    { type: 'set-phase', phase: 'closed' } as const,
+  ].reduce((next, draft) => act(next, by('mo'), draft), withTopics())
+  const exported = copy(board, null)
+  expect(exported.topics.map(({ table, tableName }) => [table, tableName])).toEqual([
+    [undefined, undefined],
+    [3, '=Online'],
+  ])
+  expect(rowsOf(boardToCsv(exported).slice(1)).map((row) => row.slice(-2))).toEqual([
+    ['table', 'table name'],
+    ['', ''],
+    ['3', "'=Online"],
+  ])
+  expect(boardToMarkdown(exported)).toContain('table 3')
+})
