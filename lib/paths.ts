@@ -65,6 +65,7 @@ export const paths = {
   board: (slug: string) => `/events/${encodePart(slug)}/board`,
   practiceBoard: () => '/practice',
   wallScreen: (slug: string) => `/events/${encodePart(slug)}/board/screen`,
+  tableCards: (slug: string) => `/events/${encodePart(slug)}/board/tables`,
   findBoard: () => '/b',
   joinBoard: (code: string) => `/b/${encodePart(code)}`,
   proposeIdea: (slug: string, idea: string) => `/events/${encodePart(slug)}/board?idea=${encodePart(idea)}`,

@@ -12,6 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
+import type { Meeting } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 
 export type BoardEvent = {
@@ -24,6 +25,7 @@ export type BoardEvent = {
   /** False if the event has a date but no time of day. */
   hasTime: boolean
   hasNotes: boolean
+  mode?: NonNullable<Meeting['mode']>
   /** The next event, with its date and time formatted for display. */
   next?: { slug: string; when: string } | null
   joinAddress: string | null
@@ -72,12 +74,7 @@ export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
           </span>
         </button>
         <InviteButton address={event.joinAddress} slug={event.slug} />
-        {event.callUrl && phase !== 'closed' ? (
-          <a href={event.callUrl} target="_blank" rel="noreferrer" className="people-button touch">
-            <Icon of={Video} />
-            <span className="wide-word">Join online</span>
-          </a>
-        ) : null}
+        {event.callUrl && phase !== 'closed' ? <JoinCallButton url={event.callUrl} /> : null}
         <span className="needs-script">
           <ConnectionStatus />
         </span>
@@ -94,6 +91,28 @@ export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
         </Button>
       ) : null}
     </header>
+  )
+}
+
+/** Opens the call in a new tab. A personal link's page would open a second board, so this sends that page's form. */
+function JoinCallButton({ url }: { url: string }): ReactNode {
+  const label = (
+    <>
+      <Icon of={Video} />
+      <span className="wide-word">Join online</span>
+    </>
+  )
+  const personalLinks = paths.join('')
+  return url.startsWith(personalLinks) ? (
+    <form method="post" action={paths.api.join(url.slice(personalLinks.length))} target="_blank" rel="noopener">
+      <button type="submit" className="people-button touch">
+        {label}
+      </button>
+    </form>
+  ) : (
+    <a href={url} target="_blank" rel="noreferrer" className="people-button touch">
+      {label}
+    </a>
   )
 }
 

@@ -1,9 +1,9 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
+import { useCallBar, useMeetingAlerts } from '#components/board/call/lazy-call-modules.ts'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
-import { TimerAlerts } from '#components/board/dialogs/timer-alerts.tsx'
 import type { BoardServer } from '#components/board/live/board-backend.ts'
 import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
@@ -110,6 +110,8 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   const moderation = useModeratorControls()
   const closing = useClosedSummaryModule()
   const tables = useTableComponents()
+  const alerts = useMeetingAlerts()
+  const call = useCallBar()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
   useDiscussionControls()
   useFocusRecovery(board, contentId)
@@ -133,6 +135,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
       </noscript>
       <main id={contentId} tabIndex={-1} className="board-main">
         <div className="board-top">
+          {call ? <call.CallBar event={event} /> : null}
           {cancelled || !moderation ? null : <moderation.PhaseBar event={event} />}
           {cancelled ? null : <ActingModeratorNotice />}
           <MissedChangesNotice />
@@ -161,7 +164,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
       </main>
       <TopicAddedToast />
       <LiveRegion />
-      <TimerAlerts />
+      {alerts ? <alerts.MeetingAlerts /> : null}
     </div>
   )
 }

@@ -4,7 +4,10 @@ import { type ButtonStyle, buttonClass } from './button-class.ts'
 import { cx } from './cx.ts'
 import { LinkProgress } from './nav-link.tsx'
 
-type LinkProps = Pick<ComponentProps<'a'>, 'className' | 'children' | 'id' | 'aria-label' | 'aria-describedby'> & {
+type LinkProps = Pick<
+  ComponentProps<'a'>,
+  'className' | 'children' | 'id' | 'target' | 'aria-label' | 'aria-describedby'
+> & {
   href: string
   plain?: boolean
 }

@@ -39,7 +39,7 @@ export class Follower {
       onState: (link) => {
         this.#live = link === 'live'
       },
-      visible: () => true,
+      isUrgent: () => true,
     })
   }
 

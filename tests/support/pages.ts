@@ -106,6 +106,7 @@ export const sitePages: Readonly<Record<string, Seen>> = {
     at: ({ event }) => [paths.wallScreen(event.slug)],
     live: true,
   },
+  '(board)/events/[slug]/board/tables/page.tsx': { by: ['visitor'], at: ({ event }) => [paths.tableCards(event.slug)] },
   'local/mail/page.tsx': { by: ['visitor'], at: () => [paths.localMail()] },
   'local/sign-in/[role]/page.tsx': { by: ['visitor'], at: () => [paths.localSignIn('member')] },
   'organize/page.tsx': { by: ['organizer'], at: () => [paths.organize()] },

@@ -17,6 +17,7 @@ export function replay(settings: Settings, createdAt: Instant, rows: readonly Lo
 export function withoutWords(board: Board): Board {
   return {
     ...board,
+    tableNames: board.tableNames.map(() => ''),
     topics: mapped(board.topics, (topic) => ({ ...topic, title: '', details: '' })),
     lines: mapped(board.lines, (line) => ({ ...line, text: '' })),
     participants: mapped(board.participants, (participant) => ({ ...participant, name: '' })),

@@ -15,7 +15,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 const alertTexts: Record<AlertKind, { label: string; hint: string; cannot: string }> = {
   sound: {
     label: 'Sound',
-    hint: 'One ding with a minute left, two when time’s up.',
+    hint: 'One ding with a minute left, two for a vote or your turn.',
     cannot: 'This browser can’t play sounds.',
   },
   vibration: {
@@ -54,7 +54,7 @@ export function AlertsForm(): ReactNode {
   }
   return (
     <>
-      <p>Get an alert in this browser when there’s one minute left, and when time’s up.</p>
+      <p>Get an alert in this browser for a vote, for your turn to speak, and with one minute left.</p>
       <div className="grid gap-4">
         {alertKinds.map((alertKind) => (
           <Checkbox

@@ -7,11 +7,14 @@ const openDialogSelector = 'dialog[open]'
 
 /** Runs a key's shortcut, unless the user is typing or a dialog is open. `?` works even if shortcuts are off. */
 export function handleShortcut(
-  event: ShortcutKeyPress & Pick<KeyboardEvent, 'target' | 'repeat' | 'defaultPrevented' | 'preventDefault'>,
+  event: ShortcutKeyPress &
+    Pick<KeyboardEvent, 'target' | 'repeat' | 'isComposing' | 'defaultPrevented' | 'preventDefault'>,
   showShortcutList: () => void,
 ): void {
   const pressed = findShortcut(event)
   const from = event.target instanceof Element ? event.target : document.body
+  if (event.key === 'Escape' && !event.isComposing && from.matches('[data-key="line"]'))
+    leaveNoteField(from as HTMLElement)
   if (!pressed?.action || event.repeat || event.defaultPrevented) return
   if (from.closest(textInputSelector) || document.querySelector(openDialogSelector)) return
   if (pressed.action === 'keys') {
@@ -33,6 +36,19 @@ export function handleShortcut(
   event.preventDefault()
   if (button.matches('input')) button.focus()
   else button.click()
+  if (pressed.action.startsWith('thumb-') && from.matches('.thumb')) interruptedField?.focus()
+  interruptedField = null
+}
+
+/** The note field that was left for a thumb vote. It gets the focus back after the vote's key. */
+let interruptedField: HTMLElement | null = null
+
+/** Moves the focus to the thumbs, or else just out of the field, so that the next key is a shortcut. */
+function leaveNoteField(field: HTMLElement): void {
+  const thumb = findVisibleControl(document, 'thumb-up')
+  interruptedField = field
+  if (thumb) thumb.focus()
+  else field.blur()
 }
 
 function findVisibleControl(within: ParentNode | null, act: string): HTMLElement | undefined {

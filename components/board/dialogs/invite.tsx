@@ -1,13 +1,13 @@
 'use client'
 
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { withoutScheme } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { Button } from '#components/ui/button.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { paths } from '#lib/paths'
+import { CopyLinkButton, linkWithCode } from './copy-link-button.tsx'
 
 const admissionTexts = {
   guests: 'Anyone can join. All they need is a name.',
@@ -22,15 +22,17 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
   const locked = useBoard((state) => state.view.locked)
   const code = useBoard((state) => state.me?.code)
   const moderator = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
-  // The join code goes into the URL fragment, which browsers do not send to servers.
-  const linkWithCode = code ? `${address}#${code}` : address
   return (
     <>
       <p>
         {locked ? 'This board is locked, so no one new can join. Anyone can follow along.' : admissionTexts[admission]}
       </p>
       <div className="invite">
-        <QrCode text={linkWithCode} label={`QR code of ${withoutScheme(address)}`} className="invite-qr" />
+        <QrCode
+          text={linkWithCode(address, code)}
+          label={`QR code of ${withoutScheme(address)}`}
+          className="invite-qr"
+        />
         <div className="grid content-center gap-4">
           <p>
             <span className="fact text-muted">Link</span>
@@ -46,7 +48,9 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
               <span className="invite-address fact">{`${code.slice(0, 5)}-${code.slice(5)}`}</span>
             </p>
           ) : null}
-          <CopyLinkButton text={linkWithCode} />
+          <CopyLinkButton address={address} code={code} variant="secondary">
+            Copy link
+          </CopyLinkButton>
           <p>
             <a href={paths.wallScreen(slug)} target="_blank" rel="noreferrer">
               Open the big screen
@@ -68,27 +72,5 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
       ) : null}
       <RefusalMessage place="invite" />
     </>
-  )
-}
-
-/** The "Copy link" button. It is hidden over plain http, where browsers have no clipboard API. */
-function CopyLinkButton({ text }: { text: string }): ReactNode {
-  const [copied, setCopied] = useState<boolean | null>(null)
-  const clipboard = typeof navigator === 'undefined' ? undefined : navigator.clipboard
-  if (!clipboard) return null
-  const copy = () =>
-    clipboard.writeText(text).then(
-      () => setCopied(true),
-      () => setCopied(false),
-    )
-  return (
-    <div>
-      <Button size="small" variant="secondary" onClick={() => void copy()}>
-        {copied ? 'Copied' : 'Copy link'}
-      </Button>
-      <span role="status" className={copied === false ? 'fact' : 'sr-only'}>
-        {copied === null ? '' : copied ? 'Link copied.' : 'Your browser didn’t allow that. Select the link to copy it.'}
-      </span>
-    </div>
   )
 }

@@ -28,6 +28,7 @@ export const shortcuts: readonly Shortcut[] = [
   { group: 'Voting', key: 'd', action: 'done', description: 'I’m done voting (on or off)' },
   { group: 'Discussion', key: 'h', action: 'hand', description: 'Raise or lower your hand' },
   { group: 'Discussion', key: 'l', action: 'line', description: 'Add a note' },
+  { group: 'Discussion', key: 'Esc', description: 'Leave the note, to vote or raise your hand' },
   { group: 'Discussion', key: '1', action: 'thumb-up', description: 'Thumb up: more time' },
   { group: 'Discussion', key: '2', action: 'thumb-sideways', description: 'Thumb sideways: either is fine' },
   { group: 'Discussion', key: '3', action: 'thumb-down', description: 'Thumb down: move on' },

@@ -1,27 +1,26 @@
-import type { Instant } from '#lib/board/model/state'
-
-/** The alert options: three ways to signal "one minute left" and "time's up", and keeping the screen on. */
+/** The alert options: three ways to get someone's attention, and keeping the screen on. */
 export const alertKinds = ['sound', 'vibration', 'notification', 'screen'] as const
 export type AlertKind = (typeof alertKinds)[number]
-export type AlertPoint = 'minute' | 'zero'
+/** The moments that cause an alert, with the titles of their notifications. */
+const alertTitles = {
+  minute: 'One minute left',
+  zero: 'Time’s up',
+  thumbs: 'Time’s up. Vote now',
+  voting: 'Vote for topics now',
+  turn: 'Your turn to speak',
+  decide: 'More time, or next topic?',
+}
+
+export type AlertPoint = keyof typeof alertTitles
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
 const shortTimerSeconds = 90
 
 /** The alert that became due while a timer went from `before` to `now` seconds left, or null if there is none. */
-export function findTimerAlertDueBetween(before: number, now: number, lengthSeconds: number): AlertPoint | null {
+export function findTimerAlertDueBetween(before: number, now: number, lengthSeconds: number): 'minute' | 'zero' | null {
   if (before > 0 && now <= 0) return 'zero'
   const minute = before > 60 && now <= 60 && now > 50
   return minute && lengthSeconds > shortTimerSeconds ? 'minute' : null
-}
-
-export function upcomingAlerts(
-  { endsAt, lengthMs }: { endsAt: Instant; lengthMs: number },
-  now: Instant,
-): { moment: AlertPoint; at: Instant }[] {
-  const marks: { moment: AlertPoint; at: Instant }[] = [{ moment: 'zero', at: endsAt }]
-  if (lengthMs > shortTimerSeconds * 1000) marks.push({ moment: 'minute', at: endsAt - 60_000 })
-  return marks.filter(({ at }) => at > now)
 }
 
 const storageKeyOf = (alertKind: AlertKind) => `quorum board ${alertKind}`
@@ -76,7 +75,7 @@ async function requestNotificationPermission(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
   return runIgnoringErrors(() =>
-    new Notification('We’ll let you know like this when time’s up.', notificationOptions).close(),
+    new Notification('We’ll let you know like this when it’s time to vote.', notificationOptions).close(),
   )
 }
 
@@ -98,31 +97,32 @@ export function hasBackgroundAlerts(): boolean {
   return isAlertEnabled('sound') || isAlertEnabled('notification')
 }
 
-/** Plays every enabled alert. A notification is shown only while the tab is hidden, or for a test. */
+/** Plays every enabled alert. A notification is shown only while another tab or app has the focus, or for a test. */
 export function playAlerts(moment: AlertPoint, about: string, isTest = false): void {
-  if (isAlertEnabled('sound') && isAlertSupported('sound')) runIgnoringErrors(() => playChime(moment))
-  if (isAlertEnabled('vibration') && isAlertSupported('vibration'))
-    runIgnoringErrors(() => navigator.vibrate(moment === 'zero' ? [200, 100, 200] : 200))
-  if (
-    isAlertEnabled('notification') &&
-    isAlertSupported('notification') &&
-    (isTest || document.visibilityState === 'hidden')
-  )
-    runIgnoringErrors(
-      () =>
-        new Notification(moment === 'zero' ? 'Time’s up' : 'One minute left', { ...notificationOptions, body: about }),
-    )
+  const isOn = (kind: AlertKind) => isAlertEnabled(kind) && isAlertSupported(kind)
+  if (isOn('sound')) runIgnoringErrors(() => playChime(moment))
+  if (isOn('vibration')) runIgnoringErrors(() => navigator.vibrate(moment === 'minute' ? 200 : [200, 100, 200]))
+  if (isOn('notification') && (isTest || document.visibilityState === 'hidden' || !document.hasFocus()))
+    runIgnoringErrors(() => showNotification(alertTitles[moment], about))
+}
+
+function showNotification(title: string, body: string): void {
+  const notification = new Notification(title, { ...notificationOptions, body })
+  notification.onclick = () => {
+    window.focus()
+    notification.close()
+  }
 }
 
 let audio: AudioContext | null = null
 
-/** Plays the chime: once at one minute left, twice when time's up. */
+/** Plays the chime: once at one minute left, and twice when there is something to do. */
 function playChime(moment: AlertPoint): void {
   audio ??= new AudioContext()
   const { currentTime } = audio
   overrideSilentMode()
   void audio.resume()
-  for (const at of moment === 'zero' ? [0, 0.35] : [0]) playDing(audio, currentTime + at)
+  for (const at of moment === 'minute' ? [0] : [0, 0.35]) playDing(audio, currentTime + at)
 }
 
 let audioSessionTimer: ReturnType<typeof setTimeout> | undefined

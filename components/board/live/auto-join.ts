@@ -1,8 +1,8 @@
-import type { Meeting } from '#lib/board/model/state'
 import type { Me } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { BoardServer } from './board-backend.ts'
 import type { Refusal } from './command-outbox.ts'
+import { isEventInProgress } from './meeting-time.ts'
 import type { BoardStore } from './store.ts'
 
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
@@ -15,16 +15,8 @@ const justJoinedRefusal = {
 
 const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in and try again.' }
 
-/** An event counts as in progress from this long before its start, because people arrive early. */
-const earlyArrivalMs = 15 * 60_000
-
 /** A margin for clock error, so that the join request does not reach the server before the event has started. */
 const clockSlackMs = 2_000
-
-function isEventInProgress(meeting: Meeting | null, now: number, beforeMs = earlyArrivalMs): boolean {
-  if (!meeting?.hasTime) return false
-  return now >= Date.parse(meeting.startsAt) - beforeMs && now < Date.parse(meeting.endsAt)
-}
 
 export function createAutoJoin(
   server: Pick<BoardServer, 'join'>,

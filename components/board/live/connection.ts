@@ -19,7 +19,8 @@ export type StreamConnectionOptions = {
   open(since: string | null): EventStream
   onFrame(name: FrameName, data: string): void
   onState(state: ConnectionState): void
-  visible(): boolean
+  /** Whether someone is waiting for frames now, so that attempts to reconnect should be frequent. */
+  isUrgent(): boolean
 }
 
 export type Connection = ReturnType<typeof createEventStreamConnection>
@@ -28,8 +29,8 @@ export type Connection = ReturnType<typeof createEventStreamConnection>
 export const silenceTimeoutMs = 40_000
 /** A stream counts as stalled when it is silent for two `pulse` heartbeat intervals plus twice this grace period. */
 const stallGraceMs = 500
-/** The longest delay between two connection attempts, for a visible tab and for a hidden one. */
-const maxRetryDelayMs = { visible: 5_000, hidden: 30_000 }
+/** The longest delay between two connection attempts. */
+const maxRetryDelayMs = { urgent: 5_000, idle: 30_000 }
 /** Quick retries when the tab becomes visible, since the browser may reuse dead connections. */
 const wakeRetries = { attempts: 4, apartMs: 400 }
 
@@ -44,7 +45,7 @@ export function createEventStreamConnection(port: StreamConnectionOptions) {
   let tries = 0
   let timers: ReturnType<typeof setTimeout>[] = []
 
-  const maxRetryDelay = (): number => (port.visible() ? maxRetryDelayMs.visible : maxRetryDelayMs.hidden)
+  const maxRetryDelay = (): number => (port.isUrgent() ? maxRetryDelayMs.urgent : maxRetryDelayMs.idle)
 
   function runAfter(ms: number, work: () => void): void {
     timers.push(setTimeout(work, ms))

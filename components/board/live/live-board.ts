@@ -16,7 +16,7 @@ import { createDisconnectionTracker } from './missed-changes.ts'
 import { phaseAfterPendingCommands } from './pending-phase.ts'
 import { createServerClock } from './server-clock.ts'
 import { createBoardStore, type Snapshot, type Viewer, viewerIdsOf } from './store.ts'
-import { watchTabVisibility } from './tab-visibility.ts'
+import { isTabHidden, watchTabVisibility } from './tab-visibility.ts'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
@@ -44,12 +44,12 @@ const settleDelayMs = 60
 
 /** Creates the browser's side of a live board: store, event stream and command outbox. Nothing runs until `start`. */
 export function createBoardLive(
-  { boardId, now, present, viewer, view, me, publicly }: InitialBoardState,
+  { boardId, now, present, viewer, view, me, meeting, publicly }: InitialBoardState,
   server: BoardServer = createBoardApiClient(boardId, publicly === true),
   fixedTable?: number,
 ) {
   const clock = createServerClock(server.time, Date.now, now)
-  const store = createBoardStore({ view, me, present }, viewer, clock.now, fixedTable)
+  const store = createBoardStore({ view, me, present, meeting }, viewer, clock.now, fixedTable)
   let guestId: Id | null = null
   let hasReachedServer = false
   let whenJoined: (() => void) | null = null
@@ -81,7 +81,7 @@ export function createBoardLive(
       if (nextState !== 'live') gap.open(store.server().view)
       store.setConnectionState(nextState)
     },
-    visible: () => document.visibilityState !== 'hidden',
+    isUrgent: () => !isTabHidden() || store.get().underway,
   })
 
   const gap = createDisconnectionTracker(store.setMissed)
@@ -142,8 +142,10 @@ export function createBoardLive(
   function bufferFrame(name: FrameName, data: string): void {
     hasReachedServer = true
     gap.recordFrame()
-    if (bufferedFrames.length === 0) setTimeout(flushFrames, frameBatchMs)
     bufferedFrames.push(() => applyFrame(name, JSON.parse(data)))
+    // A hidden tab's timers run late, and its alerts must not.
+    if (isTabHidden()) flushFrames()
+    else if (bufferedFrames.length === 1) setTimeout(flushFrames, frameBatchMs)
   }
 
   function flushFrames(): void {
@@ -179,21 +181,28 @@ export function createBoardLive(
         // A heartbeat also ends the disconnected period, because a stalled stream that recovers sends no new
         // `presence`.
         gap.close(store.server().view)
+        clock.tick()
         break
       case 'beat':
         clock.checkDrift((frame as Frames['beat']).now)
+        clock.tick()
+        store.checkUnderway()
         break
       case 'bye':
         if ((frame as Frames['bye']).reason === 'signed-out') store.signOut()
     }
   }
 
-  const onVisible = (): void => {
+  const onWake = (): void => {
     connection.wake()
     void clock.measure()
     outbox.retryNow()
   }
-  const visibility = watchTabVisibility(boardId, { onVisible, onSleep: connection.sleep }, publicly)
+  const visibility = watchTabVisibility(
+    boardId,
+    { onWake, onSleep: connection.sleep, isMeetingUnderway: store.checkUnderway },
+    publicly,
+  )
 
   function onOnline(): void {
     // A hidden tab that has closed its stream reconnects only when it becomes visible.
@@ -302,8 +311,10 @@ export function createBoardLive(
   }
 }
 
-/** Resolves after the next paint, or after a timeout, because hidden tabs don't paint. */
+/** Resolves after the next paint, or after a timeout, in case the tab is hidden before it paints. */
 function waitForPaint(): Promise<void> {
+  // Commands from the pop-out window are sent by the hidden tab, where the timeout could take a second.
+  if (isTabHidden()) return Promise.resolve()
   return new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve))
     setTimeout(resolve, 100)

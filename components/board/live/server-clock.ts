@@ -16,7 +16,12 @@ export type BoardClock = {
   measure(): Promise<void>
   /** Compares the estimate with a time that the server sent, and measures again if it has drifted. */
   checkDrift(server: number): void
-  /** Calls the listener after each noticeable change of the offset. Returns a function that unsubscribes. */
+  /**
+   * Calls the listeners, so that countdowns update and set their timers again. Call it for each heartbeat: in a hidden
+   * tab, Chrome runs a chain of five or more timers only once a minute, and a heartbeat starts a new chain.
+   */
+  tick(): void
+  /** Calls the listener after each `tick` and each noticeable change of the offset. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void
 }
 
@@ -35,7 +40,11 @@ export function createServerClock(fetchTime: () => Promise<number>, local: () =>
     if (next === null) return
     const changed = Math.abs(next - offset) > noticeableChangeMs
     offset = next
-    if (changed) for (const listener of listeners) listener()
+    if (changed) tick()
+  }
+
+  function tick(): void {
+    for (const listener of listeners) listener()
   }
 
   async function measure(): Promise<void> {
@@ -60,6 +69,7 @@ export function createServerClock(fetchTime: () => Promise<number>, local: () =>
   return {
     now: () => local() + offset,
     measure,
+    tick,
     checkDrift(time) {
       if (Math.abs(time - (local() + offset)) > maxDriftMs) void measure()
     },

@@ -19,6 +19,7 @@ import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, indexBoard } from './board-index.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './connection.ts'
+import { isMeetingUnderway } from './meeting-time.ts'
 import type { MissedLine } from './missed-changes.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
 
@@ -63,8 +64,10 @@ export type BoardState = {
   /** `away` is true once no moderator has been connected for a minute, and `longAway` after three minutes. */
   away: boolean
   longAway: boolean
-  /** Title and time of the event, if they have changed since the page was rendered. */
+  /** The event's latest title, time and mode. */
   meeting: Meeting | null
+  /** Whether people are meeting now. See `isMeetingUnderway`. */
+  underway: boolean
   /** What happened while this page was disconnected. */
   missed: readonly MissedLine[]
   /** For screen readers. `count` increases each time, so that a repeated text is spoken again. */
@@ -83,7 +86,7 @@ export function viewerIdsOf(me: Pick<Me, 'id'> | null, { member }: Pick<Viewer, 
 
 export type BoardStore = ReturnType<typeof createBoardStore>
 
-export type Snapshot = { view: BoardView; me: Me | null; present: number }
+export type Snapshot = { view: BoardView; me: Me | null; present: number; meeting?: Meeting | undefined }
 
 /**
  * Creates the store that holds the board's state in the browser. `now` returns the server's time. `fixedTable` is the
@@ -102,7 +105,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     const view = viewForTable(withOwnSecretTopics(seen.view, seen.me), table ?? 1)
     // Before the discussion, a viewer without a table sees all topics, not one table's queue.
     const queue = table ?? (view.phase === 'discussing' ? 1 : null)
-    return { table, view: queue && !fixedTable ? sortTopicsForTable(view, queue) : view }
+    return { table, view: queue ? sortTopicsForTable(view, queue) : view }
   }
 
   const initialPage = viewAndTableOf({ view: withOwnAuthorship(first.view, first.me), me: first.me })
@@ -122,7 +125,8 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     here: null,
     away: false,
     longAway: false,
-    meeting: null,
+    meeting: first.meeting ?? null,
+    underway: isMeetingUnderway(first.view, first.meeting ?? null, now()),
     missed: [],
     news: { kind: 'board', text: '', count: 0 },
     joinAsked: 0,
@@ -139,6 +143,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
 
   function setState(change: Partial<BoardState>): void {
     state = { ...state, ...change }
+    state.underway = isMeetingUnderway(state.view, state.meeting, now())
     hasPendingNotification = batchDepth > 0
     if (!hasPendingNotification) for (const listener of listeners) listener()
   }
@@ -258,6 +263,12 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
         ...(hasModeratorLeft && { news: announcement('The moderator has stepped away.') }),
       })
     },
+    /** Updates `underway`, which also changes as time passes, and returns it. */
+    checkUnderway(): boolean {
+      if (state.underway !== isMeetingUnderway(state.view, state.meeting, now())) setState({})
+      return state.underway
+    },
+
     setRunsTable: (runsTable: number | null): void => setState({ runsTable }),
     setHere: (here: readonly Id[]): void => setState({ here }),
     setMissed(lines: readonly MissedLine[]): void {

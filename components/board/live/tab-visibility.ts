@@ -3,76 +3,109 @@ import { hasBackgroundAlerts } from './alerts.ts'
 
 /** How long a hidden tab keeps its stream: long enough to look something up in another tab. */
 const hiddenTabTimeoutMs = 60_000
+/** How often a tab without a stream checks whether the meeting has begun. */
+const meetingCheckMs = 20_000
 
-/** `onVisible` runs when the tab becomes visible, and `onSleep` when a hidden tab should close its stream. */
-export type TabVisibilityCallbacks = { onVisible(): void; onSleep(): void }
-
-/** A message between tabs: a board or its projector view (`wall`) became visible (`front` is true) or hidden. */
-type TabMessage = { boardId: Id; wall: boolean; front: boolean }
+/** `onWake` runs when the tab becomes visible or should open its stream again, and `onSleep` when it should close it. */
+export type TabVisibilityCallbacks = { onWake(): void; onSleep(): void; isMeetingUnderway(): boolean }
 
 /**
- * Decides when a hidden tab closes its event stream, since over HTTP/1.1 all tabs share six connections to a site. The
- * stream closes after a minute, or at once when another board becomes visible. A background tab starts without one.
- * A hidden tab stays connected in two cases:
- * - Sound or notifications are on, and no other tab shows the same board.
- * - Another tab shows this board's projector view. Only the hidden tab's stream then counts the user as present.
+ * A message between tabs, from a board or its wall (projector view). `front`: the tab is visible. `openedAt` is sent by
+ * a tab that opened in the background, and `closed` by one that is going away.
  */
-export function watchTabVisibility(boardId: Id, { onVisible, onSleep }: TabVisibilityCallbacks, wall = false) {
+type TabMessage = { boardId: Id; wall: boolean; front: boolean; openedAt?: number; closed?: true }
+
+export const isTabHidden = (): boolean => document.visibilityState === 'hidden'
+
+/**
+ * Decides when a hidden tab closes its event stream, since over HTTP/1.1 all tabs share six connections to a site. A
+ * hidden tab closes it after a minute, or at once when another board becomes visible. A tab opened in the background
+ * opens no stream. A hidden tab stays connected in two cases:
+ * - The meeting is underway, or sounds or notifications are on. Of several tabs with one board, only the latest stays.
+ * - Its wall is visible in another tab, because the wall does not count the user as present.
+ */
+export function watchTabVisibility(boardId: Id, callbacks: TabVisibilityCallbacks, wall = false) {
+  const openedAt = Date.now()
   let timer: ReturnType<typeof setTimeout> | undefined
   let tabs: BroadcastChannel | null = null
+  let isAsleep = false
+  /** Another tab with the same board has taken over. */
+  let isReplaced = false
 
-  const isHidden = (): boolean => document.visibilityState === 'hidden'
+  const mustStayConnected = (): boolean => callbacks.isMeetingUnderway() || hasBackgroundAlerts()
 
   function sleep(): void {
     clearTimeout(timer)
-    onSleep()
+    isAsleep = true
+    callbacks.onSleep()
   }
 
   function sleepLater(): void {
     clearTimeout(timer)
-    timer = setTimeout(() => {
-      if (!hasBackgroundAlerts()) onSleep()
-    }, hiddenTabTimeoutMs)
+    timer = setTimeout(() => (mustStayConnected() ? sleepLater() : sleep()), hiddenTabTimeoutMs)
   }
 
-  const broadcast = (front: boolean): void => tabs?.postMessage({ boardId, wall, front } satisfies TabMessage)
+  function wakeForMeeting(): void {
+    if (!isAsleep || isReplaced || !callbacks.isMeetingUnderway()) return
+    isAsleep = false
+    callbacks.onWake()
+    sleepLater()
+  }
+
+  const broadcast = (message: Omit<TabMessage, 'boardId' | 'wall'>): void =>
+    tabs?.postMessage({ boardId, wall, ...message })
 
   function onVisibilityChange(): void {
-    const hidden = isHidden()
-    broadcast(!hidden)
-    if (hidden) sleepLater()
-    else {
-      clearTimeout(timer)
-      onVisible()
+    broadcast({ front: !isTabHidden() })
+    if (isTabHidden()) {
+      sleepLater()
+      return
     }
+    clearTimeout(timer)
+    isAsleep = false
+    isReplaced = false
+    callbacks.onWake()
   }
 
   /** Reacts only to a restore from the back/forward cache. A freshly loaded page has just connected anyway. */
   const onPageShow = ({ persisted }: PageTransitionEvent): void => (persisted ? onVisibilityChange() : undefined)
-  const onPageHide = (): void => broadcast(false)
+
+  // A replaced tab has no stream that another tab would have to take over.
+  const onPageHide = (): void => broadcast({ front: false, ...(!isReplaced && { closed: true }) })
 
   function onTabMessage({ data: other }: MessageEvent<TabMessage>): void {
-    if (!isHidden()) return
+    if (!isTabHidden()) return
     const same = other.boardId === boardId
-    const behindOwnWall = same && other.wall && !wall
-    if (behindOwnWall && other.front) clearTimeout(timer)
-    else if (behindOwnWall) sleepLater()
-    else if (other.front && ((same && other.wall === wall) || !hasBackgroundAlerts())) sleep()
+    if (same && other.wall === wall) {
+      if (other.closed) isReplaced = false
+      else if (other.front || (other.openedAt ?? 0) > openedAt) isReplaced = true
+      if (isReplaced) sleep()
+      else wakeForMeeting()
+    } else if (same && other.wall) {
+      if (other.front) clearTimeout(timer)
+      else sleepLater()
+    } else if (other.front && !mustStayConnected()) sleep()
   }
 
   return {
     start(): () => void {
       tabs = openCrossTabChannel()
       tabs?.addEventListener('message', onTabMessage)
-      if (!isHidden()) broadcast(true)
-      else if (!hasBackgroundAlerts()) sleep()
+      if (!isTabHidden()) broadcast({ front: true })
+      else if (mustStayConnected()) {
+        broadcast({ front: false, openedAt })
+        sleepLater()
+      } else sleep()
+      const meetingCheck = setInterval(wakeForMeeting, meetingCheckMs)
       document.addEventListener('visibilitychange', onVisibilityChange)
       window.addEventListener('pageshow', onPageShow)
       window.addEventListener('pagehide', onPageHide)
       return () => {
         clearTimeout(timer)
-        window.removeEventListener('pagehide', onPageHide)
+        clearInterval(meetingCheck)
+        onPageHide()
         tabs?.close()
+        window.removeEventListener('pagehide', onPageHide)
         document.removeEventListener('visibilitychange', onVisibilityChange)
         window.removeEventListener('pageshow', onPageShow)
       }

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
@@ -15,15 +16,16 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   const joined = useBoard((state) => ownParticipantId(state) !== null)
   const runs = useBoard(mayRunDiscussion)
   const controls = useDiscussionControls()
+  const lacksTable = useBoard(hasNoTableYet)
   if (!joined && !runs) return null
   return (
     <div className="hand-bar needs-script">
-      <SpeakingQueuePosition />
-      {joined ? <ThumbVoteBar /> : null}
+      <SpeakingQueuePosition announces />
+      <ThumbVoteBar />
       {controls ? <controls.MainDiscussionButtons current={current} /> : null}
       {runs ? null : (
         <div className="bar-row">
-          <RaiseHandButton topicId={current.topicId} variant="secondary" />
+          {lacksTable ? null : <RaiseHandButton topicId={current.topicId} variant="secondary" />}
           <NoteButton />
         </div>
       )}
@@ -31,10 +33,10 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   )
 }
 
-function SpeakingQueuePosition(): ReactNode {
+export function SpeakingQueuePosition({ announces = false }: { announces?: boolean }): ReactNode {
   const hand = useBoard((state) => state.index.people.get(ownParticipantId(state) ?? '')?.hand ?? 0)
   const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownParticipantId(state))
-  useSpeakingTurnAnnouncements(hand, speaks)
+  useSpeakingTurnAnnouncements(announces ? hand : 0, announces && speaks)
   if (hand > 0) return <p className="turn">{queuePositionText(hand)}</p>
   return speaks ? <p className="turn yours">Your turn to speak</p> : null
 }

@@ -57,6 +57,7 @@ export function MainDiscussionButtons({ current }: { current: Current }): ReactN
 function OverruleVoteButtons({ current }: { current: Current }): ReactNode {
   const more = useBoard((state) => nextExtensionSeconds(state.view))
   const actsAt = useBoard(({ view }) => (view.round?.id === current.roundId ? view.round?.actsAt : null) ?? null)
+  const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
   const isCountingDown = useSecondsUntil(actsAt) > 0
   const timeboxId = current.timebox.id
   return (
@@ -68,7 +69,7 @@ function OverruleVoteButtons({ current }: { current: Current }): ReactNode {
         place="clock"
         command={{ type: 'continue-topic', timeboxId }}
       >
-        Add {durationText(more)}
+        {realThumbs ? 'More time' : `Add ${durationText(more)}`}
       </CommandButton>
       {isCountingDown ? (
         <CommandButton variant="secondary" data-key="hold" place="clock" command={{ type: 'hold-outcome', timeboxId }}>
@@ -185,26 +186,33 @@ export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: Pe
   )
 }
 
-/** The Start and Undo buttons shown between topics. Start is placed where the Pause button is during a topic. */
+/** The Start and Undo buttons shown between topics. */
 export function StartTopicButtons({ topicId }: { topicId: Id | undefined }): ReactNode {
-  const seconds = useBoard((state) => state.view.settings.ladder[0] ?? 300)
-  const place = 'start next'
   return (
     <>
       {topicId ? (
         <>
-          <div className="hand-bar needs-script">
-            <RefusalMessage place={place} />
-            <div className="bar-row bar-thirds">
-              <CommandButton className="start" data-key="go" place={place} command={{ type: 'start-topic', topicId }}>
-                Start ({durationText(seconds)})
-              </CommandButton>
-            </div>
-          </div>
+          <StartTopicButton topicId={topicId} />
           <p className="needs-script text-muted">Or pick another topic from the list.</p>
         </>
       ) : null}
       <LastActionWithUndo />
     </>
+  )
+}
+
+/** Start is placed where the Pause button is during a topic. */
+export function StartTopicButton({ topicId }: { topicId: Id }): ReactNode {
+  const seconds = useBoard((state) => state.view.settings.ladder[0] ?? 300)
+  const place = 'start next'
+  return (
+    <div className="hand-bar needs-script">
+      <RefusalMessage place={place} />
+      <div className="bar-row bar-thirds">
+        <CommandButton className="start" data-key="go" place={place} command={{ type: 'start-topic', topicId }}>
+          Start ({durationText(seconds)})
+        </CommandButton>
+      </div>
+    </div>
   )
 }

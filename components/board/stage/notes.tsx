@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
+import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
 import { LineForm } from '#components/board/topics/line-form.tsx'
 import { TopicLines } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -18,6 +19,7 @@ export function CurrentTopicNotes(): ReactNode {
   const count = useBoard(({ index }) => index.linesOf.get(topicId)?.length ?? 0)
   const withheld = useBoard(({ view }) => view.notesWithheld)
   const mayWrite = useBoard(({ me }) => me !== null && !me.removed) && !withheld
+  const owesThumb = useBoard(isThumbMissing)
   if (title === undefined) return null
   return (
     <Card
@@ -36,6 +38,7 @@ export function CurrentTopicNotes(): ReactNode {
         <TimeLeft />
       </div>
       {mayWrite ? <LineForm topicId={topicId} title={title} /> : null}
+      {owesThumb ? <p className="note-vote-hint fact">Time’s up. To vote, press Esc, then 1, 2 or 3.</p> : null}
       {withheld ? <PrivateNotesNotice /> : null}
       {count === 0 && !withheld ? (
         <p className="text-muted">

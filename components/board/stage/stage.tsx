@@ -5,6 +5,7 @@ import { setAlertEnabled } from '#components/board/live/alerts.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#components/board/live/texts.ts'
+import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
@@ -45,7 +46,13 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   const controls = useDiscussionControls()
   const moderation = useModeratorControls()
   const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
-  const facts = ['Discussing now', topic.votes !== undefined && formatCount(topic.votes, 'vote'), author, intro]
+  const followsTableOne = useBoard(hasNoTableYet)
+  const facts = [
+    followsTableOne ? 'Discussing now at table 1' : 'Discussing now',
+    topic.votes !== undefined && formatCount(topic.votes, 'vote'),
+    author,
+    intro,
+  ]
   return (
     <>
       <div className="stage-top speckled">

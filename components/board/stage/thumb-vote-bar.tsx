@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { thumbChoices } from '#components/board/live/texts.ts'
+import { mayGiveThumb } from '#components/board/live/thumb-vote-state.ts'
 import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thumb-vote-texts.ts'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
@@ -16,7 +17,8 @@ export function ThumbVoteBar(): ReactNode {
   const question = useBoard(({ view }) => thumbVotePrompt(view))
   const over = useSecondsLeft(current?.timebox ?? noTimebox) === 0
   const closesIn = useSecondsUntil(round?.open ? round.endsAt : null)
-  if (!current || !round || !over) return null
+  const votesOnScreen = useBoard((state) => mayGiveThumb(state) && !state.view.settings.realThumbs)
+  if (!current || !round || !over || !votesOnScreen) return null
   const timeboxId = current.timebox.id
   return (
     <div className="thumb-bar">
@@ -32,6 +34,7 @@ export function ThumbVoteBar(): ReactNode {
               key={value}
               type="button"
               className="thumb"
+              data-key={`thumb-${value}`}
               aria-pressed={own === value}
               aria-label={accessibleLabel}
               onClick={() => void run({ type: 'thumb', timeboxId, value }, 'thumbs')}

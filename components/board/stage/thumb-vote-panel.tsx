@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { thumbChoices } from '#components/board/live/texts.ts'
+import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import {
   inSeconds,
   thumbVoteDeciderLabel,
@@ -25,17 +26,39 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const question = useBoard((state) => thumbVotePrompt(state.view))
   const rule = useBoard((state) => thumbVoteRuleText(state.view))
   const result = useBoard(({ view }) => (round && !round.open ? thumbVoteResultText(round, view) : null))
+  const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
+  const lacksTable = useBoard(hasNoTableYet)
   const open = round?.open === true
   const counts = open ? null : (round?.tally ?? null)
+  const heading = (
+    <h3 id="thumbs-title" className="thumbs-title">
+      {result ?? 'Another sip?'}
+    </h3>
+  )
+  if (realThumbs)
+    return (
+      <div className="thumbs">
+        {heading}
+        <p>Show your thumb: up for more time, down to move on.</p>
+      </div>
+    )
   return (
     <div className="thumbs">
-      <h3 id="thumbs-title" className="thumbs-title">
-        {result ?? 'Another sip?'}
-      </h3>
-      <p className="fact text-muted">{open || !round ? `${question} ${rule}` : thumbVoteTurnoutText(round)}</p>
+      {heading}
+      <p className="fact text-muted">
+        {round && !open ? (
+          thumbVoteTurnoutText(round)
+        ) : (
+          <>
+            <span className="thumbs-question">{question}</span> {rule}
+          </>
+        )}
+      </p>
+      {open && lacksTable ? <p>Choose your table to vote.</p> : null}
       <fieldset
         className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
         aria-labelledby="thumbs-title"
+        hidden={lacksTable && !counts}
       >
         {thumbChoices.map(({ value, sign, word, accessibleLabel }) => (
           <button

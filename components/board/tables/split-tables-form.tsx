@@ -1,11 +1,11 @@
 'use client'
 
-import { type ReactNode, useState } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { type ReactNode, type SyntheticEvent, useId, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
-import { QrCode } from '#components/ui/qr-code.tsx'
 import { MAX_TABLES } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
@@ -14,7 +14,7 @@ import { formatCount } from '#lib/wording'
 const suggestedTableSize = 8
 const numbersTo = (last: number) => Array.from({ length: last }, (_, at) => at + 1)
 
-/** The form that splits the room into tables. `address` is the join URL for their QR codes (null in practice mode). */
+/** `address` is the board's short link. It is null on a practice board, which has no cards or walls. */
 export function SplitTablesForm({ slug, address }: { slug: string; address: string | null }): ReactNode {
   const tables = useBoard(({ view }) => view.tables?.length ?? 1)
   const people = useBoard(({ view }) => view.counts.people)
@@ -56,26 +56,63 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
       <RefusalMessage place="split" />
       {tables > 1 ? (
         <p role="status">
-          There are {tables} tables. People tap theirs on their phones{address ? ', or scan its code' : ''}.
+          There are {tables} tables. People tap theirs on their phones{address ? ', or scan its card' : ''}.
         </p>
       ) : null}
-      {tables > 1 && address ? <TableQrCodes slug={slug} address={address} tables={tables} /> : null}
+      {tables > 1 ? (
+        <ul className="table-names">
+          {numbersTo(tables).map((table) => (
+            <li key={table}>
+              <TableNameForm table={table} wallPath={address && `${paths.wallScreen(slug)}?table=${table}`} />
+            </li>
+          ))}
+        </ul>
+      ) : null}
+      {tables > 1 && address ? (
+        <div>
+          <ButtonLink href={paths.tableCards(slug)} plain target="_blank" variant="secondary">
+            Print table cards
+          </ButtonLink>
+        </div>
+      ) : null}
     </>
   )
 }
 
-function TableQrCodes({ slug, address, tables }: { slug: string; address: string; tables: number }): ReactNode {
-  const code = useBoard(({ me }) => (me?.code ? `#${me.code}` : ''))
+/** Saves a table's name when the field is left or Enter is pressed. */
+function TableNameForm({ table, wallPath }: { table: number; wallPath: string | null }): ReactNode {
+  const { run } = useBoardLive()
+  const saved = useBoard(({ view }) => view.tableNames?.[table - 1] ?? '')
+  const [typed, setTyped] = useState<string | null>(null)
+  const id = useId()
+  const place = `name of table ${table}`
+
+  function save(event: SyntheticEvent): void {
+    event.preventDefault()
+    const name = typed?.trim() ?? saved
+    if (name !== saved) void run({ type: 'name-table', table, name: name || null }, place)
+  }
+
   return (
-    <ul className="table-codes">
-      {numbersTo(tables).map((table) => (
-        <li key={table}>
-          <QrCode text={`${address}?table=${table}${code}`} label={`QR code of table ${table}`} />
-          <a href={`${paths.wallScreen(slug)}?table=${table}`} target="_blank" rel="noreferrer">
-            Screen of table {table}
-          </a>
-        </li>
-      ))}
-    </ul>
+    <form onSubmit={save}>
+      <label htmlFor={id}>Table {table}</label>
+      <input
+        id={id}
+        dir="auto"
+        className="input"
+        placeholder="Name (optional)"
+        maxLength={30}
+        autoComplete="off"
+        value={typed ?? saved}
+        onChange={(event) => setTyped(event.target.value)}
+        onBlur={save}
+      />
+      {wallPath ? (
+        <a href={wallPath} target="_blank" rel="noreferrer" aria-label={`Screen of table ${table}`}>
+          Screen
+        </a>
+      ) : null}
+      <RefusalMessage place={place} />
+    </form>
   )
 }

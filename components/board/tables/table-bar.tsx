@@ -6,14 +6,16 @@ import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-index.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { tableLabelOf } from '#lib/board/view/at-table'
 import { formatCount } from '#lib/wording'
-import { needsManualThumbDecision, TableList } from './table-list.tsx'
+import { TableList } from './table-list.tsx'
 
 /** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
 export function TableBar(): ReactNode {
@@ -21,6 +23,7 @@ export function TableBar(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const waiting = useBoard(({ view }) => view.tables?.filter(needsManualThumbDecision).length ?? 0)
+  const label = useBoard(({ view }) => (table === null ? 'No table yet' : tableLabelOf(view, table)))
   const [open, unfold] = useState(false)
   const scanned = useJoinTableFromQrCode()
   useRestoreTableControls()
@@ -38,7 +41,7 @@ export function TableBar(): ReactNode {
   return (
     <section aria-label="Tables" className={moderator ? 'table-bar moderated' : 'table-bar'}>
       <button type="button" className="table-fold touch" aria-expanded={open} onClick={() => unfold(!open)}>
-        <strong>Table {table ?? 1}</strong> · Change <Icon of={ChevronDown} />
+        <strong>{label}</strong> · {table === null ? 'Choose' : 'Change'} <Icon of={ChevronDown} />
       </button>
       {moderator && waiting > 0 ? (
         <span className="table-waits fact">
@@ -46,9 +49,28 @@ export function TableBar(): ReactNode {
         </span>
       ) : null}
       {discussing && !moderator ? <TableControlsToggle /> : null}
+      {moderator ? <PeopleWithoutTable /> : null}
       <TableList folded={!open} onChosen={() => unfold(false)} />
       <RefusalMessage place="table" />
     </section>
+  )
+}
+
+/** Counts only people who have the board open, since others may have joined days ago just to propose a topic. */
+function PeopleWithoutTable(): ReactNode {
+  const { refreshPresence } = useBoardLive()
+  const present = useBoard((state) => state.present)
+  const count = useBoard(
+    ({ view, here, me }) => view.people.filter(({ id, table }) => !table && id !== me?.id && here?.includes(id)).length,
+  )
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when someone comes or goes
+  useEffect(refreshPresence, [present])
+  if (count === 0) return null
+  return (
+    <p className="without-table fact">
+      {count === 1 ? '1 person has no table yet, so they' : `${count} people have no table yet, so they`} can’t join a
+      thumb vote.
+    </p>
   )
 }
 

@@ -3,16 +3,13 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { formatMinutesSeconds } from '#components/board/live/texts.ts'
+import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'
+import { tableLabelOf } from '#lib/board/view/at-table'
 import type { TableView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
-
-/** Whether a person must decide if this table's topic continues, because its thumb vote won't take effect by itself. */
-export function needsManualThumbDecision({ current, round }: TableView): boolean {
-  return round !== null && round.id === current?.roundId && round.actsAt === null && !(round.open && round.endsAt)
-}
 
 /** Lists each table with its number of people, topic and time left. Clicking a table moves the viewer to it. */
 export function TableList({ folded = false, onChosen }: { folded?: boolean; onChosen?: () => void }): ReactNode {
@@ -34,6 +31,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   const own = useBoard((state) => state.table === number)
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const title = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.title)
+  const label = useBoard(({ view }) => tableLabelOf(view, number))
   const waits = needsManualThumbDecision(table)
   function choose(): void {
     if (!own) void run({ type: 'sit', table: number }, 'table')
@@ -42,7 +40,7 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   return (
     <button type="button" className={cx('table-button', waits && 'waits')} aria-pressed={own} onClick={choose}>
       <span className="table-facts">
-        <strong>Table {number}</strong> <span className="fact">{formatCount(people, 'person', 'people')}</span>{' '}
+        <strong dir="auto">{label}</strong> <span className="fact">{formatCount(people, 'person', 'people')}</span>{' '}
         {current && !waits ? <TableTimeLeft current={current} /> : null}
       </span>{' '}
       {discussing ? (

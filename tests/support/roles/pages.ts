@@ -37,6 +37,10 @@ export const pageRows: Readonly<Record<string, Row>> = {
     cells: '200',
     at: ({ event }) => `/events/${event.slug}/board/screen`,
   },
+  '(board)/events/[slug]/board/tables/page.tsx': {
+    cells: '200',
+    at: ({ event }) => `/events/${event.slug}/board/tables`,
+  },
   '(board)/events/[slug]/board/page.tsx': { cells: '200', at: ({ event }) => `/events/${event.slug}/board` },
   '(account)/sign-in/page.tsx': { cells: '200 200 307 307 307 307 307', at: () => '/sign-in' },
   '(account)/sign-in/code/page.tsx': { cells: '200', at: ({ unknown }) => `/sign-in/code?request=${unknown}` },

@@ -1,5 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createAlertScheduler, type WatchedTimer } from '#components/board/dialogs/alert-scheduler.ts'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import {
   findTimerAlertDueBetween,
   hasBackgroundAlerts,
@@ -129,7 +128,7 @@ describe('signals in unusual browsers', () => {
   it('are shown when tried, even while the page is visible', async () => {
     const { shown } = aBrowser('granted')
     await setAlertEnabled('notification', true)
-    vi.stubGlobal('document', { visibilityState: 'visible' })
+    vi.stubGlobal('document', { visibilityState: 'visible', hasFocus: () => true })
     playAlerts('zero', 'Tea')
     expect(shown).toEqual([])
     playAlerts('zero', 'Tea', true)
@@ -137,83 +136,25 @@ describe('signals in unusual browsers', () => {
   })
 })
 
-describe('notifying', () => {
-  beforeEach(() => void vi.useFakeTimers({ now: 0 }))
-  afterEach(() => void vi.useRealTimers())
-
-  /** A clock that may turn out to be wrong, and what was notified when, in seconds. */
-  function aCaller() {
-    const called: [string, number][] = []
-    let ahead = 0
-    let told = (): void => undefined
-    const clock = {
-      now: () => Date.now() + ahead,
-      subscribe: (hear: () => void) => {
-        told = hear
-        return () => undefined
+describe('a notification', () => {
+  it('also shows while the page is visible behind another app, and a click brings the board forward', async () => {
+    aBrowser('granted')
+    await setAlertEnabled('notification', true)
+    const made: { onclick?: () => void; close: () => void }[] = []
+    vi.stubGlobal(
+      'Notification',
+      class {
+        close = vi.fn()
+        constructor() {
+          made.push(this)
+        }
       },
-    }
-    const caller = createAlertScheduler(clock, (moment) => called.push([moment, clock.now() / 1000]))
-    const set = (ms: number): void => {
-      ahead = ms
-      told()
-    }
-    return { caller, called, set, timers: () => vi.getTimerCount() }
-  }
-  const until = (seconds: number | null, length = 300, id = 'box'): WatchedTimer => ({
-    ...{ id, lengthMs: length * 1000 },
-    endsAt: seconds === null ? null : seconds * 1000,
-  })
-
-  it('has an independent timer for each moment', () => {
-    const { caller, called, timers } = aCaller()
-    caller.watch(until(300))
-    expect(timers()).toBe(2)
-    vi.advanceTimersByTime(240_000)
-    expect([called, timers()]).toEqual([[['minute', 240]], 1])
-    vi.advanceTimersByTime(100_000)
-    expect([called, timers()]).toEqual([
-      [
-        ['minute', 240],
-        ['zero', 300],
-      ],
-      0,
-    ])
-  })
-
-  it('follows extensions, pauses and early ends, and skips what was over before or is too short', () => {
-    const { caller, called } = aCaller()
-    caller.watch(until(-5))
-    caller.watch(until(80, 80, 'short'))
-    vi.advanceTimersByTime(30_000)
-    expect(called).toEqual([])
-    caller.watch(until(200, 300, 'next'))
-    caller.watch(until(null, 300, 'next'))
-    vi.advanceTimersByTime(270_000)
-    expect(called).toEqual([])
-    caller.watch(until(420, 300, 'next'))
-    vi.advanceTimersByTime(70_000)
-    expect(called).toEqual([['minute', 360]])
-    caller.watch(until(369, 300, 'next'))
-    expect(called).toEqual([
-      ['minute', 360],
-      ['zero', 370],
-    ])
-    caller.watch(until(369, 300, 'next'))
-    vi.advanceTimersByTime(100_000)
-    expect(called).toHaveLength(2)
-  })
-
-  it("goes by the server's time, even if that is corrected, and skips a minute in which the device slept", () => {
-    const { caller, called, set } = aCaller()
-    caller.watch(until(300))
-    set(100_000)
-    vi.advanceTimersByTime(140_000)
-    expect(called).toEqual([['minute', 240]])
-    caller.watch(until(600, 300, 'next'))
-    vi.setSystemTime(460_000)
-    vi.advanceTimersByTime(600_000)
-    expect(called.map(([moment]) => moment)).toEqual(['minute', 'zero'])
-    caller.stop()
+    )
+    vi.stubGlobal('document', { visibilityState: 'visible', hasFocus: () => false })
+    vi.stubGlobal('window', { focus: vi.fn() })
+    playAlerts('turn', 'Tea')
+    made[0]?.onclick?.()
+    expect(window.focus).toHaveBeenCalledOnce()
+    expect(made[0]?.close).toHaveBeenCalledOnce()
   })
 })

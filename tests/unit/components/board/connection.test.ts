@@ -31,7 +31,7 @@ function aLine(visible = true) {
     },
     onFrame: (name, data) => frames.push(`${name} ${data}`),
     onState: (state) => states.push(state),
-    visible: () => visible,
+    isUrgent: () => visible,
   })
   const last = () => {
     const stream = opened.at(-1)

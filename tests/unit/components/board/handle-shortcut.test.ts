@@ -66,7 +66,15 @@ const put = (act: string, element = new AnElement('button')): AnElement => {
 /** Presses a key. Returns whether the browser's default was prevented, and whether the list of keys was opened. */
 function press(key: string, target: AnElement = body, more: { shiftKey?: boolean; repeat?: boolean } = {}) {
   const [preventDefault, showSheet] = [vi.fn(), vi.fn()]
-  const held = { code: '', shiftKey: false, ctrlKey: false, metaKey: false, altKey: false, repeat: false }
+  const held = {
+    code: '',
+    shiftKey: false,
+    ctrlKey: false,
+    metaKey: false,
+    altKey: false,
+    repeat: false,
+    isComposing: false,
+  }
   const event = { ...held, ...more, key, target: target as unknown as EventTarget, defaultPrevented: false }
   handleShortcut({ ...event, preventDefault }, showSheet)
   return { taken: preventDefault.mock.calls.length > 0, sheet: showSheet.mock.calls.length > 0 }
@@ -117,4 +125,16 @@ it('opens the list of keys even if its button is hidden and keys are off, so tha
   expect(press('?', body, { shiftKey: true })).toEqual({ taken: true, sheet: true })
   press('g')
   expect(go.pressed).toBe(0)
+})
+
+it('lets someone who is typing a note vote with Escape and a digit, and takes them back to the note', () => {
+  const field = new AnElement('[data-key="line"]', {
+    'input, textarea, select, [contenteditable]': new AnElement('input'),
+  })
+  const [up, down] = [put('thumb-up', new AnElement('.thumb')), put('thumb-down', new AnElement('.thumb'))]
+  press('3', field)
+  press('Escape', field)
+  expect([down.pressed, up.focused, field.focused]).toEqual([0, 1, 0])
+  press('3', up)
+  expect([down.pressed, field.focused]).toEqual([1, 1])
 })

@@ -86,7 +86,8 @@ it('has one visible button for each key of the current phase, and none for peopl
   expect(keysOf('ana', discussingTea())).toEqual(['hand', 'line'])
   const thumbs = ['thumb-down', 'thumb-sideways', 'thumb-up']
   const opened = noon + minutes(5)
-  expect(keysOf('ana', votingOnTea(), opened)).toEqual(['hand', 'line', ...thumbs])
+  // The thumbs are there twice: the width of the screen decides which are shown.
+  expect(keysOf('ana', votingOnTea(), opened)).toEqual(['hand', 'line', ...thumbs, ...thumbs].sort())
   expect(keysOf('mo', votingOnTea(), opened)).toEqual(
     expect.arrayContaining([...thumbs, 'continue', 'next', 'park', 'line']),
   )

@@ -5,7 +5,18 @@ import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
 import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
-import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
+import {
+  aBoard,
+  act,
+  by,
+  discussingTea,
+  minutes,
+  noon,
+  seconds,
+  site,
+  votingOnTea,
+  withTopics,
+} from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -18,13 +29,26 @@ const words = (...of: Parameters<typeof stage>) => wordsOf(stage(...of))
 /** The Roman vote is over, with these thumbs. */
 function counted(...values: ThumbValue[]): Board {
   const raised = values.reduce(
-    (board, value, index) => act(board, [ana, bo, mo][index] ?? mo, { type: 'thumb', value }, opened),
+    (board, value, index) => act(board, [ana, bo, mo][index] ?? mo, { type: 'thumb', value }, closed - 1),
     votingOnTea(),
   )
   return act(raised, site, { type: 'round-up', roundId: 'box', endsAt: closed }, closed)
 }
 
 describe('the Roman vote on the stage', () => {
+  it('has no buttons for real thumbs, and gives the moderator More time and Next topic', () => {
+    const board = votingOnTea(discussingTea(withTopics(aBoard({ realThumbs: true }))))
+    expect(words(board, 'ana', opened)).toContain('Show your thumb')
+    expect(stage(board, 'ana', opened)).not.toContain('Thumb up')
+    expect(words(board, 'mo', opened)).toMatch(/More time.*Next topic/)
+  })
+
+  it('asks someone without a table to choose one', () => {
+    const board = act(votingOnTea(), mo, { type: 'set-tables', count: 2 }, opened)
+    expect(words(board, 'ana', opened)).toMatch(/Discussing now at table 1.*Choose your table to vote/)
+    expect(words(board, 'ana', opened)).not.toContain('Raise hand')
+  })
+
   it('shows how many have voted, what is missing for a quorum, and when it closes, but no single thumb', () => {
     const board = act(votingOnTea(), ana, { type: 'thumb', value: 'up' }, opened)
     for (const who of ['ana', 'mo', null] as const) {

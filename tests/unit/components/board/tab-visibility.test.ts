@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { watchTabVisibility } from '#components/board/live/tab-visibility.ts'
 
-type Tab = { heard: string[]; show(): void; hide(): void }
+type Tab = { heard: string[]; show(): void; hide(): void; close(): void }
 
 const channels = new Set<{ hear: (event: { data: unknown }) => void }>()
 let signal: string | null = null
+let underway = false
 let closers: (() => void)[] = []
 
 beforeEach(() => {
@@ -35,6 +36,7 @@ afterEach(() => {
   for (const close of closers) close()
   closers = []
   signal = null
+  underway = false
   channels.clear()
   vi.useRealTimers()
   vi.unstubAllGlobals()
@@ -50,10 +52,11 @@ function aTab(boardId: string, visible = true, wall = false): Tab {
   const before = new Set(channels)
   const visibility = watchTabVisibility(
     boardId,
-    { onVisible: () => heard.push('look'), onSleep: () => heard.push('away') },
+    { onWake: () => heard.push('look'), onSleep: () => heard.push('away'), isMeetingUnderway: () => underway },
     wall,
   )
-  closers.push(visibility.start())
+  const stop = visibility.start()
+  closers.push(stop)
   for (const channel of channels.difference(before)) {
     const { hear } = channel
     channel.hear = (event) => {
@@ -68,7 +71,7 @@ function aTab(boardId: string, visible = true, wall = false): Tab {
     page.visibilityState = state
     page.dispatchEvent(new Event('visibilitychange'))
   }
-  return { heard, show: () => set('visible'), hide: () => set('hidden') }
+  return { heard, show: () => set('visible'), hide: () => set('hidden'), close: stop }
 }
 
 describe('a tab with a board', () => {
@@ -148,5 +151,38 @@ describe('tabs of one browser', () => {
     tab.hide()
     aTab('naps')
     expect(tab.heard).toEqual([])
+  })
+})
+
+describe('a hidden tab during the meeting', () => {
+  it('stays connected, also if it was opened in the background or another board is shown, and sleeps afterwards', () => {
+    underway = true
+    const tab = aTab('tea', false)
+    aTab('naps').hide()
+    vi.advanceTimersByTime(3_600_000)
+    expect(tab.heard).toEqual([])
+    underway = false
+    vi.advanceTimersByTime(60_000)
+    expect(tab.heard).toEqual(['away'])
+  })
+
+  it('connects again by itself if it fell asleep before the meeting', () => {
+    const tab = aTab('tea')
+    tab.hide()
+    vi.advanceTimersByTime(600_000)
+    underway = true
+    vi.advanceTimersByTime(20_000)
+    expect(tab.heard).toEqual(['away', 'look'])
+  })
+
+  it('leaves the stream to a later tab with the same board, until that one is closed', () => {
+    underway = true
+    const first = aTab('tea', false)
+    vi.advanceTimersByTime(1)
+    const second = aTab('tea', false)
+    vi.advanceTimersByTime(600_000)
+    expect([first.heard, second.heard]).toEqual([['away'], []])
+    second.close()
+    expect(first.heard).toEqual(['away', 'look'])
   })
 })

@@ -77,19 +77,15 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
     view.stage === 'closed' ? [] : getActionsForBoard(actor, event),
   ])
   const logoUrl = logoVersion === null ? null : paths.logo(logoVersion)
-  const { slug, title, startsAt, endsAt, timeZone, hasTime, hasNotes } = event
+  const { slug, title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode } = event
+  const meeting = { title, startsAt, endsAt, timeZone, hasTime, hasNotes, mode }
   return (
     <Board
-      first={{ boardId: event.id, now, present, viewer, view, me }}
+      first={{ boardId: event.id, now, present, viewer, view, me, meeting }}
       event={{
         id: event.id,
         slug,
-        title,
-        startsAt,
-        endsAt,
-        timeZone,
-        hasTime,
-        hasNotes,
+        ...meeting,
         next,
         logoUrl,
         callUrl: joinPath ?? callUrl,

@@ -46,17 +46,14 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   } = board.value
   const viewer = { member: null, moderator: false, going: false }
   const address = shareableSiteUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(event.slug))
-  const { slug, title, startsAt, endsAt, hasTime, timeZone } = event
+  const { slug, title, startsAt, endsAt, hasTime, timeZone, mode } = event
+  const meeting = { title, startsAt, endsAt, hasTime, timeZone, mode }
   return (
     <WallScreen
-      first={{ boardId: event.id, now, present, viewer, view, me: null, publicly: true }}
+      first={{ boardId: event.id, now, present, viewer, view, me: null, meeting, publicly: true }}
       event={{
         slug,
-        title,
-        startsAt,
-        endsAt,
-        hasTime,
-        timeZone,
+        ...meeting,
         next: await getNextEventSlugAndTime(visitor, event.id),
       }}
       address={address}

@@ -1,0 +1,60 @@
+import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
+import type { ReactNode } from 'react'
+import { notFoundPage } from '#app/guard'
+import { TableCards } from '#components/board/tables/table-cards.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
+import { SiteShell } from '#components/layout/site-shell.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { currentActor, currentCookies, currentTheme } from '#lib/auth/current-request'
+import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { getBoard } from '#lib/board/queries'
+import { env } from '#lib/env'
+import { getEvent } from '#lib/events/queries'
+import { shareableSiteUrl } from '#lib/http/shareable-url'
+import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import '../../../../../../components/board/tables/table-cards.css'
+
+export const metadata: Metadata = { title: 'Table cards', robots: { index: false } }
+
+/** The cards to print for a split room. Only a moderator's cards include the admission code. */
+export default async function TableCardsPage({ params }: PageProps<'/events/[slug]/board/tables'>): Promise<ReactNode> {
+  const actor = await currentActor()
+  const { slug } = await params
+  const event = await getEvent(actor, slug)
+  if (event && event.slug !== slug) redirect(paths.tableCards(event.slug))
+  const board = event && (await getBoard(await readSessionAndGuestCookies(await currentCookies(), event.id), event.id))
+  const shell = { actor, site: await currentSite(), theme: await currentTheme() }
+  if (!event || !board?.ok)
+    return <SiteShell {...shell}>{notFoundPage('We can’t find that board. Its event may have moved.')}</SiteShell>
+
+  const { tables, tableNames, joinCode, me } = board.value
+  return (
+    <SiteShell {...shell}>
+      <Page>
+        <div className="mb-8 print:hidden">
+          <PageHeader
+            title="Table cards"
+            lead={
+              tables
+                ? 'Print this page, and put a card on each table.'
+                : 'This board isn’t split into tables. Once a moderator splits it, the cards show up here.'
+            }
+          />
+          <ButtonLink href={paths.board(slug)} variant="secondary">
+            Open the board
+          </ButtonLink>
+        </div>
+        {tables ? (
+          <TableCards
+            eventTitle={event.title}
+            names={tables.map((_, at) => tableNames?.[at] ?? '')}
+            address={shareableSiteUrl(env()) + (joinCode ? paths.joinBoard(joinCode) : paths.board(slug))}
+            code={me?.code}
+          />
+        ) : null}
+      </Page>
+    </SiteShell>
+  )
+}

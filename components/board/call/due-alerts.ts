@@ -1,0 +1,77 @@
+import { type AlertPoint, findTimerAlertDueBetween } from '#components/board/live/alerts.ts'
+import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import type { BoardState } from '#components/board/live/store.ts'
+import { formatMinutesSeconds } from '#components/board/live/texts.ts'
+import { isThumbMissing, mayGiveThumb, needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
+import type { Instant } from '#lib/board/model/state'
+import { formatCount } from '#lib/wording'
+
+// What someone who isn't looking at the board needs to know, computed from its state and the server's time.
+
+/** What the viewer should do now. If several apply, the one that can't wait. */
+export type Prompt = 'vote' | 'decide' | 'turn'
+
+/** `key` identifies one occasion, so that it causes one alert however often the state is checked. */
+export type DueAlert = { key: string; moment: AlertPoint }
+
+const promptTexts: Record<Prompt, string> = { vote: 'Vote now', decide: 'Decide now', turn: 'Your turn' }
+
+/** The topic's or the phase's timer, with its whole seconds left. Null if there is none. */
+export function timerOf({ view }: BoardState, now: Instant) {
+  const timer = view.current?.timebox ?? view.clock
+  if (!timer) return null
+  const { id, endsAt, lengthMs } = timer
+  const leftMs = endsAt === null ? (view.current?.timebox.leftMs ?? 0) : endsAt - now
+  // An open thumb vote proves that time is up, even if this device's clock is behind.
+  const seconds = view.current?.roundId ? 0 : Math.max(0, Math.ceil(leftMs / 1000))
+  return { id, endsAt, lengthMs, seconds }
+}
+
+const isSpeaker = ({ view, me }: BoardState) => view.speakerId !== null && view.speakerId === me?.id
+
+const mustDecide = (state: BoardState) => mayRunDiscussion(state) && needsManualThumbDecision(state.view)
+
+const mayVoteForTopics = ({ view, me }: BoardState) => view.phase === 'voting' && me !== null && !me.removed
+
+export function promptOf(state: BoardState): Prompt | null {
+  const { view, me } = state
+  if (isThumbMissing(state)) return 'vote'
+  if (mustDecide(state)) return 'decide'
+  if (view.settings.realThumbs && view.current?.roundId && mayGiveThumb(state)) return 'vote'
+  if (isSpeaker(state)) return 'turn'
+  return mayVoteForTopics(state) && me?.votesLeft && !me.done ? 'vote' : null
+}
+
+export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
+  const { view } = state
+  const timer = timerOf(state, now)
+  const due: DueAlert[] = []
+  if (mayVoteForTopics(state)) due.push({ key: 'voting', moment: 'voting' })
+  if (timer && timer.endsAt !== null) {
+    // Counted from the timer's start, so a moment is due for as long as an alert for it makes sense.
+    const moment = findTimerAlertDueBetween(Number.POSITIVE_INFINITY, timer.seconds, timer.lengthMs / 1000)
+    const opensVote = moment === 'zero' && view.current !== null && mayGiveThumb(state)
+    if (moment) due.push({ key: `${moment} ${timer.id}`, moment: opensVote ? 'thumbs' : moment })
+  }
+  if (view.round?.outcome === 'undecided' && mustDecide(state)) due.push({ key: 'decide', moment: 'decide' })
+  if (isSpeaker(state)) due.push({ key: 'turn', moment: 'turn' })
+  return due
+}
+
+/** What goes before the tab's title, such as “Your turn · 3:12”. Empty if there is nothing to say. */
+export function tabStatusTextOf(state: BoardState, now: Instant): string {
+  const prompt = promptOf(state)
+  const timer = timerOf(state, now)
+  const hands = mayRunDiscussion(state) ? state.view.counts.hands : 0
+  const time = timer && (timer.endsAt === null ? 'Paused' : formatMinutesSeconds(timer.seconds * 1000))
+  const isOver = timer?.seconds === 0
+  return [prompt && promptTexts[prompt], isOver ? !prompt && 'Time’s up' : time, hands && formatCount(hands, 'hand')]
+    .filter(Boolean)
+    .join(' · ')
+}
+
+/** The current topic's title. Empty if it is hidden: a moderator could read it, but may be sharing their screen. */
+export function shareableTitleOf({ view, index }: BoardState): string {
+  const topic = index.topics.get(view.current?.topicId ?? '')
+  return topic && !topic.hidden ? topic.title : ''
+}

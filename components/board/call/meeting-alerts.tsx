@@ -1,0 +1,23 @@
+'use client'
+
+import { type ReactNode, useEffect } from 'react'
+import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
+import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
+import { isTabHidden } from '#components/board/live/tab-visibility.ts'
+import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
+import { onUserGesture } from '#components/board/live/user-gestures.ts'
+import { createTabStatus } from './tab-status.ts'
+import { watchBoardForAlerts } from './watch-board.ts'
+
+/** Plays the alerts, updates the tab's title and favicon, and keeps the screen on if enabled. Renders nothing. */
+export function MeetingAlerts(): ReactNode {
+  const live = useBoardLive()
+  const discussing = useBoard(({ view }) => view.phase === 'discussing')
+  const screenOn = useAlertEnabled('screen')
+  // A hidden tab may load this code because of the very change that it should report.
+  useEffect(() => watchBoardForAlerts(live, { alert: playAlerts, show: createTabStatus() }, isTabHidden()), [live])
+  useEffect(() => onUserGesture(unlockAudio), [])
+  useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])
+  return null
+}

@@ -1,0 +1,71 @@
+'use client'
+
+import { PictureInPicture2 } from 'lucide'
+import { type ReactNode, useEffect, useState } from 'react'
+import { useBoardLive } from '#components/board/live/context.tsx'
+import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
+import type { PopOut } from './pop-out.tsx'
+
+const size = { width: 360, height: 400 }
+
+type PictureInPicture = { requestWindow(options: typeof size): Promise<Window> }
+
+/** A window that stays on top where the browser has Document Picture-in-Picture, else a plain one. Null if blocked. */
+async function openSmallWindow(): Promise<Window | null> {
+  const { documentPictureInPicture } = window as { documentPictureInPicture?: PictureInPicture }
+  const openPlain = () => window.open('', '_blank', `popup,width=${size.width},height=${size.height}`)
+  return documentPictureInPicture ? documentPictureInPicture.requestWindow(size).catch(openPlain) : openPlain()
+}
+
+/**
+ * Opens and closes the pop-out window. This tab renders its content and keeps all state, so nothing is lost when the
+ * browser closes the window, for example to make room for the call's own.
+ */
+export function PopOutButton(): ReactNode {
+  const { store } = useBoardLive()
+  const [shown, show] = useState<{ target: Window; Content: typeof PopOut } | null>(null)
+
+  useEffect(() => {
+    if (!shown) return
+    const { target } = shown
+    const close = () => target.close()
+    const forget = () => show(null)
+    target.addEventListener('pagehide', forget)
+    window.addEventListener('pagehide', close)
+    return () => {
+      target.removeEventListener('pagehide', forget)
+      window.removeEventListener('pagehide', close)
+      close()
+    }
+  }, [shown])
+
+  async function open(): Promise<void> {
+    store.clearRefusal('board')
+    // The window opens before its code has loaded, because browsers allow it only right after a click.
+    const [target, code] = await Promise.all([openSmallWindow(), import('./pop-out.tsx').catch(() => null)])
+    if (target && code) return target.closed ? undefined : show({ target, Content: code.PopOut })
+    target?.close()
+    store.refuse(
+      'board',
+      target
+        ? { code: 'unreachable', message: 'We couldn’t open that. Check your connection and try again.' }
+        : { code: 'pop-up-blocked', message: 'Your browser blocked the window. Allow pop-ups for this site.' },
+    )
+  }
+
+  return (
+    <>
+      <Button
+        size="small"
+        variant="quiet"
+        className="pop-out-button"
+        onClick={() => (shown ? show(null) : void open())}
+      >
+        <Icon of={PictureInPicture2} />
+        {shown ? 'Close pop-out' : 'Pop out'}
+      </Button>
+      {shown ? <shown.Content target={shown.target} /> : null}
+    </>
+  )
+}

@@ -1,0 +1,45 @@
+import type { AlertPoint } from '#components/board/live/alerts.ts'
+import type { BoardLive } from '#components/board/live/live-board.ts'
+import { dueAlertsOf, promptOf, shareableTitleOf, tabStatusTextOf, timerOf } from './due-alerts.ts'
+import { faviconOf } from './tab-status.ts'
+
+type Outputs = { alert(moment: AlertPoint, about: string): void; show(text: string, favicon: string | null): void }
+
+/** A timeout that fires early would see the same second twice. */
+const tickDelayMs = 8
+
+/**
+ * Keeps the tab's status up to date, and gives one alert for each moment. It checks when a frame changes the board and
+ * on each heartbeat, so it does not depend on timers, which hidden tabs run late. Returns a function that stops it.
+ * @param alertsAtOnce - whether moments that are already due cause an alert
+ */
+export function watchBoardForAlerts(
+  { store, clock }: Pick<BoardLive, 'store' | 'clock'>,
+  { alert, show }: Outputs,
+  alertsAtOnce: boolean,
+): () => void {
+  let timer: ReturnType<typeof setTimeout> | undefined
+  let alerted = alertsAtOnce ? [] : dueAlertsOf(store.get(), clock.now())
+
+  function check(): void {
+    const state = store.get()
+    const now = clock.now()
+    const due = dueAlertsOf(state, now)
+    const latest = due.findLast(({ key }) => !alerted.some((earlier) => earlier.key === key))
+    alerted = due
+    if (latest) alert(latest.moment, shareableTitleOf(state))
+
+    const { seconds = null, endsAt = null } = timerOf(state, now) ?? {}
+    show(tabStatusTextOf(state, now), faviconOf(promptOf(state), seconds))
+    clearTimeout(timer)
+    if (seconds && endsAt !== null) timer = setTimeout(check, ((endsAt - now) % 1000) + tickDelayMs)
+  }
+
+  const unsubscribers = [store.subscribe(check), clock.subscribe(check)]
+  check()
+  return () => {
+    for (const unsubscribe of unsubscribers) unsubscribe()
+    clearTimeout(timer)
+    show('', null)
+  }
+}

@@ -1,0 +1,24 @@
+import type { TableView } from '#lib/board/view/view'
+import type { BoardState } from './store.ts'
+
+/** Whether the room is split and the viewer hasn't chosen a table. Their page then follows table 1. */
+export function hasNoTableYet({ view, table }: BoardState): boolean {
+  return view.tables !== undefined && table === null
+}
+
+/** Whether the viewer has a say in the thumb votes that their page shows. */
+export function mayGiveThumb(state: BoardState): boolean {
+  return state.me?.removed === false && !hasNoTableYet(state)
+}
+
+/** Whether a person must decide if this table's topic continues, because its thumb vote won't take effect by itself. */
+export function needsManualThumbDecision({ current, round }: Pick<TableView, 'current' | 'round'>): boolean {
+  return round !== null && round.id === current?.roundId && round.actsAt === null && !(round.open && round.endsAt)
+}
+
+/** Whether a thumb vote on screens is open, and the viewer may vote in it but hasn't. */
+export function isThumbMissing(state: BoardState): boolean {
+  const { round, current, settings } = state.view
+  const isOpen = round?.open === true && round.id === current?.roundId
+  return isOpen && !settings.realThumbs && mayGiveThumb(state) && state.me?.thumb === null
+}

@@ -1,0 +1,40 @@
+import type { ReactNode } from 'react'
+import { withoutScheme } from '#components/board/live/texts.ts'
+import { QrCode } from '#components/ui/qr-code.tsx'
+
+type Props = {
+  eventTitle: string
+  /** One for each table. Empty for a table without a name. */
+  names: readonly string[]
+  address: string
+  /** The admission code, if the board requires one and the viewer may see it. */
+  code: string | undefined
+}
+
+/** One card for each table, to print and cut apart. Its QR code opens the board at that table. */
+export function TableCards({ eventTitle, names, address, code }: Props): ReactNode {
+  return (
+    <ul className="table-cards">
+      {names.map((name, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a table's place in the list is its number
+        <li key={at}>
+          <p dir="auto">{eventTitle}</p>
+          <h2 className="heading-tight">
+            Table {at + 1}
+            {name ? <bdi>{name}</bdi> : null}
+          </h2>
+          <QrCode text={`${address}?table=${at + 1}${code ? `#${code}` : ''}`} label={`QR code of table ${at + 1}`} />
+          <p>
+            Scan to join this table, or go to <strong>{withoutScheme(address)}</strong>
+            {code ? (
+              <>
+                {' '}
+                and enter <strong>{`${code.slice(0, 5)}-${code.slice(5)}`}</strong>
+              </>
+            ) : null}
+          </p>
+        </li>
+      ))}
+    </ul>
+  )
+}
