@@ -4,6 +4,7 @@ import { IconTile } from '#components/ui/tile.tsx'
 import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/api-venue'
 import type { EventMode } from '#lib/events/schema'
 import type { PictureView } from '#lib/site/pictures/rules'
+import { JoinCallLink } from './join-call.tsx'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
 type Props = { event: { mode: EventMode; place: string | null }; words: string; map: boolean }
@@ -55,7 +56,7 @@ export function OnlineJoinDetails({ text }: { text: string }): ReactNode {
 }
 
 /** Rows for the `Facts` list that only guests with a seat see: how to join online, and the door code. */
-export function guestAccessRowsOf(access: EventAccess | null): { label: string; value: ReactNode }[] {
+export function guestAccessRowsOf(access: EventAccess | null, slug: string): { label: string; value: ReactNode }[] {
   if (!access) return []
   const { joinUrl, joinDetails, doorCode } = access
   return [
@@ -63,10 +64,13 @@ export function guestAccessRowsOf(access: EventAccess | null): { label: string; 
       ? [
           {
             label: 'Link',
-            value: (
-              <a href={joinUrl} rel="noopener nofollow" className="text-link wrap-anywhere">
+            // A personal link is a path, and leads to a page with its own Join button.
+            value: joinUrl.startsWith('/') ? (
+              <a href={joinUrl} rel="nofollow" className="text-link">
                 Join online
               </a>
+            ) : (
+              <JoinCallLink url={joinUrl} slug={slug} />
             ),
           },
         ]

@@ -3,7 +3,6 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { joinBarrierMessages } from '#lib/events/api-meeting-links'
 import type { JoinView } from '#lib/events/meeting-links'
 import { paths } from '#lib/paths'
@@ -11,11 +10,12 @@ import type { Failure } from '#lib/result'
 import { AutoRefresh } from './auto-refresh.tsx'
 import { EventDateTime } from './event-date-time.tsx'
 import { OnlineJoinDetails } from './getting-there.tsx'
+import { JoinCallForm } from './join-call.tsx'
 
-type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined }
+type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined; children: ReactNode }
 
-/** The button to join the online meeting, or the reason why the guest can't join now. Works without JavaScript. */
-export function JoinOnlineMeetingCard({ token, link, now, failure }: Props): ReactNode {
+/** `children` and the button to join the call, or the reason why the guest can't join now. Works without JavaScript. */
+export function JoinOnlineMeetingCard({ token, link, now, failure, children }: Props): ReactNode {
   const { barrier, name, details, overAt } = link
   // The event has no call link. Show its details, such as a dial-in number, and keep checking in case a link is added.
   if (barrier === 'no-address' && details)
@@ -44,13 +44,12 @@ export function JoinOnlineMeetingCard({ token, link, now, failure }: Props): Rea
           </>
         ) : null}
         {now < new Date(overAt)
-          ? 'The organizers see that you’re here.'
+          ? 'The call opens in a new tab, and the board in this one. The organizers see that you’re here.'
           : 'This event is over. If people are still talking, you can join.'}
       </p>
       {details ? <OnlineJoinDetails text={details} /> : null}
-      <form method="post" action={paths.api.join(token)}>
-        <SubmitButton wide>Join</SubmitButton>
-      </form>
+      {children}
+      <JoinCallForm token={token} event={{ id: link.eventId, slug: link.slug }} name={link.boardName} />
     </Card>
   )
 }

@@ -1,5 +1,10 @@
 import type { Id } from '#lib/board/model/state'
-import { anonymizeCommandLog, readMergedGuests, unlinkAnonymousTopics } from '#lib/board/store/anonymize'
+import {
+  anonymizeCommandLog,
+  readGuestsNamedAfterPerson,
+  readMergedGuests,
+  unlinkAnonymousTopics,
+} from '#lib/board/store/anonymize'
 import { commandHashOf } from '#lib/board/write/request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
@@ -20,8 +25,9 @@ export async function anonymizePersonOnBoard(
 ): Promise<void> {
   await runCommandsOnLockedBoard(tx, boardId, [], async (batch) => {
     const members = [...batch.board.participants.values()].filter((one) => one.personId === personId)
-    if (members.length === 0 && copies.length === 0) return
-    const mine = members.map(({ id }) => id)
+    const guests = (await readGuestsNamedAfterPerson(tx, personId)).filter((guest) => guest.boardId === boardId)
+    const mine = [...members, ...guests].map(({ id }) => id)
+    if (mine.length === 0 && copies.length === 0) return
     // Also anonymize the guest participants that the person used before signing in.
     const participantIds = [...mine, ...(await readMergedGuests(tx, boardId, mine))]
     await unlinkAnonymousTopics(tx, boardId, participantIds)

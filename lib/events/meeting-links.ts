@@ -3,6 +3,7 @@ import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
 import { setCheckIn } from '#lib/events/check-in/store'
+import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import {
@@ -42,6 +43,16 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
   })
 }
 
+/** Links the RSVP of a personal link to a guest on its event's board, so that they are counted once. */
+export async function linkMeetingRsvpToParticipant(
+  text: string,
+  eventId: string,
+  participantId: string,
+): Promise<void> {
+  const rsvp = await resolveJoinLink(db(), text)
+  if (rsvp?.eventId === eventId) await linkRsvpToParticipant(db(), rsvp.id, participantId)
+}
+
 type JoinRsvp = NonNullable<Awaited<ReturnType<typeof findRsvpForMeetingLink>>>
 
 /**
@@ -58,6 +69,9 @@ async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
 /** The data for the page of a personal meeting link. Links get shared, so the name is its only personal data. */
 export type JoinView = {
   name: string
+  /** The name under which to join the board as a guest. Empty if an organizer has hidden it on all boards. */
+  boardName: string
+  eventId: string
   /** Why the guest can't join the meeting now; null if they can. */
   barrier: JoinBarrier | null
   title: string
@@ -84,6 +98,8 @@ export async function getMeetingLinkPageData(_actor: Actor, text: string): Promi
   const barrier = 'barrier' in access ? access.barrier : null
   return {
     name: person.name,
+    boardName: person.nameHidden ? '' : person.name,
+    eventId: event.id,
     barrier,
     title: event.title,
     slug: event.slug,

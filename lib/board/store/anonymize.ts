@@ -3,9 +3,17 @@ import type { Tx } from '#lib/db/client'
 
 /** The boards that the person joined, sorted so that locking them can't deadlock (rule 1 in docs/architecture.md). */
 export async function readBoardIdsOfPerson(tx: Tx, personId: Id): Promise<Id[]> {
-  const where = { personId }
-  const rows = await tx.participant.findMany({ where, select: { boardId: true }, orderBy: { boardId: 'asc' } })
-  return rows.map(({ boardId }) => boardId)
+  const members = await tx.participant.findMany({ where: { personId }, select: { boardId: true } })
+  const guests = await readGuestsNamedAfterPerson(tx, personId)
+  return [...new Set([...members, ...guests].map(({ boardId }) => boardId))].toSorted()
+}
+
+/** Guests who joined a board through one of the person's RSVPs, and still have the name that it gave them. */
+export function readGuestsNamedAfterPerson(tx: Tx, personId: Id): Promise<{ boardId: Id; id: Id }[]> {
+  return tx.$queryRaw`
+    SELECT p."boardId", p."id" FROM "Rsvp" r JOIN "Person" q ON q."id" = r."personId"
+      JOIN "Participant" p ON p."boardId" = r."eventId" AND p."id" = r."participantId"
+     WHERE r."personId" = ${personId}::uuid AND p."personId" IS NULL AND p."name" = q."name" AND p."name" <> ''`
 }
 
 /** Guests who were merged into these participants on signing in. Their rows still have the name that they entered. */

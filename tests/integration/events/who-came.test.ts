@@ -8,12 +8,14 @@ import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { invitationToken, linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { getGuests } from '#lib/events/guests/queries'
+import { findPersonalMeetingPath, linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { makeInvitationCookie } from '#lib/http/invitation-cookie'
 import { newId } from '#lib/ids'
 import { getEventRatings, submitFeedback } from '#lib/notes/feedback'
+import { deleteOwnAccount } from '#lib/privacy/commands'
 import { accepted, aGuest, aMember, aTopic, codeOf, joins, run } from '#tests/support/board'
 import { actorOf } from '#tests/support/closed-meeting'
 import { anEvent, fromNow, hour } from '#tests/support/factories'
@@ -166,5 +168,34 @@ describe('after the board is closed', () => {
     const cookies = header(guestCookie(event.id, guest.guest ?? ''))
     accepted(await submitFeedback(token, { action: 'rate', value: 2 }, cookies))
     expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 1 })
+  })
+})
+
+describe('a guest who joined the board through a personal link to the call', () => {
+  async function aGuestByLink(name: string) {
+    const { event, seated } = await aRunningEvent()
+    const ada = await seated('Ada', byLink)
+    const token = (await findPersonalMeetingPath(event.id, ada.personId))?.split('/').at(-1) ?? ''
+    const guest = (await aGuest(event.id, name)).guest ?? ''
+    return { event, ada, token, guest }
+  }
+
+  it('is linked to the RSVP, but not on another event’s board', async () => {
+    const [{ event, ada, token, guest }, other] = [await aGuestByLink('Ada'), await aGuestByLink('Ben')]
+    await linkMeetingRsvpToParticipant(token, other.event.id, other.guest)
+    await linkMeetingRsvpToParticipant(token, event.id, guest)
+    const linked = await db().rsvp.findMany({ where: { participantId: { not: null } } })
+    expect(linked).toMatchObject([{ id: ada.rsvp.id, participantId: guest }])
+  })
+
+  it.each([
+    ['Ada', ''],
+    ['Someone else', 'Someone else'],
+  ])('named “%s” is called “%s” once Ada deletes her account', async (name, after) => {
+    const { event, ada, token, guest } = await aGuestByLink(name)
+    await linkMeetingRsvpToParticipant(token, event.id, guest)
+    const actor = { ...actorOf(ada, 'member'), email: ada.email }
+    accepted(await deleteOwnAccount(actor, { email: ada.email, words: false }))
+    expect((await db().participant.findFirstOrThrow({ where: { id: guest } })).name).toBe(after)
   })
 })

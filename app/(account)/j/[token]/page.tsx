@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
+import { AlertsOffer } from '#components/board/call/alerts-offer.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { JoinOnlineMeetingCard } from '#components/events/join-card.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -29,10 +30,12 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         readerZone={readerZone}
       />
       <div className="mt-8 grid gap-5">
-        <JoinOnlineMeetingCard token={token} link={link} now={new Date()} failure={draft?.failure} />
+        <JoinOnlineMeetingCard token={token} link={link} now={new Date()} failure={draft?.failure}>
+          <AlertsOffer />
+        </JoinOnlineMeetingCard>
         {barrier === null || barrier === 'early' || barrier === 'no-address' ? (
           <ButtonLink href={paths.board(link.slug)} variant="secondary" wide>
-            See the topics
+            {barrier === null ? 'Open the board' : 'See the topics'}
           </ButtonLink>
         ) : null}
       </div>

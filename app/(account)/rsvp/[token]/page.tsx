@@ -96,7 +96,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
           />
           <LabeledDetailsList
             items={[
-              ...guestAccessRowsOf(access && joinUrl ? { ...access, joinUrl: null } : access),
+              ...guestAccessRowsOf(access && joinUrl ? { ...access, joinUrl: null } : access, link.value.event.slug),
               ...(directions || photo
                 ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
                 : []),

@@ -165,7 +165,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ? { href: '#rsvp', plain: true, children: title }
       : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
   const facts = [
-    ...guestAccessRowsOf(access),
+    ...guestAccessRowsOf(access, event.slug),
     ...talkDetailRowsOf(talks),
     ...privacySummaryRowsOf(privacy),
     ...(event.rsvpsUntil && !over

@@ -3,6 +3,7 @@ import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
 import { guestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
+import { linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle'
 import {
@@ -25,10 +26,11 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   let isNewParticipant = false
   try {
     // After too many wrong join codes, try to join without the code. That fails only for newcomers who need a code.
-    const { code, ...name } = body
+    const { joinToken, ...typed } = body
+    const { code, ...name } = typed
     const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
     const claim = await readSessionAndGuestCookies(cookies, boardId)
-    const joined = await joinBoard(claim, boardId, codes.ok ? body : name, browserHashOf(cookies))
+    const joined = await joinBoard(claim, boardId, codes.ok ? typed : name, browserHashOf(cookies))
     if (!joined.ok) {
       if (joined.failure.code === 'wrong-code') await countWrongJoinCode(boardId, address)
       return joined.failure.code === 'code-needed' && !codes.ok ? codes : joined
@@ -38,7 +40,8 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     const headers = new Headers({ 'cache-control': 'no-store' })
     if (guest && answer.participantId) {
       headers.append('set-cookie', guestCookie(boardId, answer.participantId))
-      await linkCookieRsvpToParticipant(cookies, boardId, answer.participantId)
+      if (joinToken) await linkMeetingRsvpToParticipant(joinToken, boardId, answer.participantId)
+      else await linkCookieRsvpToParticipant(cookies, boardId, answer.participantId)
     }
     return Response.json(answer, { headers })
   } finally {
