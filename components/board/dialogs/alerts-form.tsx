@@ -42,7 +42,7 @@ function alertUnsupportedText(alertKind: AlertKind): string {
     : alertTexts[alertKind].cannot
 }
 
-export function AlertsForm(): ReactNode {
+export function TimerAlertSettingsForm(): ReactNode {
   const [on, setOn] = useState(() =>
     Object.fromEntries(alertKinds.map((alertKind) => [alertKind, isAlertEnabled(alertKind)])),
   )

@@ -10,7 +10,7 @@ import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.
 import { PaperVotesForm } from '#components/board/voting/paper-votes.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { AlertsForm } from './alerts-form.tsx'
+import { TimerAlertSettingsForm } from './alerts-form.tsx'
 import { GuestNameForm } from './guest-name-form.tsx'
 import { InviteDialogContent } from './invite.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
@@ -118,7 +118,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
     case 'name':
       return <GuestNameForm close={close} />
     case 'signals':
-      return <AlertsForm />
+      return <TimerAlertSettingsForm />
     case 'invite':
       return <InviteDialogContent address={dialog.address} slug={dialog.slug} />
     case 'tables':
