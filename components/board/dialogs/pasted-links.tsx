@@ -10,7 +10,7 @@ import { paths } from '#lib/paths'
 type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }
 
 /** A table of the URLs that people put into notes on boards. Organizers can add each to the library or dismiss it. */
-export function PastedLinks({ addresses, decline }: Props): ReactNode {
+export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNode {
   return (
     <Table
       caption="Links from boards"

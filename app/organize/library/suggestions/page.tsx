@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { PastedLinks } from '#components/board/dialogs/pasted-links.tsx'
+import { LinksFromBoardNotesTable } from '#components/board/dialogs/pasted-links.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
@@ -51,7 +51,7 @@ export default async function SuggestionsPage({
         ) : null}
         {ofBoards.length > 0 ? (
           <Section title="Links from boards">
-            <PastedLinks addresses={ofBoards} decline={setAside} />
+            <LinksFromBoardNotesTable addresses={ofBoards} decline={setAside} />
           </Section>
         ) : null}
       </div>
