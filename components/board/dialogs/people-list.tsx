@@ -14,7 +14,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { PersonView } from '#lib/board/view/view'
 
 /** The list of participants. Moderators can appoint moderators, remove people, and let them back in. */
-export function PeopleList(): ReactNode {
+export function ParticipantList(): ReactNode {
   const people = useBoard((state) => state.view.people)
   return (
     <>

@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { PeopleList } from '#components/board/dialogs/people-list.tsx'
+import { ParticipantList } from '#components/board/dialogs/people-list.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
@@ -18,7 +18,7 @@ const everything = createElement(
   {},
   createElement(CurrentTopicPanel),
   createElement(CurrentTopicNotes),
-  createElement(PeopleList),
+  createElement(ParticipantList),
 )
 const avatarsIn = (html: string) => [...html.matchAll(/data-initials="([^"]*)"/g)].map(([, initials]) => initials)
 
@@ -56,7 +56,7 @@ it('colors a sticky note by its topic, not by its author', () => {
 
 describe('“(guest)”', () => {
   const twin = act(withTopics(), site, { type: 'join', participantId: 'member', personId: 'other', name: 'ana' })
-  const people = (board: Board, who: Who) => wordsOf(drawn(board, who, createElement(PeopleList)))
+  const people = (board: Board, who: Who) => wordsOf(drawn(board, who, createElement(ParticipantList)))
 
   it('marks only a guest with the name of a member on the board', () => {
     expect(wordsOf(card(withTopics(), 'bo'))).not.toContain('(guest)')

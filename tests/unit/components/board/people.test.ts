@@ -1,6 +1,6 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
-import { PeopleList } from '#components/board/dialogs/people-list.tsx'
+import { ParticipantList } from '#components/board/dialogs/people-list.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { aBoard, act, site } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
@@ -8,7 +8,7 @@ import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 function People({ here }: { here?: string[] }): ReactNode {
   const { store } = useBoardLive()
   if (here) store.setHere(here)
-  return createElement(PeopleList)
+  return createElement(ParticipantList)
 }
 
 it('marks who is away, and tells two guests with the same name apart, also in the button that removes them', () => {

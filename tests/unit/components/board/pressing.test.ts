@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement, type FunctionComponent, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
 import { InviteDialogContent } from '#components/board/dialogs/invite.tsx'
-import { PeopleList } from '#components/board/dialogs/people-list.tsx'
+import { ParticipantList } from '#components/board/dialogs/people-list.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
@@ -139,7 +139,7 @@ it('shows progress on the pressed button only, not on others at the same place',
   ) => inHands(who, board, part, props, underWay).busy()
   const three = act(withTopics(), site, { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy' })
   const make = { command: { type: 'make-moderator' as const, participantId: 'bo' }, place: 'people' }
-  expect(busy('mo', three, [PeopleList, { close: () => undefined }], make)).toEqual(['Make moderator: Bo'])
+  expect(busy('mo', three, [ParticipantList, { close: () => undefined }], make)).toEqual(['Make moderator: Bo'])
   const call = { command: { type: 'call-on' as const, topicId: 'tea', participantId: 'bo' }, place: 'hands' }
   expect(busy('mo', talking, [CurrentTopicPanel, {}], call)).toEqual(['Call on Bo'])
   const go = {
@@ -179,7 +179,7 @@ it('starts voting at once and keeps the votes, but not during a topic', () => {
 
 it('asks before a moderator steps down', () => {
   const two = act(aBoard(), by('mo'), { type: 'make-moderator', participantId: 'mo' })
-  const people = inHands('mo', two, PeopleList, {})
+  const people = inHands('mo', two, ParticipantList, {})
   people.click('Step down as a moderator', 1)
   expect(people.named('Step down as a moderator')).toBe(true)
   expect(people.sent()).toEqual([])
