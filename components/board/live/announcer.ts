@@ -5,7 +5,7 @@ export type AnnouncementKind = 'board' | 'own' | 'link'
 export const announcementIntervalMs = 2_000
 
 /** Throttles screen reader announcements. Queued ones are spoken together, keeping only the latest of each kind. */
-export function createAnnouncer(speak: (text: string) => void) {
+export function createScreenReaderAnnouncer(speak: (text: string) => void) {
   const waiting = new Map<AnnouncementKind, string>()
   let timer: ReturnType<typeof setTimeout> | undefined
 

@@ -3,7 +3,7 @@
 import { TriangleAlert } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { createAnnouncer } from '#components/board/live/announcer.ts'
+import { createScreenReaderAnnouncer } from '#components/board/live/announcer.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { useLiveRegionHost } from './dialog-context.ts'
@@ -30,7 +30,7 @@ export function LiveRegion(): ReactNode {
   useConnectionAnnouncements()
   useEffect(() => {
     let lastCount = store.get().news.count
-    const announcer = createAnnouncer((text) => speak(({ count }) => ({ text, count: count + 1 })))
+    const announcer = createScreenReaderAnnouncer((text) => speak(({ count }) => ({ text, count: count + 1 })))
     const unsubscribe = store.subscribe(() => {
       const { kind, text, count } = store.get().news
       if (count !== lastCount) announcer.announce(kind, text)

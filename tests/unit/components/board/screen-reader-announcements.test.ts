@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { announcementIntervalMs, createAnnouncer } from '#components/board/live/announcer.ts'
+import { announcementIntervalMs, createScreenReaderAnnouncer } from '#components/board/live/announcer.ts'
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
@@ -134,7 +134,7 @@ afterEach(() => void vi.useRealTimers())
 
 it('speaks immediately, then at intervals, with the latest news of each kind', () => {
   const heard: string[] = []
-  const announcer = createAnnouncer((text) => heard.push(text))
+  const announcer = createScreenReaderAnnouncer((text) => heard.push(text))
   announcer.announce('board', 'one')
   for (const text of ['two', 'three', 'four']) announcer.announce('board', text)
   announcer.announce('own', 'refused')
