@@ -18,7 +18,7 @@ const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in a
 /** A margin for clock error, so that the join request does not reach the server before the event has started. */
 const clockSlackMs = 2_000
 
-export function createAutoJoin(
+export function createBoardAutoJoiner(
   server: Pick<BoardServer, 'join'>,
   store: BoardStore,
   reconnect: () => void,

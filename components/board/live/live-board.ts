@@ -6,7 +6,7 @@ import { viewKind } from '#lib/board/rules/policy'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import { newId } from '#lib/ids'
-import { createAutoJoin } from './auto-join.ts'
+import { createBoardAutoJoiner } from './auto-join.ts'
 import { type BoardServer, createBoardApiClient } from './board-backend.ts'
 import { tabStorage } from './browser-storage.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
@@ -91,7 +91,7 @@ export function createBoardLive(
     view: () => store.server().view,
   })
 
-  const membership = createAutoJoin(server, store, () => connection.restart(true), clock.now)
+  const membership = createBoardAutoJoiner(server, store, () => connection.restart(true), clock.now)
 
   /**
    * Makes sure that a saved command shows up even if the stream won't deliver it: reconnects if this client has just

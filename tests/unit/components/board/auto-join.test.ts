@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createAutoJoin } from '#components/board/live/auto-join.ts'
+import { createBoardAutoJoiner } from '#components/board/live/auto-join.ts'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { privateView, viewBoard } from '#lib/board/view/view'
@@ -26,7 +26,7 @@ function aPage(answers: Outcome[], who: 'a member' | 'a visitor' | 'joined' = 'a
   return {
     joins,
     store,
-    ...createAutoJoin(
+    ...createBoardAutoJoiner(
       { join },
       store,
       () => undefined,
