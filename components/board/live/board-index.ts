@@ -11,7 +11,7 @@ export type BoardIndex = {
 }
 
 /** Builds the lookup maps for a board view. Reuses the maps of the `last` index whose data has not changed. */
-export function indexBoard(view: BoardView, last?: { view: BoardView; index: BoardIndex }): BoardIndex {
+export function buildBoardLookupMaps(view: BoardView, last?: { view: BoardView; index: BoardIndex }): BoardIndex {
   const topics = last?.view.topics === view.topics ? last.index.topics : indexById(view.topics)
   const people =
     last?.view.people === view.people

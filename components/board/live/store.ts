@@ -16,7 +16,7 @@ import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
 import type { AnnouncementKind } from './announcer.ts'
-import { type BoardIndex, indexBoard } from './board-index.ts'
+import { type BoardIndex, buildBoardLookupMaps } from './board-index.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './connection.ts'
 import { isMeetingUnderway } from './meeting-time.ts'
@@ -116,7 +116,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     joined: first.me !== null,
     viewer,
     signedOut: false,
-    index: indexBoard(initialPage.view),
+    index: buildBoardLookupMaps(initialPage.view),
     pending: [],
     stuck: false,
     refusals: {},
@@ -164,7 +164,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       now(),
     )
     const { view, table } = viewAndTableOf(shown)
-    const index = indexBoard(view, state)
+    const index = buildBoardLookupMaps(view, state)
     const refusals = withoutObsoleteRefusals(shown, change.refusals ?? state.refusals)
     const missed = filterStillTrue(state.missed)
     setState({ ...change, refusals, missed, view, table, me: shown.me, joined: server.me !== null, index })

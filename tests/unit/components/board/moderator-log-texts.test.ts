@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { indexBoard } from '#components/board/live/board-index.ts'
+import { buildBoardLookupMaps } from '#components/board/live/board-index.ts'
 import { hasLogTemplate, logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { viewBoard } from '#lib/board/view/view'
@@ -8,7 +8,7 @@ import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 
 const spoken = (shown: BoardView, meId?: string) =>
-  shown.acts.map((one) => logEntryText(one, indexBoard(shown), meId).replace(/[\u2068\u2069]/g, ''))
+  shown.acts.map((one) => logEntryText(one, buildBoardLookupMaps(shown), meId).replace(/[\u2068\u2069]/g, ''))
 
 it('has a sentence for every act of random histories', () => {
   fc.assert(
@@ -51,7 +51,7 @@ it('names topics and people only if this viewer may see them', () => {
 it('uses the same verbs for “you” as for a name', () => {
   for (const kind of ['take-over', 'carry-topic', 'carry-topics'] as const) {
     const act = { kind, by: 'mo', target: null }
-    const named = indexBoard(viewBoard(discussingTea(), 'moderator'))
+    const named = buildBoardLookupMaps(viewBoard(discussingTea(), 'moderator'))
     const [you, mo] = [logEntryText(act, named, 'mo'), logEntryText(act, named)].map((text) =>
       text.replace(/[\u2068\u2069]/g, ''),
     )
