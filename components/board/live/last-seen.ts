@@ -9,7 +9,7 @@ export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): Boar
  * Stores the board as this tab last saw it (ids and statuses only). When a phone has unloaded the hidden page, the
  * reloaded page compares the stored board with the current one to show what the user missed.
  */
-export function createLastSeenStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
+export function createLastSeenBoardStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
   function save(): void {

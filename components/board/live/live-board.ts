@@ -11,7 +11,7 @@ import { type BoardServer, createBoardApiClient } from './board-backend.ts'
 import { tabStorage } from './browser-storage.ts'
 import { createCommandOutbox, type Outcome, type PendingCommand } from './command-outbox.ts'
 import { createEventStreamConnection, type FrameName } from './connection.ts'
-import { createLastSeenStore } from './last-seen.ts'
+import { createLastSeenBoardStore } from './last-seen.ts'
 import { createDisconnectionTracker } from './missed-changes.ts'
 import { phaseAfterPendingCommands } from './pending-phase.ts'
 import { createServerClock } from './server-clock.ts'
@@ -85,7 +85,7 @@ export function createBoardLive(
   })
 
   const gap = createDisconnectionTracker(store.setMissed)
-  const lastSeenStore = createLastSeenStore(gap, {
+  const lastSeenStore = createLastSeenBoardStore(gap, {
     boardId,
     who: () => viewerIdsOf(store.server().me, store.get().viewer)[0],
     view: () => store.server().view,

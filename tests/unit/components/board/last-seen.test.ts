@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createLastSeenStore } from '#components/board/live/last-seen.ts'
+import { createLastSeenBoardStore } from '#components/board/live/last-seen.ts'
 import { createDisconnectionTracker } from '#components/board/live/missed-changes.ts'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
@@ -41,7 +41,7 @@ function aPage(who = 'ana', boardId = 'board') {
     (lines) => told.push(lines.map(({ text }) => text.replace(/[\u2068\u2069]/g, ''))),
     () => clock,
   )
-  const stop = createLastSeenStore(gap, { boardId, who: () => who, view: () => before }).start()
+  const stop = createLastSeenBoardStore(gap, { boardId, who: () => who, view: () => before }).start()
   stops.push(stop)
   return { gap, told, stop }
 }
