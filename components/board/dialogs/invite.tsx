@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { withoutScheme } from '#components/board/live/texts.ts'
+import { withoutUrlScheme } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
@@ -30,7 +30,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
       <div className="invite">
         <QrCode
           text={linkWithCode(address, code)}
-          label={`QR code of ${withoutScheme(address)}`}
+          label={`QR code of ${withoutUrlScheme(address)}`}
           className="invite-qr"
         />
         <div className="grid content-center gap-4">
@@ -38,7 +38,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
             <span className="fact text-muted">Link</span>
             <br />
             <a href={address} className="invite-address fact wrap-anywhere">
-              {withoutScheme(address)}
+              {withoutUrlScheme(address)}
             </a>
           </p>
           {code ? (

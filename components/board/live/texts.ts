@@ -65,7 +65,7 @@ export function normalizeNoteInput(kind: LineKind, typed: string): Pick<LineView
   return { kind: kind === 'note' && asWebUrl(text) ? 'link' : kind, text }
 }
 
-export function withoutScheme(address: string): string {
+export function withoutUrlScheme(address: string): string {
   return address.replace(/^https?:\/\//i, '')
 }
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { withoutScheme } from '#components/board/live/texts.ts'
+import { withoutUrlScheme } from '#components/board/live/texts.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 
 type Props = {
@@ -25,7 +25,7 @@ export function TableCards({ eventTitle, names, address, code }: Props): ReactNo
           </h2>
           <QrCode text={`${address}?table=${at + 1}${code ? `#${code}` : ''}`} label={`QR code of table ${at + 1}`} />
           <p>
-            Scan to join this table, or go to <strong>{withoutScheme(address)}</strong>
+            Scan to join this table, or go to <strong>{withoutUrlScheme(address)}</strong>
             {code ? (
               <>
                 {' '}

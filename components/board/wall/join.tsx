@@ -2,7 +2,7 @@
 
 import { type CSSProperties, Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { withoutScheme } from '#components/board/live/texts.ts'
+import { withoutUrlScheme } from '#components/board/live/texts.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 
 /** A host or path with more characters than this may wrap. */
@@ -10,7 +10,7 @@ const maxUnbrokenLength = 22
 
 /** Splits a URL into parts that must not wrap: host (with port) and path, or the segments of a long host or path. */
 export function splitUrlForWrapping(address: string): string[] {
-  const [, host = '', path = ''] = /^([^/]*)(\/.*)?$/.exec(withoutScheme(address)) ?? []
+  const [, host = '', path = ''] = /^([^/]*)(\/.*)?$/.exec(withoutUrlScheme(address)) ?? []
   return [host, path].flatMap((part) => (part.length > maxUnbrokenLength ? part.split(/(?=[./-])/) : part || []))
 }
 
@@ -24,7 +24,7 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
   return (
     <div className="wall-join">
-      <QrCode text={target} label={`QR code of ${withoutScheme(target)}`} className="wall-qr" />
+      <QrCode text={target} label={`QR code of ${withoutUrlScheme(target)}`} className="wall-qr" />
       <p>
         {closed
           ? 'Get the notes and invitations by email'
