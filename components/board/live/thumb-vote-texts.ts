@@ -43,7 +43,7 @@ export function thumbVoteOutcomeText(
     case 'continue':
       return `Another ${durationText(nextExtensionSeconds(view))}`
     case 'move-on':
-      return moveOnLabel(view)
+      return endTopicButtonLabel(view)
     case 'undecided':
       return `Not enough votes, so the ${thumbVoteDeciderLabel(view)} decides`
   }
@@ -64,7 +64,7 @@ export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'cur
   return timeboxSeconds(settings.ladder, (current?.timebox.number ?? 0) + 1)
 }
 
-export function moveOnLabel({ topics }: Pick<BoardView, 'topics'>): string {
+export function endTopicButtonLabel({ topics }: Pick<BoardView, 'topics'>): string {
   return topics.some(({ status }) => status === 'open') ? 'Next topic' : 'Finish topic'
 }
 

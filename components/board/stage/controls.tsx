@@ -6,7 +6,7 @@ import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { durationText } from '#components/board/live/texts.ts'
-import { moveOnLabel, nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
+import { endTopicButtonLabel, nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -24,7 +24,7 @@ function useTimeIsUp({ timebox }: Current): boolean {
 
 /** The Next speaker, Pause and Next topic buttons. They never move: at time's up, extra buttons appear above them. */
 export function MainDiscussionButtons({ current }: { current: Current }): ReactNode {
-  const next = useBoard((state) => moveOnLabel(state.view))
+  const next = useBoard((state) => endTopicButtonLabel(state.view))
   const over = useTimeIsUp(current)
   const paused = current.timebox.endsAt === null
   const timeboxId = current.timebox.id
