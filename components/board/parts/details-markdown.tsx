@@ -8,7 +8,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 const headingShift = 3
 
 /** Renders a topic's details as sanitized Markdown (rule 11). The browser parses them, as the stream sends raw text. */
-export default function DetailsMarkdown({ details, plain }: { details: string; plain: ReactNode }): ReactNode {
+export default function TopicDetailsMarkdown({ details, plain }: { details: string; plain: ReactNode }): ReactNode {
   const rendered = useMemo(() => renderMarkdown(details), [details])
   if (!rendered.ok) return plain
   return (

@@ -1,11 +1,11 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import DetailsMarkdown from '#components/board/parts/details-markdown.tsx'
+import TopicDetailsMarkdown from '#components/board/parts/details-markdown.tsx'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 
 const drawn = (details: string) =>
-  renderToStaticMarkup(createElement(DetailsMarkdown, { details, plain: createElement('p', null, 'as typed') }))
+  renderToStaticMarkup(createElement(TopicDetailsMarkdown, { details, plain: createElement('p', null, 'as typed') }))
 
 it("renders Markdown with headings below the card's title, and opens links in a new tab", () => {
   const html = drawn('# Why\n\nBecause **clocks** [lie](https://clocks.example.org).\n\n- skew\n- drift')
