@@ -3,7 +3,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -89,7 +89,7 @@ function Takeaway({ takeaway: { id, text, authorId, hidden }, own, children }: T
       <p dir="auto" className={hidden ? 'hidden-words' : undefined}>
         <LinkedText text={text} />
       </p>
-      {hidden ? <HiddenContentNote id={id} /> : null}
+      {hidden ? <HiddenByModeratorNotice id={id} /> : null}
       <RefusalMessage place={place} />
       <div className="takeaway-foot">
         {author && !author.hidden ? <Avatar name={author.name} size="small" /> : null}

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** The notice under content that a moderator hid. It tells moderators so, and shows the author their own text. */
-export function HiddenContentNote({ id }: { id: Id }): ReactNode {
+export function HiddenByModeratorNotice({ id }: { id: Id }): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const own = useBoard(({ me }) => me?.hidden?.find((words) => words.id === id))
   if (moderator) return <p className="hidden-note fact">Hidden. Only moderators and the author can see this.</p>

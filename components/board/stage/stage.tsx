@@ -8,7 +8,7 @@ import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#compo
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
-import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { useDiscussionControls, useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
 import { MergedTopics } from '#components/board/topics/merged-topics.tsx'
@@ -64,7 +64,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
         <h2 id="stage" tabIndex={-1} dir="auto" className={topicTitleClassOf(topic)}>
           {topic.title}
         </h2>
-        {topic.hidden ? <HiddenContentNote id={topic.id} /> : null}
+        {topic.hidden ? <HiddenByModeratorNotice id={topic.id} /> : null}
         <div className={runs ? 'stage-turn moderated' : 'stage-turn'}>
           <div className="cup-room">
             <TopicTimer current={current} />

@@ -5,7 +5,7 @@ import { useBoard } from '#components/board/live/context.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, capitalizeFirst, detailsExcerptOf, formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
-import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -71,7 +71,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
       {carried ? <TopicOrigin topic={topic} carried={carried} /> : null}
       {merged ? <MergedTopics intoId={topicId} merged={merged} /> : null}
       {voters ? <TopicVoters voters={voters} /> : null}
-      {hidden ? <HiddenContentNote id={topicId} /> : null}
+      {hidden ? <HiddenByModeratorNotice id={topicId} /> : null}
       <TopicDetails details={topic.details} brief={phase === 'discussing'} />
       <div className="topic-foot">
         {moderation && status === 'parked' && !closed ? <moderation.UnparkButton topic={topic} /> : null}

@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { noteKindLabels } from '#components/board/live/texts.ts'
-import { HiddenContentNote } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { LinkedText } from '#components/board/parts/linked-text.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
@@ -75,7 +75,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
           ) : null}
         </p>
         {line.hidden ? null : <LibrarySuggestion line={line} mine={mine} />}
-        {line.hidden ? <HiddenContentNote id={line.id} /> : null}
+        {line.hidden ? <HiddenByModeratorNotice id={line.id} /> : null}
         <RefusalMessage place={place} />
       </div>
       {mine && !closed ? (
