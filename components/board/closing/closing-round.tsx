@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
-import { LinkedText } from '#components/board/parts/linked-text.tsx'
+import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Avatar } from '#components/ui/avatar.tsx'
 import { Button } from '#components/ui/button.tsx'
@@ -87,7 +87,7 @@ function Takeaway({ takeaway: { id, text, authorId, hidden }, own, children }: T
   return (
     <StickyNote as="li" seed={id} className="takeaway">
       <p dir="auto" className={hidden ? 'hidden-words' : undefined}>
-        <LinkedText text={text} />
+        <TextWithLinks text={text} />
       </p>
       {hidden ? <HiddenByModeratorNotice id={id} /> : null}
       <RefusalMessage place={place} />

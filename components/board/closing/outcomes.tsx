@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
-import { LinkedText } from '#components/board/parts/linked-text.tsx'
+import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
@@ -40,7 +40,7 @@ function OutcomeGroup({ title, lines }: { title: string; lines: readonly LineVie
             <li key={line.id}>
               {line.kind === 'decision' ? <b className="font-semibold">Decision: </b> : null}
               <bdi>
-                <LinkedText text={line.text} />
+                <TextWithLinks text={line.text} />
               </bdi>{' '}
               <OwnerAndDueDateLabel line={line} />
             </li>

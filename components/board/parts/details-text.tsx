@@ -2,7 +2,7 @@
 
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
-import { LinkedText } from './linked-text.tsx'
+import { TextWithLinks } from './linked-text.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */
 const markdownSyntax = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
@@ -16,7 +16,7 @@ export function TopicDetailsText({ details, folded = false }: { details: string;
   if (!details) return null
   const plain = (
     <p dir="auto" className="topic-details">
-      <LinkedText text={details} />
+      <TextWithLinks text={details} />
     </p>
   )
   return folded || !markdownSyntax.test(details) ? plain : <DeferredMarkdown details={details} plain={plain} />

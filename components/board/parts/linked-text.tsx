@@ -3,7 +3,7 @@ import { splitAtLinks } from '#lib/markdown/segments'
 import { isWebUrl } from '#lib/markdown/urls'
 
 /** Renders user text with its URLs and `[[links]]` as links. With `whole`, a text that is one URL is linked in full. */
-export function LinkedText({ text, whole = false }: { text: string; whole?: boolean }): ReactNode {
+export function TextWithLinks({ text, whole = false }: { text: string; whole?: boolean }): ReactNode {
   const pieces = whole && isWebUrl(text) ? [{ text, href: text }] : splitAtLinks(text)
   return pieces.map((piece, at) =>
     piece.href ? (

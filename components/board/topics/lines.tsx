@@ -4,7 +4,7 @@ import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { noteKindLabels } from '#components/board/live/texts.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
-import { LinkedText } from '#components/board/parts/linked-text.tsx'
+import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
@@ -65,7 +65,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
       <span className={`line-kind fact line-${line.kind}`}>{noteKindLabels[line.kind]}</span>
       <div className="line-body">
         <p dir="auto" className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
-          <LinkedText text={line.text} whole={line.kind === 'link'} />{' '}
+          <TextWithLinks text={line.text} whole={line.kind === 'link'} />{' '}
           {line.kind === 'action' ? <OwnerAndDueDateLabel line={line} /> : null}
           {author ? (
             <span className="line-author fact">
