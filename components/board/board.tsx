@@ -45,7 +45,7 @@ import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { JoinForm } from './join-form.tsx'
 import { MissedChangesNotice } from './missed-changes-notice.tsx'
-import { PhaseAdvice } from './phase-advice.tsx'
+import { PhaseInstructions } from './phase-advice.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
 const useClosedSummaryModule = createLazyModuleHook(
@@ -141,7 +141,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
           <MissedChangesNotice />
           <UnsentNote />
           <RefusalMessage place="board" />
-          <PhaseAdvice event={event} />
+          <PhaseInstructions event={event} />
           <PrivacyNote />
           <JoinForm slug={event.slug} idea={idea} />
           {tables ? <tables.TableBar /> : null}

@@ -18,7 +18,7 @@ function participantAdviceOf({ view, me }: BoardState): string {
 }
 
 /** Says what to do while proposing and voting. On phones it also shows the phase, to save space in the header. */
-export function PhaseAdvice({ event }: { event: BoardEvent }): ReactNode {
+export function PhaseInstructions({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)
   const advice = useBoard(participantAdviceOf)
   if (!choosing) return null

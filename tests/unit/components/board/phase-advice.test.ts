@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { JoinForm } from '#components/board/join-form.tsx'
-import { PhaseAdvice } from '#components/board/phase-advice.tsx'
+import { PhaseInstructions } from '#components/board/phase-advice.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
@@ -12,7 +12,7 @@ const event = {
   ...{ hasTime: false, hasNotes: false, joinAddress: null, logoUrl: null },
 }
 const guide = (board: Board, who: 'ana' | 'mo' | null = 'ana') =>
-  wordsOf(drawn(board, who, createElement(PhaseAdvice, { event })))
+  wordsOf(drawn(board, who, createElement(PhaseInstructions, { event })))
 const joining = (board: Board, idea = '') => wordsOf(drawn(board, null, createElement(JoinForm, { slug: 'may', idea })))
 
 it('tells a participant what to do in each phase before the discussion', () => {
