@@ -8,7 +8,7 @@ import { useDiscussionControls } from '#components/board/parts/on-demand-control
 import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
-import { NoteButton } from './notes.tsx'
+import { WriteOrSendNoteButton } from './notes.tsx'
 import { ThumbVoteBar } from './thumb-vote-bar.tsx'
 
 /** The button bar during a topic. New buttons appear above its bottom row, so that no one taps them by accident. */
@@ -26,7 +26,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
       {runs ? null : (
         <div className="bar-row">
           {lacksTable ? null : <RaiseHandButton topicId={current.topicId} variant="secondary" />}
-          <NoteButton />
+          <WriteOrSendNoteButton />
         </div>
       )}
     </div>

@@ -51,7 +51,7 @@ export function CurrentTopicNotes(): ReactNode {
 }
 
 /** On phones: focuses the note field, or sends the note if the field has text. CSS shows the matching label. */
-export function NoteButton(): ReactNode {
+export function WriteOrSendNoteButton(): ReactNode {
   return (
     <Button
       size="small"
