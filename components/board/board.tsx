@@ -144,7 +144,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
           <PhaseInstructions event={event} />
           <PrivacyNote />
           <JoinForm slug={event.slug} idea={idea} />
-          {tables ? <tables.TableBar /> : null}
+          {tables ? <tables.ChooseTableBar /> : null}
         </div>
         {phase === 'closed' ? (
           closing && <closing.ClosedSummary event={event}>{afterward}</closing.ClosedSummary>

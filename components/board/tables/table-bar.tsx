@@ -18,7 +18,7 @@ import { formatCount } from '#lib/wording'
 import { TableList } from './table-list.tsx'
 
 /** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
-export function TableBar(): ReactNode {
+export function ChooseTableBar(): ReactNode {
   const table = useBoard((state) => state.table)
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
