@@ -14,7 +14,7 @@ const dragThresholdPx = 4
 const autoScroll = { near: 96, step: 14 }
 
 /** Starts to drag the card that contains `handle`. Other cards stay in place; the one under the pointer is marked. */
-export function beginDrag(handle: Element, start: Pointer): Drag | null {
+export function startDraggingTopicCard(handle: Element, start: Pointer): Drag | null {
   const card = handle.closest<HTMLElement>('.topic')
   const list = card?.parentElement
   if (!card || !list) return null

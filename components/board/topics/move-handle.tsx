@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
-import { beginDrag, type Drag } from './drag-topic-card.ts'
+import { type Drag, startDraggingTopicCard } from './drag-topic-card.ts'
 import type { Move } from './reorder-topics.ts'
 import { useMoveTopic } from './use-move-topic.ts'
 
@@ -36,7 +36,7 @@ export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): 
   const startDrag = (event: PointerEvent<HTMLButtonElement>): void => {
     if (event.button !== 0) return
     event.currentTarget.setPointerCapture(event.pointerId)
-    drag.current = beginDrag(event.currentTarget, event.nativeEvent)
+    drag.current = startDraggingTopicCard(event.currentTarget, event.nativeEvent)
   }
   const drop = (): void => {
     const place = drag.current?.end() ?? null

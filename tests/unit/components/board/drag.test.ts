@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { beginDrag } from '#components/board/topics/drag-topic-card.ts'
+import { startDraggingTopicCard } from '#components/board/topics/drag-topic-card.ts'
 
 beforeEach(() => {
   for (const [name, value] of Object.entries({ scrollY: 0, innerHeight: 800, scrollBy: () => undefined }))
@@ -35,19 +35,19 @@ const at = (clientY: number) => ({ clientX: 50, clientY })
 
 it('drops a card beside the one that it was moved to', () => {
   const { cards, handle } = aList(['tea', 'naps', 'cats'])
-  const down = beginDrag(handle('tea'), at(150))
+  const down = startDraggingTopicCard(handle('tea'), at(150))
   down?.moveTo(at(250))
   expect(cards.get('cats')?.dataset).toEqual({ drop: 'after' })
   expect(down?.end()).toEqual({ card: cards.get('cats'), side: 'after' })
   expect(cards.get('cats')?.dataset).toEqual({})
-  const up = beginDrag(handle('cats'), at(250))
+  const up = startDraggingTopicCard(handle('cats'), at(250))
   up?.moveTo(at(150))
   expect(up?.end()).toMatchObject({ card: { name: 'naps' }, side: 'before' })
 })
 
 it('drops it beside the card that was shown there, even if the list has changed in the meantime', () => {
   const { order, handle } = aList(['tea', 'naps', 'cats', 'dogs'])
-  const drag = beginDrag(handle('dogs'), at(350))
+  const drag = startDraggingTopicCard(handle('dogs'), at(350))
   drag?.moveTo(at(260))
   order.splice(0, 4, 'dogs', 'naps', 'cats')
   drag?.moveTo(at(270))
@@ -56,10 +56,10 @@ it('drops it beside the card that was shown there, even if the list has changed 
 
 it('leaves it in place if it was not moved, or if there is no other card', () => {
   const { handle } = aList(['tea', 'naps'])
-  const pressed = beginDrag(handle('tea'), at(50))
+  const pressed = startDraggingTopicCard(handle('tea'), at(50))
   pressed?.moveTo(at(52))
   expect(pressed?.end()).toBeNull()
-  const away = beginDrag(handle('tea'), at(50))
+  const away = startDraggingTopicCard(handle('tea'), at(50))
   away?.moveTo(at(150))
   away?.moveTo(at(700))
   expect(away?.end()).toBeNull()
