@@ -9,7 +9,7 @@ import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.t
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
-import { FrequentTopics } from './frequent-topics.tsx'
+import { PopularTopicSuggestions } from './frequent-topics.tsx'
 import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
 
@@ -182,7 +182,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
         ) : null}
       </div>
       <SimilarTopics id={`${scope}-similar`} found={found} onVoted={discardDraft} onLeave={onDone} />
-      {topicId || typed.trim() !== '' ? null : <FrequentTopics onPropose={proposePopular} />}
+      {topicId || typed.trim() !== '' ? null : <PopularTopicSuggestions onPropose={proposePopular} />}
     </form>
   )
 }

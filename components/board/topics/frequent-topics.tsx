@@ -9,7 +9,7 @@ import { useFrequentTopics } from './frequent-topics-context.tsx'
 const maxSuggestions = 5
 
 /** Suggests the community's popular topics that are not on the board yet. Clicking a suggestion proposes it. */
-export function FrequentTopics({ onPropose }: { onPropose: (title: string) => void }): ReactNode {
+export function PopularTopicSuggestions({ onPropose }: { onPropose: (title: string) => void }): ReactNode {
   const frequent = useFrequentTopics()
   // Select only the titles, so that the comparison below reruns when a title changes and not on every vote.
   const titles = useBoard(({ view }) => view.topics.map(({ title }) => title).join('\n'))

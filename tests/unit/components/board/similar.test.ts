@@ -1,6 +1,6 @@
 import { type ComponentProps, createElement } from 'react'
 import { expect, it } from 'vitest'
-import { FrequentTopics } from '#components/board/topics/frequent-topics.tsx'
+import { PopularTopicSuggestions } from '#components/board/topics/frequent-topics.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
 import { SimilarTopics } from '#components/board/topics/similar-topics.tsx'
 import type { Board, Settings } from '#lib/board/model/state'
@@ -55,7 +55,7 @@ it('shows nothing without similar topics', () => {
 })
 
 function Often({ frequent }: { frequent: string[] }) {
-  const children = createElement(FrequentTopics, { onPropose: () => undefined })
+  const children = createElement(PopularTopicSuggestions, { onPropose: () => undefined })
   return createElement(FrequentTopicsProvider, { frequent, children })
 }
 const often = (frequent: string[]) => wordsOf(shownTo('bo', topics(), Often, { frequent }))
