@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
 import { LineForm } from '#components/board/topics/line-form.tsx'
-import { TopicLines } from '#components/board/topics/lines.tsx'
+import { TopicNoteList } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { PrivateNotesNotice } from './private-notes-notice.tsx'
@@ -45,7 +45,7 @@ export function CurrentTopicNotes(): ReactNode {
           {mayWrite ? 'Worth remembering? Add a note, a takeaway, or a decision.' : 'No notes yet.'}
         </p>
       ) : null}
-      <TopicLines topicId={topicId} title={title} bare latestFirst />
+      <TopicNoteList topicId={topicId} title={title} bare latestFirst />
     </Card>
   )
 }

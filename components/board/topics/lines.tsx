@@ -22,7 +22,7 @@ const noLines: readonly LineView[] = []
 type Props = { topicId: Id; title: string; bare?: boolean; latestFirst?: boolean }
 
 /** The notes of a topic, and the form to add one. `bare` leaves out the form. */
-export function TopicLines({ topicId, title, bare = false, latestFirst = false }: Props): ReactNode {
+export function TopicNoteList({ topicId, title, bare = false, latestFirst = false }: Props): ReactNode {
   const lines = useBoard((state) => state.index.linesOf.get(topicId) ?? noLines)
   const mayWrite = useBoard(
     ({ me, view }) => me !== null && !me.removed && view.stage !== 'closed' && !view.notesWithheld,

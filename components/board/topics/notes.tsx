@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import type { Id } from '#lib/board/model/state'
-import { TopicLines } from './lines.tsx'
+import { TopicNoteList } from './lines.tsx'
 
 /** A topic's notes, in a collapsed section of its card. An open topic without notes gets no section and no form. */
 export function TopicNotes({ topicId, title, open }: { topicId: Id; title: string; open: boolean }): ReactNode {
@@ -14,14 +14,14 @@ export function TopicNotes({ topicId, title, open }: { topicId: Id; title: strin
   const closed = useBoard((state) => state.view.stage === 'closed')
   const [unfolded, unfold] = useState(false)
   if (count === 0 && (open || !mayWrite)) return null
-  if (closed) return <TopicLines topicId={topicId} title={title} />
+  if (closed) return <TopicNoteList topicId={topicId} title={title} />
   return (
     <details
       className={count === 0 ? 'fold needs-script' : 'fold'}
       onToggle={(event) => unfold(event.currentTarget.open)}
     >
       <summary>{count === 0 ? 'Add a note' : `Notes · ${count}`}</summary>
-      <TopicLines topicId={topicId} title={title} bare={!unfolded} />
+      <TopicNoteList topicId={topicId} title={title} bare={!unfolded} />
     </details>
   )
 }

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import { LineForm } from '#components/board/topics/line-form.tsx'
-import { TopicLines } from '#components/board/topics/lines.tsx'
+import { TopicNoteList } from '#components/board/topics/lines.tsx'
 import { readActionOwnerAndDueDate } from '#components/board/topics/read-action-owner-and-due.ts'
 import type { Board } from '#lib/board/model/state'
 import { type LineView, viewBoard } from '#lib/board/view/view'
@@ -11,7 +11,7 @@ import { act, by, discussingTea } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
 
 const lines = (board: Board, who: 'ana' | 'bo' | 'mo' | null) =>
-  wordsOf(drawn(board, who, createElement(TopicLines, { topicId: 'tea', title: 'Tea', bare: true })))
+  wordsOf(drawn(board, who, createElement(TopicNoteList, { topicId: 'tea', title: 'Tea', bare: true })))
 const action = { type: 'add-line', topicId: 'tea', kind: 'action', text: 'Buy some' } as const
 const add = (assigned: { ownerId?: string; due?: string }) =>
   act(discussingTea(), by('ana'), { ...action, ...assigned })
@@ -53,7 +53,7 @@ it('says that a pasted address is offered to the library, and links there for or
   expect(lines(board, 'ana')).toContain('Suggested for the library')
   expect(lines(board, 'bo')).not.toContain('library')
   expect(lines(add({}), 'ana')).not.toContain('library')
-  const page = drawn(board, 'mo', createElement(TopicLines, { topicId: 'tea', title: 'Tea', bare: true }))
+  const page = drawn(board, 'mo', createElement(TopicNoteList, { topicId: 'tea', title: 'Tea', bare: true }))
   expect(page).toContain('href="/organize/library/resources/new?url=https%3A%2F%2Fexample.org%2Ftea"')
 })
 
