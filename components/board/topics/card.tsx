@@ -15,7 +15,7 @@ import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { MergedTopics } from './merged-topics.tsx'
-import { TopicNotes } from './notes.tsx'
+import { CollapsibleTopicNotes } from './notes.tsx'
 import { OwnTopicButtons } from './own-topic-buttons.tsx'
 import { TopicButtons } from './topic-buttons.tsx'
 import { IntroduceTopicButton, introducerTextOf } from './topic-introducer.tsx'
@@ -77,7 +77,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
         {moderation && status === 'parked' && !closed ? <moderation.UnparkButton topic={topic} /> : null}
         {mine && !moderator && !closed ? <OwnTopicButtons topic={topic} /> : null}
         {phase === 'discussing' || phase === 'closed' ? (
-          <TopicNotes topicId={topicId} title={title} open={status === 'open'} />
+          <CollapsibleTopicNotes topicId={topicId} title={title} open={status === 'open'} />
         ) : null}
       </div>
       <RefusalMessage place={`topic ${topicId}`} />

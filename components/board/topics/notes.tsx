@@ -6,7 +6,15 @@ import type { Id } from '#lib/board/model/state'
 import { TopicNoteList } from './lines.tsx'
 
 /** A topic's notes, in a collapsed section of its card. An open topic without notes gets no section and no form. */
-export function TopicNotes({ topicId, title, open }: { topicId: Id; title: string; open: boolean }): ReactNode {
+export function CollapsibleTopicNotes({
+  topicId,
+  title,
+  open,
+}: {
+  topicId: Id
+  title: string
+  open: boolean
+}): ReactNode {
   const count = useBoard((state) => state.index.linesOf.get(topicId)?.length ?? 0)
   const mayWrite = useBoard(
     ({ me, view }) => me !== null && !me.removed && view.stage !== 'closed' && !view.notesWithheld,
