@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/context.tsx'
 import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
-import { LineForm } from '#components/board/topics/line-form.tsx'
+import { BoardNoteForm } from '#components/board/topics/line-form.tsx'
 import { TopicNoteList } from '#components/board/topics/lines.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -37,7 +37,7 @@ export function CurrentTopicNotes(): ReactNode {
         <span aria-hidden="true" dir="auto" className="notes-topic fact text-muted" data-title={title} />
         <TimeLeft />
       </div>
-      {mayWrite ? <LineForm topicId={topicId} title={title} /> : null}
+      {mayWrite ? <BoardNoteForm topicId={topicId} title={title} /> : null}
       {owesThumb ? <p className="note-vote-hint fact">Time’s up. To vote, press Esc, then 1, 2 or 3.</p> : null}
       {withheld ? <PrivateNotesNotice /> : null}
       {count === 0 && !withheld ? (

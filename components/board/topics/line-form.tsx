@@ -20,7 +20,7 @@ const kinds = Object.keys(noteKindLabels) as LineKind[]
 type Props = { topicId: Id; title: string; line?: LineView; onDone?: () => void }
 
 /** Adds a note, or edits `line`. Calls `onDone` once it is saved. If saving fails, the text stays in the field. */
-export function LineForm({ topicId, title, line, onDone }: Props): ReactNode {
+export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNode {
   const { run, store } = useBoardLive()
   const input = useRef<HTMLInputElement>(null)
   const [refusal, setError] = useState<{ message: string; byBoard: boolean } | null>(null)

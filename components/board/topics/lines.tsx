@@ -14,7 +14,7 @@ import { urlsOfLine } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
-import { LineForm } from './line-form.tsx'
+import { BoardNoteForm } from './line-form.tsx'
 import { RemoveLineButton } from './remove-line.tsx'
 
 const noLines: readonly LineView[] = []
@@ -36,7 +36,7 @@ export function TopicNoteList({ topicId, title, bare = false, latestFirst = fals
           ))}
         </ul>
       ) : null}
-      {mayWrite && !bare ? <LineForm topicId={topicId} title={title} /> : null}
+      {mayWrite && !bare ? <BoardNoteForm topicId={topicId} title={title} /> : null}
     </>
   )
 }
@@ -57,7 +57,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
   if (editing)
     return (
       <li className="line">
-        <LineForm topicId={line.topicId} title="" line={line} onDone={() => edit(false)} />
+        <BoardNoteForm topicId={line.topicId} title="" line={line} onDone={() => edit(false)} />
       </li>
     )
   return (

@@ -7,7 +7,7 @@ import { bidiIsolate } from '#components/board/live/texts.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
-import { LineForm } from './line-form.tsx'
+import { BoardNoteForm } from './line-form.tsx'
 import { parseLineDraft } from './use-line-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
@@ -67,7 +67,7 @@ export function UnsentNote(): ReactNode {
         Your note on “{bidiIsolate(title)}” {mayWrite ? 'isn’t posted yet' : 'wasn’t posted'}
       </h2>
       {mayWrite ? (
-        <LineForm topicId={unsent.topicId} title={title} onDone={() => setUnsent(null)} />
+        <BoardNoteForm topicId={unsent.topicId} title={title} onDone={() => setUnsent(null)} />
       ) : (
         <p dir="auto" className="wrap-anywhere">
           {draft ? parseLineDraft(draft).text : null}

@@ -2,7 +2,7 @@ import { createElement, type ReactElement, type ReactNode } from 'react'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { useBoardLive } from '#components/board/live/context.tsx'
-import { LineForm } from '#components/board/topics/line-form.tsx'
+import { BoardNoteForm } from '#components/board/topics/line-form.tsx'
 import { TopicNoteList } from '#components/board/topics/lines.tsx'
 import { readActionOwnerAndDueDate } from '#components/board/topics/read-action-owner-and-due.ts'
 import type { Board } from '#lib/board/model/state'
@@ -63,7 +63,7 @@ type Seen = { line: LineView; onDone: () => void; outcome: Outcome; send?: (even
 function FormSeen({ seen }: { seen: Seen }): ReactNode {
   const { line, onDone, outcome } = seen
   useBoardLive().run = async () => outcome
-  const form = LineForm({ topicId: 'tea', title: '', line, onDone })
+  const form = BoardNoteForm({ topicId: 'tea', title: '', line, onDone })
   seen.send = (form as ReactElement<{ onSubmit: NonNullable<Seen['send']> }>).props.onSubmit
   return null
 }
