@@ -15,7 +15,7 @@ import type { LineView } from '#lib/board/view/view'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
 import { BoardNoteForm } from './line-form.tsx'
-import { RemoveLineButton } from './remove-line.tsx'
+import { RemoveNoteButton } from './remove-line.tsx'
 
 const noLines: readonly LineView[] = []
 
@@ -91,12 +91,12 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
               Edit
             </Button>
           )}
-          <RemoveLineButton line={line} mine={mine} author={author} />
+          <RemoveNoteButton line={line} mine={mine} author={author} />
         </span>
       ) : null}
       {!moderation || (mine && !closed && !line.hidden) ? null : (
         <moderation.LineMenu line={line}>
-          {closed || mine ? null : <RemoveLineButton line={line} mine={mine} author={author} />}
+          {closed || mine ? null : <RemoveNoteButton line={line} mine={mine} author={author} />}
         </moderation.LineMenu>
       )}
     </li>

@@ -14,7 +14,7 @@ const confirmWindowMs = 5_000
 const doubleClickMs = 400
 
 /** The button that removes a note. It asks for a second click for one's own note, and opens a dialog for others'. */
-export function RemoveLineButton({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
+export function RemoveNoteButton({ line, mine, author }: { line: LineView; mine: boolean; author: string }): ReactNode {
   const { run } = useBoardLive()
   const openDialog = useDialog()
   const [armed, arm] = useState(false)
