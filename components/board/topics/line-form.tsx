@@ -13,7 +13,7 @@ import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
 import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
-import { type LineDraft, useLineDraft } from './use-line-draft.ts'
+import { type LineDraft, useNoteDraft } from './use-line-draft.ts'
 
 const kinds = Object.keys(noteKindLabels) as LineKind[]
 
@@ -33,7 +33,7 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
     setKind(kind)
     assign(({ round }) => ({ ownerId, due, round: round + 1 }))
   }, [])
-  const saveLineDraft = useLineDraft(line ? null : `line ${topicId}`, restoreDraft)
+  const saveLineDraft = useNoteDraft(line ? null : `line ${topicId}`, restoreDraft)
   const errorId = useId()
   const editing = line !== undefined
   const place = line ? `line ${line.id}` : `lines ${topicId}`

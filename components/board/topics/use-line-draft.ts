@@ -8,7 +8,7 @@ import type { LineView } from '#lib/board/view/view'
 export type LineDraft = { kind: LineKind; text: string } & Pick<LineView, 'ownerId' | 'due'>
 
 /** Stores an unsent note in this tab, like `useDraft`. A null key stores nothing. `onRestored` must be stable. */
-export function useLineDraft(key: string | null, onRestored: (draft: LineDraft) => void): (draft: LineDraft) => void {
+export function useNoteDraft(key: string | null, onRestored: (draft: LineDraft) => void): (draft: LineDraft) => void {
   const name = useDraftKey(key)
   useEffect(() => {
     const stored = name === null ? null : readTabDraft(name)
