@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import { BoardNoteForm } from './line-form.tsx'
-import { parseLineDraft } from './use-line-draft.ts'
+import { parseNoteDraft } from './use-line-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
 export function UnsentNote(): ReactNode {
@@ -70,7 +70,7 @@ export function UnsentNote(): ReactNode {
         <BoardNoteForm topicId={unsent.topicId} title={title} onDone={() => setUnsent(null)} />
       ) : (
         <p dir="auto" className="wrap-anywhere">
-          {draft ? parseLineDraft(draft).text : null}
+          {draft ? parseNoteDraft(draft).text : null}
         </p>
       )}
       {discard}

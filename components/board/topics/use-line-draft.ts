@@ -12,7 +12,7 @@ export function useNoteDraft(key: string | null, onRestored: (draft: LineDraft) 
   const name = useDraftKey(key)
   useEffect(() => {
     const stored = name === null ? null : readTabDraft(name)
-    if (stored) onRestored(parseLineDraft(stored))
+    if (stored) onRestored(parseNoteDraft(stored))
   }, [name, onRestored])
   return (draft) => {
     if (name !== null) storeTabDraft(name, draft.text === '' ? '' : JSON.stringify(draft))
@@ -20,7 +20,7 @@ export function useNoteDraft(key: string | null, onRestored: (draft: LineDraft) 
 }
 
 /** Parses a stored draft. Also accepts plain text, which earlier releases stored. */
-export function parseLineDraft(stored: string): LineDraft {
+export function parseNoteDraft(stored: string): LineDraft {
   try {
     const draft = JSON.parse(stored)
     if (Object.hasOwn(noteKindLabels, draft.kind) && typeof draft.text === 'string') return draft
