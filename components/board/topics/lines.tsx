@@ -95,9 +95,9 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
         </span>
       ) : null}
       {!moderation || (mine && !closed && !line.hidden) ? null : (
-        <moderation.LineMenu line={line}>
+        <moderation.NoteMenu line={line}>
           {closed || mine ? null : <RemoveNoteButton line={line} mine={mine} author={author} />}
-        </moderation.LineMenu>
+        </moderation.NoteMenu>
       )}
     </li>
   )

@@ -57,7 +57,7 @@ export function CurrentTopicMenu({ topic: { id, title, hidden } }: { topic: Topi
   )
 }
 
-export function LineMenu({ line: { id, text, hidden }, children }: { line: LineView; children: ReactNode }): ReactNode {
+export function NoteMenu({ line: { id, text, hidden }, children }: { line: LineView; children: ReactNode }): ReactNode {
   return (
     <MoreMenu name={text}>
       <HideButton what="line" targetId={id} hidden={hidden === true} name={text} place={`line ${id}`} />
