@@ -10,7 +10,7 @@ import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
-import { MoveHandle } from './move-handle.tsx'
+import { TopicDragHandle } from './move-handle.tsx'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import type { Move } from './reorder-topics.ts'
 import { useMoveTopic } from './use-move-topic.ts'
@@ -25,7 +25,7 @@ const moves: { move: Move; words: string; name: (title: string) => string }[] = 
 export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
   return (
     <>
-      {topic.status === 'open' ? <MoveHandle topicId={topic.id} title={topic.title} /> : null}
+      {topic.status === 'open' ? <TopicDragHandle topicId={topic.id} title={topic.title} /> : null}
       <MoreMenu name={topic.title}>
         <TopicMenuItems topic={topic} />
       </MoreMenu>

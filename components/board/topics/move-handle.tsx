@@ -17,7 +17,7 @@ const keyMoves: Record<string, Move> = {
 }
 
 /** For moderators: the handle to drag an open topic, or to move it with arrow keys. */
-export function MoveHandle({ topicId, title }: { topicId: Id; title: string }): ReactNode {
+export function TopicDragHandle({ topicId, title }: { topicId: Id; title: string }): ReactNode {
   const moderator = useBoard(({ me, view }) => me?.moderator === true && view.stage !== 'closed')
   const move = useMoveTopic(topicId, title)
   const drag = useRef<Drag | null>(null)

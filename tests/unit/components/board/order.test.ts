@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
-import { MoveHandle } from '#components/board/topics/move-handle.tsx'
+import { TopicDragHandle } from '#components/board/topics/move-handle.tsx'
 import { type Move, moveTopicCommandOf, openTopicIds } from '#components/board/topics/reorder-topics.ts'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
@@ -76,8 +76,8 @@ it("announces a moved topic's place, and shows it there before the server answer
 
 it('shows handles to moderators only, and tells everyone that the order was made by hand', () => {
   const props = { topicId: 'tea', title: 'Tea' }
-  expect(shownTo('mo', more, MoveHandle, props)).toContain('aria-label="Move Tea: arrow keys, or drag"')
-  expect(shownTo('bo', more, MoveHandle, props)).toBe('')
+  expect(shownTo('mo', more, TopicDragHandle, props)).toContain('aria-label="Move Tea: arrow keys, or drag"')
+  expect(shownTo('bo', more, TopicDragHandle, props)).toBe('')
   const list = (board: Board) => wordsOf(shownTo('bo', board, TopicList, { status: 'open', title: 'Topics' }))
   expect(list(more)).toContain('Topics 5 ')
   const placed = act(more, by('mo'), { type: 'move-topic', topicId: 'emus', beforeId: 'tea' })
