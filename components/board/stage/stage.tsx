@@ -13,7 +13,7 @@ import { useDiscussionControls, useModeratorControls } from '#components/board/p
 import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'
 import { MergedTopics } from '#components/board/topics/merged-topics.tsx'
 import { introducerTextOf } from '#components/board/topics/topic-introducer.tsx'
-import { TopicOrigin } from '#components/board/topics/topic-origin.tsx'
+import { CarriedOverTopicOrigin } from '#components/board/topics/topic-origin.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
@@ -88,7 +88,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
         {controls ? <controls.SecondaryDiscussionButtons current={current} /> : null}
       </div>
       <div className="stage-details">
-        {topic.carried ? <TopicOrigin topic={topic} carried={topic.carried} /> : null}
+        {topic.carried ? <CarriedOverTopicOrigin topic={topic} carried={topic.carried} /> : null}
         <TopicDetailsText details={topic.details} />
         {topic.merged ? <MergedTopics intoId={topic.id} merged={topic.merged} whole /> : null}
       </div>

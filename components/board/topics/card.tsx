@@ -19,7 +19,7 @@ import { CollapsibleTopicNotes } from './notes.tsx'
 import { OwnTopicButtons } from './own-topic-buttons.tsx'
 import { TopicButtons } from './topic-buttons.tsx'
 import { IntroduceTopicButton, introducerTextOf } from './topic-introducer.tsx'
-import { TopicOrigin } from './topic-origin.tsx'
+import { CarriedOverTopicOrigin } from './topic-origin.tsx'
 import { TopicVoters, TopicVotes } from './votes.tsx'
 
 /** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */
@@ -68,7 +68,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
         </div>
         <TopicButtons topic={topic} />
       </div>
-      {carried ? <TopicOrigin topic={topic} carried={carried} /> : null}
+      {carried ? <CarriedOverTopicOrigin topic={topic} carried={carried} /> : null}
       {merged ? <MergedTopics intoId={topicId} merged={merged} /> : null}
       {voters ? <TopicVoters voters={voters} /> : null}
       {hidden ? <HiddenByModeratorNotice id={topicId} /> : null}

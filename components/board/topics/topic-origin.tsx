@@ -16,7 +16,7 @@ import { useEarlierTopics } from './earlier-topics-context.tsx'
 type Props = { topic: Pick<TopicView, 'title' | 'hidden'>; carried: NonNullable<TopicView['carried']> }
 
 /** Says where a carried-over topic came from. For a hidden topic, its earlier title is left out. */
-export function TopicOrigin({ topic: { title, hidden }, carried }: Props): ReactNode {
+export function CarriedOverTopicOrigin({ topic: { title, hidden }, carried }: Props): ReactNode {
   const { origins } = useEarlierTopics()
   const known = origins.get(earlierTopicKey(carried))
   const origin = hidden && known ? { ...known, title } : known
