@@ -28,7 +28,7 @@ function takeawayCardsOf(view: BoardView): TakeawayCard[] {
 type Props = { event: { startsAt: string; endsAt: string; next?: { when: string } | null }; address: string }
 
 /** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
-export function ClosedWall({ event, address }: Props): ReactNode {
+export function ClosedBoardWall({ event, address }: Props): ReactNode {
   const notes = useBoardViewWithNotes()
   const cards = notes ? takeawayCardsOf(notes) : []
   const now = useCurrentMinute()

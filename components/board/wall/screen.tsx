@@ -12,7 +12,7 @@ import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-event
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { ClosedWall } from './closed.tsx'
+import { ClosedBoardWall } from './closed.tsx'
 import { DiscussionWall } from './discussion.tsx'
 import { ProposeAndVoteWall } from './propose-and-vote.tsx'
 
@@ -57,7 +57,7 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
       </header>
       <ScriptsNotStartedNotice />
       {phase === 'closed' ? (
-        <ClosedWall event={event} address={address} />
+        <ClosedBoardWall event={event} address={address} />
       ) : phase !== 'discussing' ? (
         <ProposeAndVoteWall address={address} table={table} />
       ) : split && !table ? (
