@@ -8,7 +8,7 @@ import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { formatCount } from '#lib/wording'
 import { HowToJoin } from './join.tsx'
-import { WallQueue } from './queue.tsx'
+import { WallTopicQueue } from './queue.tsx'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
@@ -40,7 +40,7 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
         )}
       </section>
       <div className="wall-side">
-        <WallQueue event={event} short={takeaways.length > 0} />
+        <WallTopicQueue event={event} short={takeaways.length > 0} />
         <LatestTakeaways takeaways={takeaways} />
         {notes?.notesWithheld ? <PrivateNotesHint /> : null}
         <HowToJoin address={address} table={table} />

@@ -15,7 +15,7 @@ const maxTopics = 4
 const maxTopicsWithTakeaways = 2
 
 /** Lists the next topics that fit in the remaining time. If the room is split into tables, the time is ignored. */
-export function WallQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
+export function WallTopicQueue({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
   const split = useBoard(({ view }) => view.tables !== undefined)
   const nextIsOnStage = useBoard(({ view }) => view.current === null) && !split
   const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view), haveSameItems)
