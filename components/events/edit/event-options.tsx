@@ -9,7 +9,7 @@ import type { PictureView } from '#lib/site/pictures/rules'
 import { formatCount } from '#lib/wording'
 import type { EventFormFields } from './form-fields.ts'
 import { PictureFields } from './picture-fields.tsx'
-import { QuestionRows } from './question-rows.tsx'
+import { RsvpQuestionRows } from './question-rows.tsx'
 import { SelectField } from './select-field.tsx'
 
 function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {
@@ -129,7 +129,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
       </CollapsibleFields>
       <CollapsibleFields title="Questions" summary={String(questions || 'None')} open={hasError('question')}>
         <div id={fieldId('questions', field('questions').scope)} className="grid gap-5">
-          <QuestionRows fields={fields} />
+          <RsvpQuestionRows fields={fields} />
         </div>
       </CollapsibleFields>
       <CollapsibleFields title="Roles" summary={needed > 0 ? `${needed} needed` : 'None'} open={hasError('wanted')}>

@@ -5,7 +5,7 @@ import type { EventFormFields } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
 /** The RSVP questions from number `slot` on. Blank rows are nested `<details>`, so adding one needs no JavaScript. */
-export function QuestionRows({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
+export function RsvpQuestionRows({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
   if (slot > questionSlots.length) return null
   const { field, typed } = fields
   const { defaultValue: isRequired, ...required } = field(`questionRequired${slot}`)
@@ -35,7 +35,7 @@ export function QuestionRows({ fields, slot = 1 }: { fields: EventFormFields; sl
           <TextArea {...field(`questionChoices${slot}`)} label="Choices" hint="One per line." rows={3} />
         </div>
       </fieldset>
-      <QuestionRows fields={fields} slot={slot + 1} />
+      <RsvpQuestionRows fields={fields} slot={slot + 1} />
     </>
   )
   if (slot === 1 || questionSlots.some((later) => later >= slot && typed[`questionText${later}`])) return rows
