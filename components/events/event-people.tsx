@@ -16,7 +16,7 @@ type Props = {
   past: boolean
 }
 
-export function EventPeople({ event, site, gathering: { names, showsAvatars }, past }: Props): ReactNode {
+export function EventHostsAndGuests({ event, site, gathering: { names, showsAvatars }, past }: Props): ReactNode {
   const count = event.status === 'cancelled' ? '' : attendanceText(event, past)
   return (
     <div className="event-people">

@@ -2,7 +2,7 @@ import { createElement, type ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
-import { EventPeople } from '#components/events/event-people.tsx'
+import { EventHostsAndGuests } from '#components/events/event-people.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
@@ -61,7 +61,8 @@ const gathering = (names: string[], shown: boolean) => ({ board: null, names, sh
 
 it('gives avatars to hosts and named guests, only counts the others, and has none where avatars may not show', () => {
   const event = anEvent({ going: 5 })
-  const onPage = (of: TopicsAndGuests) => createElement(EventPeople, { event, site, gathering: of, past: false })
+  const onPage = (of: TopicsAndGuests) =>
+    createElement(EventHostsAndGuests, { event, site, gathering: of, past: false })
   const onCard = (of: TopicsAndGuests) =>
     NextEvent({ event, gathering: of, readerZone: null, children: null }) as ReactElement
   expect(avatars(onPage(gathering(['Ana Rao'], true)))).toEqual(['IC', 'BL', 'AR', '+4'])
@@ -73,7 +74,9 @@ it('gives avatars to hosts and named guests, only counts the others, and has non
 
 it('says who came to a past event, or else counts its RSVPs', () => {
   const said = (change: Partial<EventView>) =>
-    text(createElement(EventPeople, { event: anEvent(change), site, gathering: gathering([], true), past: true }))
+    text(
+      createElement(EventHostsAndGuests, { event: anEvent(change), site, gathering: gathering([], true), past: true }),
+    )
   expect(said({ going: 5, came: 3 })).toMatch(/3 people came$/)
   expect(said({ going: 5 })).toMatch(/5 RSVPs$/)
   expect(said({ going: 5, status: 'cancelled' })).toMatch(/Bo Li$/)

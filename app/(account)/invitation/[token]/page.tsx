@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { brokenLinkPage } from '#app/guard'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
-import { EventPeople } from '#components/events/event-people.tsx'
+import { EventHostsAndGuests } from '#components/events/event-people.tsx'
 import { LocationRow } from '#components/events/getting-there.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
@@ -62,7 +62,7 @@ export default async function InvitationPage({
             <LocationRow event={event} words={formatShortPlace(event)} map={!over} />
           </>
         }
-        people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}
+        people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
         aside={lastTime ? <TakeawaysCard heading="Last time" of={lastTime} /> : null}
       >
         <InvitationCard token={token} invitation={found.value} board={board} draft={draft} />

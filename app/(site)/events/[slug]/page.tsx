@@ -7,7 +7,7 @@ import { CancelReason } from '#components/events/cancel-reason.tsx'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
-import { EventPeople } from '#components/events/event-people.tsx'
+import { EventHostsAndGuests } from '#components/events/event-people.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/getting-there.tsx'
 import { DraftEventPreviewNotice } from '#components/events/overview/preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
@@ -209,7 +209,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             />
           </>
         }
-        people={<EventPeople event={event} site={site} gathering={gathering} past={past} />}
+        people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
         aside={
           warmUp?.lastTime ? (
             <TakeawaysCard heading="Last time" of={warmUp.lastTime} />
