@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { RoleFields } from '#components/events/roles/role-fields.tsx'
+import { WantedRoleCountFields } from '#components/events/roles/role-fields.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
@@ -133,7 +133,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
         </div>
       </CollapsibleFields>
       <CollapsibleFields title="Roles" summary={needed > 0 ? `${needed} needed` : 'None'} open={hasError('wanted')}>
-        <RoleFields field={field} />
+        <WantedRoleCountFields field={field} />
       </CollapsibleFields>
     </>
   )

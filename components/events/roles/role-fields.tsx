@@ -4,7 +4,7 @@ import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
 
 /** Fields for how many people an event or a series needs in each role. */
-export function RoleFields({
+export function WantedRoleCountFields({
   field,
 }: {
   field: (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue: string | undefined }
