@@ -8,7 +8,7 @@ import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
-import { HomeRsvp } from '#components/events/rsvp/home-rsvp.tsx'
+import { HomePageRsvpForm } from '#components/events/rsvp/home-rsvp.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Hero } from '#components/layout/hero.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
@@ -100,7 +100,7 @@ export default async function HomePage(): Promise<ReactNode> {
       {next ? (
         <TopicsSoFar title="Next on the table" board={board} slug={next.slug} past={false} waiting={waiting} most={4} />
       ) : null}
-      {form ? <HomeRsvp event={next} board={board} /> : null}
+      {form ? <HomePageRsvpForm event={next} board={board} /> : null}
       {recent.length > 0 ? (
         <Section title="Past events" aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}>
           <PastEvents events={recent} teasers={teasers} />

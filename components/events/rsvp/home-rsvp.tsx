@@ -9,7 +9,7 @@ import { plainTextExcerpt } from '#lib/markdown/plain-text'
 import { RsvpForm } from './rsvp-form.tsx'
 
 /** The RSVP form on the home page, beside a drawing of the taken seats. Submitting leads to the event’s page. */
-export function HomeRsvp({ event, board }: { event: EventPageView; board: BoardState }): ReactNode {
+export function HomePageRsvpForm({ event, board }: { event: EventPageView; board: BoardState }): ReactNode {
   return (
     <Card
       as="section"
