@@ -8,7 +8,7 @@ import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
-import { KnownEmailNotice, OtherEmailForm } from './known-email-notice.tsx'
+import { KnownEmailNotice, RsvpForSecondPersonForm } from './known-email-notice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fields.tsx'
@@ -80,7 +80,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
               <SubmitButton wide>Add a guest to my RSVP</SubmitButton>
             </RsvpActionForm>
           ) : null}
-          <OtherEmailForm link={link} open />
+          <RsvpForSecondPersonForm link={link} open />
           <RsvpActionForm token={token} action="confirm">
             <SubmitButton variant="quiet" wide>
               Open my RSVP
@@ -90,7 +90,7 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
       ) : (
         <>
           <ConfirmForm {...props} />
-          <OtherEmailForm link={link} open={false} />
+          <RsvpForSecondPersonForm link={link} open={false} />
         </>
       )}
     </>

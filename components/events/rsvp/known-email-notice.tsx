@@ -37,7 +37,7 @@ export function KnownEmailNotice({ name, otherName, rsvp }: KnownEmailNoticeProp
 type OtherEmailFormProps = { link: RsvpLinkView; open: boolean }
 
 /** A form to RSVP for a second person. A signed-in guest needs it, as the event's page hides its form from them. */
-export function OtherEmailForm({ link: { known, event, topic }, open }: OtherEmailFormProps): ReactNode {
+export function RsvpForSecondPersonForm({ link: { known, event, topic }, open }: OtherEmailFormProps): ReactNode {
   if (event.rsvpsClosed) return null
   const field = { scope: 'other', autoComplete: 'off', required: true }
   return (
