@@ -8,7 +8,7 @@ import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from
 import type { Failure } from '#lib/result'
 import { ImportSummary } from './import-summary.tsx'
 import { DetectedValueOverrideFields, ImportOptionCheckboxes, ImportQuestionFields } from './item-fields.tsx'
-import { countSelectedItemsByKind, NewItems, SkippedItemsAndWarnings } from './item-lists.tsx'
+import { countSelectedItemsByKind, ItemsToImportChecklist, SkippedItemsAndWarnings } from './item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 import { UploadFields } from './upload-fields.tsx'
@@ -104,7 +104,11 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
             <>
               <ImportQuestionFields {...fields} asked={asked} zones={zones} />
               <div className="grid gap-2">
-                <NewItems report={report} skip={options.skip} onSkip={(skip) => updateOptions({ skip })} />
+                <ItemsToImportChecklist
+                  report={report}
+                  skip={options.skip}
+                  onSkip={(skip) => updateOptions({ skip })}
+                />
                 <SkippedItemsAndWarnings report={report} />
                 <DetectedValueOverrideFields {...fields} />
               </div>

@@ -90,7 +90,7 @@ export function countSelectedItemsByKind({ added, items }: Report, skip: readonl
 
 type NewItemsProps = { report: Report; skip: string[] | undefined; onSkip: (skip: string[]) => void }
 
-export function NewItems({ report, skip = [], onSkip }: NewItemsProps): ReactNode {
+export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsProps): ReactNode {
   const chosen = countSelectedItemsByKind(report, skip)
   const kinds = itemKinds.filter((kind) => report.added[kind] > 0)
   return kinds.map((kind) => {
