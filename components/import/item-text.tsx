@@ -9,7 +9,7 @@ function NewTabLink(props: ComponentProps<'a'>): ReactNode {
 }
 
 /** Renders one Markdown text of an imported item as the site will show it. */
-export default function ItemText({ text: { label, markdown, kind } }: { text: ReportText }): ReactNode {
+export default function ImportedMarkdownPreview({ text: { label, markdown, kind } }: { text: ReportText }): ReactNode {
   const rendered = renderMarkdown(markdown, kind)
   return (
     <div dir="auto" className="grid min-w-0 gap-1">
