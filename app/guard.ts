@@ -1,6 +1,6 @@
 import { redirect } from 'next/navigation'
 import { type ComponentProps, createElement, type ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { InvalidEmailLinkPage } from '#components/layout/broken-link.tsx'
 import { ForbiddenView } from '#components/layout/forbidden-view.tsx'
 import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import type { Member } from '#lib/auth/actor'
@@ -33,7 +33,7 @@ export function notFoundPage(explanation?: ReactNode): ReactNode {
   return createElement(NotFoundView, null, explanation)
 }
 
-export function brokenLinkPage(props: ComponentProps<typeof BrokenLink>, status = 404): ReactNode {
+export function brokenLinkPage(props: ComponentProps<typeof InvalidEmailLinkPage>, status = 404): ReactNode {
   setResponseStatus(status)
-  return createElement(BrokenLink, props)
+  return createElement(InvalidEmailLinkPage, props)
 }

@@ -4,7 +4,7 @@ import { paths } from '#lib/paths'
 import { Page, PageHeader } from './page.tsx'
 
 /** The page shown when a link from an email does not work. */
-export function BrokenLink({
+export function InvalidEmailLinkPage({
   lead,
   expires = false,
   next = { href: paths.events(), label: 'See upcoming events' },

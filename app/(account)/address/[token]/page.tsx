@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { InvalidEmailLinkPage } from '#components/layout/broken-link.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -18,7 +18,7 @@ export default async function AddressPage({ params, searchParams }: PageProps<'/
   const draft = await currentFormDraft('address-change', (await searchParams).draft)
   if (!link)
     return (
-      <BrokenLink
+      <InvalidEmailLinkPage
         lead="Part of it may be missing. Open it from the email again, or ask for a new one in Settings."
         next={{ href: paths.settings(), label: 'Open Settings' }}
       />

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BrokenLink } from '#components/layout/broken-link.tsx'
+import { InvalidEmailLinkPage } from '#components/layout/broken-link.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { CookiesBlockedWarning } from '#components/people/cookies-blocked-warning.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -27,7 +27,7 @@ export default async function SignInLinkPage({
   const offered = await currentFormDraft('provider-name', draftId)
   if (!link)
     return (
-      <BrokenLink
+      <InvalidEmailLinkPage
         expires
         lead="Sign-in links work once, for 10 minutes. Get a new one below."
         next={{ href: paths.signIn(), label: 'Get a new link' }}
