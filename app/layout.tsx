@@ -3,7 +3,7 @@ import { connection } from 'next/server'
 import type { ReactNode } from 'react'
 import { TimeZoneScript } from '#components/events/rsvp/time-zone-field.tsx'
 import { BrowserTranslationGuard } from '#components/layout/browser-translation-guard.tsx'
-import { linkPreviewMetadata, titlePattern } from '#components/layout/metadata.ts'
+import { linkPreviewMetadata, pageTitleTemplateOf } from '#components/layout/metadata.ts'
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
@@ -24,7 +24,7 @@ export async function generateMetadata(): Promise<Metadata> {
   const { name, tagline, logoVersion } = site
   return {
     metadataBase: new URL(env().siteUrl),
-    title: { default: siteNameWithSampleSuffix(site), template: titlePattern(siteNameWithSampleSuffix(site)) },
+    title: { default: siteNameWithSampleSuffix(site), template: pageTitleTemplateOf(siteNameWithSampleSuffix(site)) },
     description: tagline,
     ...linkPreviewMetadata(name, {
       url: paths.picture(),

@@ -18,6 +18,6 @@ export function escapeTitle(words: string): string {
 }
 
 /** The template for all page titles. A `%s` in the site’s name is escaped, or Next would insert the title there too. */
-export function titlePattern(siteName: string): string {
+export function pageTitleTemplateOf(siteName: string): string {
   return `%s · ${siteName.replaceAll('%s', '%\u2060s')}`
 }

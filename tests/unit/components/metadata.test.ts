@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { escapeTitle, titlePattern } from '#components/layout/metadata.ts'
+import { escapeTitle, pageTitleTemplateOf } from '#components/layout/metadata.ts'
 
 // Combines title and pattern as Next does.
-const inNext = (title: string, siteName: string) => titlePattern(siteName).replace(/%s/g, escapeTitle(title))
+const inNext = (title: string, siteName: string) => pageTitleTemplateOf(siteName).replace(/%s/g, escapeTitle(title))
 
 it.each(['$& and $1', '$`', "$'", '$$', '100 %', '%s'])('shows a title as typed: %s', (title) => {
   expect(inNext(title, 'Chat')).toBe(`${title} · Chat`)
