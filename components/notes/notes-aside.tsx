@@ -40,7 +40,7 @@ type Props = {
   next: NextBoard | null
 }
 
-export function NotesAside({ event, extras, when, discussedTopics: hour, privacy, next }: Props): ReactNode {
+export function NotesSidebar({ event, extras, when, discussedTopics: hour, privacy, next }: Props): ReactNode {
   const { recordingUrl, slidesUrl, came } = extras
   const links = [
     ...(recordingUrl ? [{ label: 'Watch the recording', url: recordingUrl }] : []),

@@ -5,7 +5,7 @@ import { notFoundPage } from '#app/guard'
 import { EventDateTime } from '#components/events/event-date-time.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
-import { NotesAside } from '#components/notes/notes-aside.tsx'
+import { NotesSidebar } from '#components/notes/notes-aside.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
 import { NotesText } from '#components/notes/notes-text.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
@@ -85,7 +85,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         <article aria-label={`Notes from ${event.title}`} className="notes [grid-area:text]">
           <NotesText {...{ tree, known }} next={status === 'published' ? next : null} />
         </article>
-        <NotesAside
+        <NotesSidebar
           {...{ event, extras, discussedTopics, privacy, next }}
           when={<EventDateTime event={event} past />}
         />
