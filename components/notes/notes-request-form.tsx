@@ -21,7 +21,7 @@ type Props = {
 }
 
 /** “Email me the notes”, for people who came without an RSVP. A plain form, which works without JavaScript. */
-export function NotesRequestForm({ slug, email, draft, sent, mailbox }: Props): ReactNode {
+export function EmailMeTheNotesForm({ slug, email, draft, sent, mailbox }: Props): ReactNode {
   return (
     <div id="email-notes" className="max-w-[30rem]">
       {sent && !draft ? (

@@ -4,7 +4,7 @@ import { cache, type ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { Board } from '#components/board/board.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
-import { NotesRequestForm } from '#components/notes/notes-request-form.tsx'
+import { EmailMeTheNotesForm } from '#components/notes/notes-request-form.tsx'
 import { OpenActionItems } from '#components/notes/open-actions.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
@@ -94,7 +94,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
       afterward={
         // Guests with a seat don't need the form that requests the notes: their thank-you email brings the notes.
         going || seat?.state === 'going' || moderates || view.cancelled ? null : (
-          <NotesRequestForm
+          <EmailMeTheNotesForm
             slug={slug}
             email={actor.kind === 'member' ? actor.email : undefined}
             draft={formDraft}
