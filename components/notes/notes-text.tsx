@@ -30,7 +30,7 @@ const rootOf = (children: Element[]): Root => ({ type: 'root', children })
 const headingShiftOf = (tree: Root) => 2 - topHeadingLevel(tree)
 
 /** Renders an event's notes. If there is a `next` board, topics from a board get a "Propose again" link. */
-export function NotesText({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
+export function RenderedEventNotes({ tree, known, next }: Text & { next: NextBoard | null }): ReactNode {
   const { chapters, ...summary } = notesOutlineOf(tree, known)
   const shift = headingShiftOf(tree)
   const hasTopics = chapters.some(({ topic }) => topic)

@@ -7,7 +7,7 @@ import { escapeTitle, linkPreviewMetadata } from '#components/layout/metadata.ts
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { NotesSidebar } from '#components/notes/notes-aside.tsx'
 import { NotesPhotos } from '#components/notes/notes-photos.tsx'
-import { NotesText } from '#components/notes/notes-text.tsx'
+import { RenderedEventNotes } from '#components/notes/notes-text.tsx'
 import { BacklinkSection } from '#components/resources/backlinks.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -83,7 +83,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
           }
         />
         <article aria-label={`Notes from ${event.title}`} className="notes [grid-area:text]">
-          <NotesText {...{ tree, known }} next={status === 'published' ? next : null} />
+          <RenderedEventNotes {...{ tree, known }} next={status === 'published' ? next : null} />
         </article>
         <NotesSidebar
           {...{ event, extras, discussedTopics, privacy, next }}
