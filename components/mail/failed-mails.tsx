@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { mailKindLabel } from '#components/organize/mail-kinds.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
@@ -50,7 +50,7 @@ export function FailedMails({ mails, zone, again }: Props): ReactNode {
 export function ResendAllButton({ count, action }: { count: number; action: FormAction }): ReactNode {
   if (count < 2) return null
   return (
-    <ActionForm action={action} fields={{}} className="my-6 grid justify-items-start gap-2">
+    <SingleButtonForm action={action} fields={{}} className="my-6 grid justify-items-start gap-2">
       <ConfirmButton
         question={`Send ${count.toLocaleString('en')} emails again?`}
         text="We’ll skip sign-in emails, outdated emails, and email addresses that don’t work."
@@ -59,7 +59,7 @@ export function ResendAllButton({ count, action }: { count: number; action: Form
       >
         Send all failed emails again
       </ConfirmButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }
 
@@ -71,13 +71,13 @@ function ResendButton({ mail, again }: { mail: FailedMail; again: FormAction }):
       </span>
     )
   return (
-    <ActionForm action={again} fields={{ mailId: mail.id }} className="grid justify-items-start gap-2">
+    <SingleButtonForm action={again} fields={{ mailId: mail.id }} className="grid justify-items-start gap-2">
       <SubmitButton variant="secondary" size="small">
         Resend
         <span className="sr-only">
           : {mailKindLabel(mail.kind)} to {mail.recipient}
         </span>
       </SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

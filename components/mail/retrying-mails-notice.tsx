@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -22,9 +22,9 @@ export function RetryingMailsNotice({ held, tryNow }: Props): ReactNode {
           {reason}
         </p>
       ))}
-      <ActionForm action={tryNow} fields={{}} className="mt-2 grid justify-items-start gap-2">
+      <SingleButtonForm action={tryNow} fields={{}} className="mt-2 grid justify-items-start gap-2">
         <SubmitButton>Try now</SubmitButton>
-      </ActionForm>
+      </SingleButtonForm>
     </Notice>
   )
 }

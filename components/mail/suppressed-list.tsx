@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -29,11 +29,11 @@ export function SuppressedAddressList({ addresses, zone, allow }: Props): ReactN
             <span key="reason" className="wrap-anywhere">
               {reason}
             </span>,
-            <ActionForm key="allow" action={allow} fields={{ email }} className="grid justify-items-start gap-2">
+            <SingleButtonForm key="allow" action={allow} fields={{ email }} className="grid justify-items-start gap-2">
               <SubmitButton variant="secondary" size="small">
                 Allow again<span className="sr-only">: {email}</span>
               </SubmitButton>
-            </ActionForm>,
+            </SingleButtonForm>,
           ],
         }))}
       />

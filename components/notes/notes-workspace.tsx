@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { TextFormAction } from '#components/editor/editor-form-state.ts'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextArea } from '#components/ui/field.tsx'
@@ -103,9 +103,9 @@ function NotesNotStarted({ loaded, begin }: { loaded: NotesForEditor; begin: For
   return (
     <EmptyState
       action={
-        <ActionForm action={begin} fields={{ eventId: event.id }} className="grid gap-4">
+        <SingleButtonForm action={begin} fields={{ eventId: event.id }} className="grid gap-4">
           <SubmitButton>{board === 'closed' ? 'Create a draft' : 'Start the notes'}</SubmitButton>
-        </ActionForm>
+        </SingleButtonForm>
       }
     >
       {words}

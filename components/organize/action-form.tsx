@@ -8,7 +8,7 @@ import { useForm } from './use-form.ts'
 type Props = { action: FormAction; fields: Record<string, string>; className?: string; children: ReactNode }
 
 /** A form with one button and hidden fields. Shows errors above the button. Works without JavaScript. */
-export function ActionForm({ action, fields, className, children }: Props): ReactNode {
+export function SingleButtonForm({ action, fields, className, children }: Props): ReactNode {
   const { failure, submit } = useForm(action)
   return (
     <form action={submit} className={className}>

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { ActionForm } from './action-form.tsx'
+import { SingleButtonForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 /** Deletes a person’s data on their request. The organizer confirms by typing the person’s email address. */
 export function ErasePersonForm({ personId, forget }: { personId: string; forget: FormAction }): ReactNode {
   return (
-    <ActionForm action={forget} fields={{ personId }} className="grid max-w-[28rem] justify-items-start gap-4">
+    <SingleButtonForm action={forget} fields={{ personId }} className="grid max-w-[28rem] justify-items-start gap-4">
       <p className="text-muted">
         Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email
         address, remove their name, and cancel their RSVPs. Published notes, and drafts that someone has edited, stay as
@@ -23,6 +23,6 @@ export function ErasePersonForm({ personId, forget }: { personId: string; forget
         required
       />
       <SubmitButton variant="danger">Erase their data</SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

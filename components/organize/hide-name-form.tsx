@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedPerson } from '#lib/people/view-organizers'
-import { ActionForm } from './action-form.tsx'
+import { SingleButtonForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 type Props = { person: ManagedPerson; changeName: FormAction }
@@ -9,7 +9,7 @@ type Props = { person: ManagedPerson; changeName: FormAction }
 /** Hides an offensive name from others, or shows it again. */
 export function HideNameForm({ person: { id, nameHidden }, changeName }: Props): ReactNode {
   return (
-    <ActionForm
+    <SingleButtonForm
       action={changeName}
       fields={{ personId: id, name: nameHidden ? 'shown' : 'hidden' }}
       className="grid max-w-[34rem] justify-items-start gap-4"
@@ -20,6 +20,6 @@ export function HideNameForm({ person: { id, nameHidden }, changeName }: Props):
           : 'Is the name offensive? Others will see “Someone” instead.'}
       </p>
       <SubmitButton variant="secondary">{nameHidden ? 'Show name' : 'Hide name'}</SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { ManagedPerson } from '#lib/people/view-organizers'
-import { ActionForm } from './action-form.tsx'
+import { SingleButtonForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
 
 type Props = {
@@ -39,7 +39,7 @@ export function PersonRoleForm({ person: { id, name, email, role }, self, only, 
             yes: 'Make member',
           }
   return (
-    <ActionForm
+    <SingleButtonForm
       action={changeRole}
       fields={{ personId: id, role: next }}
       className="grid max-w-[28rem] justify-items-start gap-2"
@@ -47,6 +47,6 @@ export function PersonRoleForm({ person: { id, name, email, role }, self, only, 
       <ConfirmButton variant="secondary" {...words}>
         {label}
       </ConfirmButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

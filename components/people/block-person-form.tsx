@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
@@ -18,7 +18,7 @@ export function BlockPersonForm({ action, personId, removed, self, ahead }: Prop
   const seats =
     ahead === 1 ? 'They lose their seat at one upcoming event.' : `They lose their seats at ${ahead} upcoming events.`
   return (
-    <ActionForm
+    <SingleButtonForm
       action={action}
       fields={{ personId, to: removed ? 'back' : 'removed' }}
       className="grid max-w-[34rem] justify-items-start gap-4"
@@ -31,6 +31,6 @@ export function BlockPersonForm({ action, personId, removed, self, ahead }: Prop
       <SubmitButton variant={removed ? 'secondary' : 'danger'}>
         {removed ? 'Unblock this person' : 'Block this person'}
       </SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 /** A button that toggles whether other members can find this person by name in the search. */
 export function SearchVisibilitySwitch({ findable, action }: { findable: boolean; action: FormAction }): ReactNode {
   return (
-    <ActionForm
+    <SingleButtonForm
       key={String(findable)}
       action={action}
       fields={{ to: findable ? 'off' : 'on' }}
@@ -18,6 +18,6 @@ export function SearchVisibilitySwitch({ findable, action }: { findable: boolean
           : 'Off. Want other members to find you by name when they search?'}
       </p>
       <SubmitButton variant="secondary">{findable ? 'Turn off' : 'Let members find me'}</SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -22,7 +22,7 @@ export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
               {[resourceKinds[other.kind].one, other.author, other.url].filter(Boolean).join(' · ')}
             </p>
           </div>
-          <ActionForm action={merge} fields={{ id, into: other.id }} className="shrink-0">
+          <SingleButtonForm action={merge} fields={{ id, into: other.id }} className="shrink-0">
             <ConfirmButton
               variant="secondary"
               size="small"
@@ -32,7 +32,7 @@ export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
             >
               Merge<span className="sr-only"> into {other.title}</span>
             </ConfirmButton>
-          </ActionForm>
+          </SingleButtonForm>
         </li>
       ))}
     </ul>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -37,11 +37,11 @@ function SuggestedLinkRow({ title, url, buttons, children }: SuggestedLinkRowPro
 
 function DismissButton({ url, decline }: { url: string; decline: FormAction }): ReactNode {
   return (
-    <ActionForm action={decline} fields={{ url }}>
+    <SingleButtonForm action={decline} fields={{ url }}>
       <SubmitButton size="small" variant="quiet">
         Dismiss<span className="sr-only">: {url}</span>
       </SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }
 
@@ -68,11 +68,11 @@ export function SuggestionList({ suggestions, approve, decline }: SuggestionList
           url={url}
           buttons={
             <>
-              <ActionForm action={approve} fields={{ id }}>
+              <SingleButtonForm action={approve} fields={{ id }}>
                 <SubmitButton size="small" variant="secondary">
                   Approve<span className="sr-only">: {title}</span>
                 </SubmitButton>
-              </ActionForm>
+              </SingleButtonForm>
               <ButtonLink href={paths.organizeNewResource(url)} size="small" variant="quiet">
                 Edit first<span className="sr-only">: {title}</span>
               </ButtonLink>

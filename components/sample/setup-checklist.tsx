@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide'
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -32,11 +32,11 @@ export function SetupChecklist({ done, hide }: { done: FirstSteps; hide: FormAct
         <h2 id="first-steps" className="text-title">
           {steps.every(({ key }) => done[key]) ? 'You’re all set' : 'First steps'}
         </h2>
-        <ActionForm action={hide} fields={{}}>
+        <SingleButtonForm action={hide} fields={{}}>
           <SubmitButton variant="quiet" size="small">
             Hide checklist
           </SubmitButton>
-        </ActionForm>
+        </SingleButtonForm>
       </div>
       <ol className="mt-5 grid gap-5 md:grid-cols-3">
         {steps.map(({ key, title, hint, href }, at) => (

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { useForm } from '#components/organize/use-form.ts'
@@ -41,7 +41,7 @@ export function LogoForm({ version, save, remove, open }: Props): ReactNode {
         </div>
       </form>
       {logoUrl ? (
-        <ActionForm action={remove} fields={{ seen }}>
+        <SingleButtonForm action={remove} fields={{ seen }}>
           <ConfirmButton
             variant="quiet"
             question="Remove the logo?"
@@ -50,7 +50,7 @@ export function LogoForm({ version, save, remove, open }: Props): ReactNode {
           >
             Remove logo
           </ConfirmButton>
-        </ActionForm>
+        </SingleButtonForm>
       ) : null}
     </CollapsibleFields>
   )

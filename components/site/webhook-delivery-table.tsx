@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
@@ -42,11 +42,11 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
               </span>
             ) : null}
             {state === 'failed' ? (
-              <ActionForm action={resend} fields={{ id }}>
+              <SingleButtonForm action={resend} fields={{ id }}>
                 <SubmitButton variant="secondary" size="small">
                   Send again
                 </SubmitButton>
-              </ActionForm>
+              </SingleButtonForm>
             ) : null}
           </div>,
         ],

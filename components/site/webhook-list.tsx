@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
@@ -30,13 +30,13 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
             <CopyableTextBox label={`Signing secret of ${truncateWebhookUrl(url)}`} text={secret} short />
           </details>
           <div className="flex flex-wrap items-start gap-3">
-            <ActionForm action={test} fields={{ id }} className="grid gap-2">
+            <SingleButtonForm action={test} fields={{ id }} className="grid gap-2">
               <SubmitButton variant="secondary" size="small">
                 Send test
                 <span className="sr-only"> to {truncateWebhookUrl(url)}</span>
               </SubmitButton>
-            </ActionForm>
-            <ActionForm action={remove} fields={{ id }} className="grid gap-2">
+            </SingleButtonForm>
+            <SingleButtonForm action={remove} fields={{ id }} className="grid gap-2">
               <ConfirmButton
                 variant="quiet"
                 size="small"
@@ -47,7 +47,7 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
                 Remove
                 <span className="sr-only">: {truncateWebhookUrl(url)}</span>
               </ConfirmButton>
-            </ActionForm>
+            </SingleButtonForm>
           </div>
         </li>
       ))}

@@ -8,7 +8,7 @@ import { InboundMailStatus } from '#components/mail/inbound-status.tsx'
 import { MailCountsTable } from '#components/mail/mail-counts.tsx'
 import { RetryingMailsNotice } from '#components/mail/retrying-mails-notice.tsx'
 import { SuppressedAddressList } from '#components/mail/suppressed-list.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -50,13 +50,13 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
         </Section>
       ) : null}
       <Section title="Do our emails arrive?">
-        <ActionForm action={tryOut} fields={{}} className="grid max-w-[40rem] justify-items-start gap-4">
+        <SingleButtonForm action={tryOut} fields={{}} className="grid max-w-[40rem] justify-items-start gap-4">
           <p>
             Send a test email to your own address, <span className="wrap-anywhere">{actor.email}</span>. We’ll show you
             what the mail server said, and what to check if it doesn’t arrive.
           </p>
           <SubmitButton variant="secondary">Send a test email</SubmitButton>
-        </ActionForm>
+        </SingleButtonForm>
       </Section>
       {inbound ? (
         <Section title="Do replies reach us?">

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
@@ -33,11 +33,11 @@ export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNo
           <TextLink key="shelf" href={paths.organizeNewResource(url)}>
             Add to library<span className="sr-only">: {url}</span>
           </TextLink>,
-          <ActionForm key="decline" action={decline} fields={{ url }}>
+          <SingleButtonForm key="decline" action={decline} fields={{ url }}>
             <SubmitButton size="small" variant="quiet">
               Dismiss<span className="sr-only">: {url}</span>
             </SubmitButton>
-          </ActionForm>,
+          </SingleButtonForm>,
         ],
       }))}
     />

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
@@ -13,10 +13,10 @@ export function PersonalCalendarFeed({ links, action }: { links: CalendarLinks; 
         Subscribe to see your RSVPs in your calendar, with the links to join. Keep the address to yourself: anyone who
         has it can see them.
       </CalendarSubscription>
-      <ActionForm action={action} fields={{}} className="mt-8 grid justify-items-start gap-4">
+      <SingleButtonForm action={action} fields={{}} className="mt-8 grid justify-items-start gap-4">
         <p>Shared it by mistake? Get a new address, and the old one stops working.</p>
         <SubmitButton variant="secondary">Replace address</SubmitButton>
-      </ActionForm>
+      </SingleButtonForm>
     </>
   )
 }

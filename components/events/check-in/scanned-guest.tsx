@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -43,13 +43,13 @@ export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): Re
       </p>
       {came ? <Notice tone="success" title="Checked in." /> : null}
       {label ? (
-        <ActionForm
+        <SingleButtonForm
           action={action}
           fields={{ id: eventId, personId, came: came ? 'false' : 'true' }}
           className="grid justify-items-start gap-3"
         >
           <SubmitButton variant={came ? 'secondary' : 'primary'}>{label}</SubmitButton>
-        </ActionForm>
+        </SingleButtonForm>
       ) : (
         <Notice tone="warning" title={isOrganizer ? 'Unblock them first.' : 'Ask an organizer.'} />
       )}

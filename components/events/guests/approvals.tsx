@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Avatar } from '#components/ui/avatar.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -25,7 +25,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
   return (
     <Section title={`${peopleCountText(total)} to approve`}>
       {approve && guests.length > 1 ? (
-        <ActionForm
+        <SingleButtonForm
           action={approve}
           fields={{ id: event.id, personId: guests.map(({ id }) => id).join(' ') }}
           className="mb-5"
@@ -33,7 +33,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
           <SubmitButton size="small">
             {total > guests.length ? `Approve these ${guests.length}` : 'Approve all'}
           </SubmitButton>
-        </ActionForm>
+        </SingleButtonForm>
       ) : null}
       <ul className="mb-10 max-w-[46rem] border-line border-t">
         {guests.map(({ id, mode, plusOnes, answers, heldTopics, ...who }) => (
@@ -61,11 +61,11 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
             </span>
             {approve ? (
               <span className="flex flex-wrap gap-3">
-                <ActionForm action={approve} fields={{ id: event.id, personId: id }}>
+                <SingleButtonForm action={approve} fields={{ id: event.id, personId: id }}>
                   <SubmitButton size="small" variant={guests.length > 1 ? 'secondary' : 'primary'}>
                     Approve <span className="sr-only">{guestDisplayName(who)}</span>
                   </SubmitButton>
-                </ActionForm>
+                </SingleButtonForm>
                 <ButtonLink href={paths.organizeGuests(event.id, { remove: id })} variant="secondary" size="small">
                   Decline <span className="sr-only">{guestDisplayName(who)}</span>
                 </ButtonLink>

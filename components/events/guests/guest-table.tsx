@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { WithAvatar } from '#components/organize/with-avatar.tsx'
@@ -86,7 +86,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
           !isActiveRsvp(guest.state) ? null : (
             <span key="change" className="flex flex-wrap items-center gap-3">
               {seat && isOnWaitlist(guest.state) ? (
-                <ActionForm action={seat} fields={{ id: eventId, personId: guest.id }}>
+                <SingleButtonForm action={seat} fields={{ id: eventId, personId: guest.id }}>
                   <SubmitButton variant="secondary" size="small">
                     Give seat
                     <span className="sr-only">
@@ -94,7 +94,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
                       <bdi>{guestDisplayName(guest)}</bdi>
                     </span>
                   </SubmitButton>
-                </ActionForm>
+                </SingleButtonForm>
               ) : null}
               <TextLink
                 href={paths.organizeGuests(eventId, { q, show, sort, page, remove: guest.id })}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction, FormValues } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -43,12 +43,12 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
       ) : null}
       {state === 'scheduled' && saved?.sendAt ? (
         <Notice title="This message is scheduled." className="mb-12">
-          <ActionForm action={stop} fields={ids} className="grid justify-items-start gap-3">
+          <SingleButtonForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
               It goes out on <Timestamp at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
             </p>
             <SubmitButton variant="secondary">Change or stop it</SubmitButton>
-          </ActionForm>
+          </SingleButtonForm>
         </Notice>
       ) : null}
       {outcome ? (

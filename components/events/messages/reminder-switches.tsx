@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
@@ -33,7 +33,7 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
           const { title, text } = reminderTexts[reminder]
           return (
             <li key={reminder}>
-              <ActionForm
+              <SingleButtonForm
                 key={String(on)}
                 action={action}
                 fields={{ ...(event && { id: event.id }), reminder, to: on ? 'off' : 'on' }}
@@ -52,7 +52,7 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
                     <span className="sr-only">: {title}</span>
                   </SubmitButton>
                 )}
-              </ActionForm>
+              </SingleButtonForm>
             </li>
           )
         })}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { RestoreEventForm } from '#components/events/edit/restore-form.tsx'
 import { countExpectedGuests, expectedGuestsText } from '#components/events/guests/guest-counts.ts'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -43,7 +43,7 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
       <>
         {linkless ? <MissingJoinLinkNotice event={event} /> : null}
         <Notice tone="info" title="This is a draft. Only organizers see it." className="mb-5">
-          <ActionForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
+          <SingleButtonForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
             <p>Once it’s published, it shows on the site and people can RSVP.</p>
             <div className="flex flex-wrap gap-3">
               <SubmitButton>{linkless ? 'Publish without a link' : 'Publish'}</SubmitButton>
@@ -51,7 +51,7 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
                 Preview
               </ButtonLink>
             </div>
-          </ActionForm>
+          </SingleButtonForm>
         </Notice>
       </>
     )
@@ -95,7 +95,7 @@ type CancelOrDeleteEventProps = {
 export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }: CancelOrDeleteEventProps): ReactNode {
   if (event.status === 'draft')
     return removing.ok ? (
-      <ActionForm action={remove} fields={{ id: event.id }} className="mt-12 grid justify-items-start gap-3">
+      <SingleButtonForm action={remove} fields={{ id: event.id }} className="mt-12 grid justify-items-start gap-3">
         <ConfirmButton
           variant="quiet"
           question="Delete this draft?"
@@ -108,7 +108,7 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
         >
           Delete draft
         </ConfirmButton>
-      </ActionForm>
+      </SingleButtonForm>
     ) : (
       <p className="mt-12 max-w-[46rem] text-muted">{removing.failure.message}</p>
     )
@@ -131,7 +131,7 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
           </div>
         )}
         {removing.ok ? (
-          <ActionForm
+          <SingleButtonForm
             action={withdraw}
             fields={{ id: event.id }}
             className="grid max-w-[22rem] justify-items-start gap-3"
@@ -143,7 +143,7 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
               ].join(' ')}
             </p>
             <SubmitButton variant="secondary">Unpublish</SubmitButton>
-          </ActionForm>
+          </SingleButtonForm>
         ) : who ? null : (
           <p className="max-w-[22rem] text-muted">You can’t unpublish it. {removing.failure.message}</p>
         )}

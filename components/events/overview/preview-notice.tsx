@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -14,7 +14,7 @@ export function DraftEventPreviewNotice({ event, past, publish }: Props): ReactN
   const { id } = event
   return (
     <Notice tone="warning" title="Preview. Only organizers see this page." className="sticky top-3 z-20 mb-10">
-      <ActionForm action={publish} fields={{ id }} className="mt-1 flex flex-wrap gap-3">
+      <SingleButtonForm action={publish} fields={{ id }} className="mt-1 flex flex-wrap gap-3">
         <SubmitButton size="small">{lacksJoinLink(event, past) ? 'Publish without a link' : 'Publish'}</SubmitButton>
         <ButtonLink href={paths.organizeEdit(id)} variant="secondary" size="small">
           Back to edit
@@ -24,7 +24,7 @@ export function DraftEventPreviewNotice({ event, past, publish }: Props): ReactN
             Email to subscribers
           </ButtonLink>
         )}
-      </ActionForm>
+      </SingleButtonForm>
     </Notice>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -94,7 +94,7 @@ function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode 
   return (
     <span className="flex flex-wrap gap-2">
       {waits ? (
-        <ActionForm
+        <SingleButtonForm
           action={actions.assign}
           fields={{ id: eventId, email: email ?? '', role, claimed: 'on' }}
           className="grid gap-2"
@@ -102,7 +102,7 @@ function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode 
           <SubmitButton size="small">
             Accept <span className="sr-only">{guestDisplayName(person)}</span>
           </SubmitButton>
-        </ActionForm>
+        </SingleButtonForm>
       ) : null}
       <RemoveRoleButton
         action={actions.remove}
@@ -128,7 +128,7 @@ function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveR
   const { one } = roleNames[duty]
   const verb = waits ? 'Decline' : 'Remove'
   return (
-    <ActionForm action={action} fields={fields} className="grid gap-2">
+    <SingleButtonForm action={action} fields={fields} className="grid gap-2">
       <ConfirmButton
         variant="secondary"
         size="small"
@@ -142,6 +142,6 @@ function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveR
       >
         {verb} <span className="sr-only">{name}</span>
       </ConfirmButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -34,11 +34,11 @@ export function RoleList({ event, roles, actions: acts, over, showsAvatars }: Ro
               </div>
               {showsAvatars ? <Avatars names={view.names} most={3} /> : null}
               {acts && view.open > 0 && !view.mine ? (
-                <ActionForm action={acts.claim} fields={hiddenFieldsOf(event, view)} className={formClass}>
+                <SingleButtonForm action={acts.claim} fields={hiddenFieldsOf(event, view)} className={formClass}>
                   <SubmitButton variant="secondary" size="small">
                     {roleWords[view.role].button}
                   </SubmitButton>
-                </ActionForm>
+                </SingleButtonForm>
               ) : null}
             </div>
             {acts && view.mine ? (
@@ -117,7 +117,7 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
           </ButtonLink>
         ) : null}
         {unaccepted ? null : (
-          <ActionForm
+          <SingleButtonForm
             action={acts.showName}
             fields={{ ...fields, named: mine.agreed ? 'off' : 'on' }}
             className={formClass}
@@ -125,15 +125,15 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
             <SubmitButton variant="secondary" size="small">
               {mine.agreed ? 'Hide my name' : 'Show my name'}
             </SubmitButton>
-          </ActionForm>
+          </SingleButtonForm>
         )}
         {over ? null : (
-          <ActionForm action={acts.giveBack} fields={fields} className={formClass}>
+          <SingleButtonForm action={acts.giveBack} fields={fields} className={formClass}>
             <SubmitButton variant="secondary" size="small">
               {unaccepted ? 'Take it back' : 'Give it back'}{' '}
               <span className="sr-only">({roleNames[view.role].one.toLowerCase()})</span>
             </SubmitButton>
-          </ActionForm>
+          </SingleButtonForm>
         )}
       </div>
     </div>

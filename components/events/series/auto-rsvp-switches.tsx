@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularSeriesView } from '#lib/events/queries'
@@ -11,7 +11,7 @@ export function AutoRsvpSwitches({ series, action }: Props): ReactNode {
     <ul className="grid gap-8">
       {series.map(({ id, name, pattern, regular }) => (
         <li key={id}>
-          <ActionForm
+          <SingleButtonForm
             key={String(regular)}
             action={action}
             fields={{ seriesId: id, to: regular ? 'off' : 'on' }}
@@ -35,7 +35,7 @@ export function AutoRsvpSwitches({ series, action }: Props): ReactNode {
                 for <bdi>{name}</bdi>
               </span>
             </SubmitButton>
-          </ActionForm>
+          </SingleButtonForm>
         </li>
       ))}
     </ul>

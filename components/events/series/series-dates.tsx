@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
@@ -107,11 +107,11 @@ function SkipOrRestoreDateButton({
       </TextLink>
     ) : null
   return (
-    <ActionForm action={event ? skip : restore} fields={{ id: seriesId, date }}>
+    <SingleButtonForm action={event ? skip : restore} fields={{ id: seriesId, date }}>
       <SubmitButton variant="secondary" size="small">
         {event ? 'Skip' : 'Restore'}
         {day}
       </SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

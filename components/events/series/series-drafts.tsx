@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -13,10 +13,10 @@ export function PublishSeriesDraftsNotice({ seriesId, dates, publish }: Props): 
   if (drafts === 0) return null
   return (
     <Notice title={formatCount(drafts, 'event is a draft.', 'events are drafts.')} className="mb-8">
-      <ActionForm action={publish} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
+      <SingleButtonForm action={publish} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
         <p>Only organizers see drafts.</p>
         <SubmitButton variant="secondary">{drafts === 1 ? 'Publish it' : `Publish all ${drafts}`}</SubmitButton>
-      </ActionForm>
+      </SingleButtonForm>
     </Notice>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -26,7 +26,7 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
             <span className="block text-fine text-muted wrap-anywhere">by {owner}</span>
           </span>,
           usedAt ? <Timestamp key="used" at={usedAt} zone={zone} /> : 'Never',
-          <ActionForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
+          <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
             <ConfirmButton
               variant="quiet"
               size="small"
@@ -37,7 +37,7 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
               Revoke
               <span className="sr-only">: {name}</span>
             </ConfirmButton>
-          </ActionForm>,
+          </SingleButtonForm>,
         ],
       }))}
     />

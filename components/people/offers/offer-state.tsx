@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -15,7 +15,7 @@ type OfferStateButtonsProps = { id: string; state: OfferState; action: FormActio
 
 export function OfferStateButtons({ id, state, action }: OfferStateButtonsProps): ReactNode {
   return (
-    <ActionForm action={action} fields={{ id, seenState: state }}>
+    <SingleButtonForm action={action} fields={{ id, seenState: state }}>
       <fieldset className="flex flex-wrap items-center gap-2">
         <legend className="fact mb-2 text-muted">Move to</legend>
         {offerStates
@@ -26,7 +26,7 @@ export function OfferStateButtons({ id, state, action }: OfferStateButtonsProps)
             </SubmitButton>
           ))}
       </fieldset>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }
 
@@ -45,10 +45,10 @@ export function NextOfferStateButton({
   const to = nextStates[state]
   if (!to) return null
   return (
-    <ActionForm action={action} fields={{ ...shown, id, state: to, shown: state, seenState: state }}>
+    <SingleButtonForm action={action} fields={{ ...shown, id, state: to, shown: state, seenState: state }}>
       <SubmitButton variant="secondary" size="small" aria-label={`Move to ${offerStateNames[to]}: ${name}`}>
         Move to {offerStateNames[to]}
       </SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

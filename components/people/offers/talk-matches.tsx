@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
@@ -37,7 +37,7 @@ export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode
                 Both got an email, <Timestamp at={introducedAt} zone={zone} />
               </p>
             ) : (
-              <ActionForm action={action} fields={{ ...fields, learnId: learn.id, explainId: explain.id }}>
+              <SingleButtonForm action={action} fields={{ ...fields, learnId: learn.id, explainId: explain.id }}>
                 <SubmitButton
                   variant="secondary"
                   size="small"
@@ -45,7 +45,7 @@ export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode
                 >
                   Write to both
                 </SubmitButton>
-              </ActionForm>
+              </SingleButtonForm>
             )}
           </li>
         ))}

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
 export function InvitationEmailsSwitch({ subscribed, action }: { subscribed: boolean; action: FormAction }): ReactNode {
   return (
-    <ActionForm
+    <SingleButtonForm
       key={String(subscribed)}
       action={action}
       fields={{ to: subscribed ? 'off' : 'on' }}
@@ -17,6 +17,6 @@ export function InvitationEmailsSwitch({ subscribed, action }: { subscribed: boo
           : 'Off. Want an email when we announce a new event?'}
       </p>
       <SubmitButton variant="secondary">{subscribed ? 'Turn off' : 'Invite me to future events'}</SubmitButton>
-    </ActionForm>
+    </SingleButtonForm>
   )
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
@@ -61,7 +61,12 @@ export function SubscriberTable({ subscribers, listQuery: { search, show }, foun
                 </span>,
               ]
             : []),
-          <ActionForm key="remove" action={remove} fields={{ id: one.id }} className="grid justify-items-start gap-2">
+          <SingleButtonForm
+            key="remove"
+            action={remove}
+            fields={{ id: one.id }}
+            className="grid justify-items-start gap-2"
+          >
             <ConfirmButton
               variant="quiet"
               size="small"
@@ -72,7 +77,7 @@ export function SubscriberTable({ subscribers, listQuery: { search, show }, foun
               Remove
               <span className="sr-only">: {one.email}</span>
             </ConfirmButton>
-          </ActionForm>,
+          </SingleButtonForm>,
         ],
       }))}
     />

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { DeadLinkTable } from '#components/resources/library-tables.tsx'
@@ -50,11 +50,11 @@ export default async function DeadLinksPage({
                 Refresh
               </ButtonLink>
             ) : null}
-            <ActionForm action={switchCheck} fields={{ to: isRunning ? 'stop' : 'start' }}>
+            <SingleButtonForm action={switchCheck} fields={{ to: isRunning ? 'stop' : 'start' }}>
               <SubmitButton variant={isRunning ? 'secondary' : 'primary'}>
                 {isRunning ? 'Stop checking' : 'Check all links'}
               </SubmitButton>
-            </ActionForm>
+            </SingleButtonForm>
           </>
         }
       />

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { OfferReplyForm } from '#components/people/offers/offer-answer.tsx'
@@ -113,7 +113,7 @@ export default async function OrganizeOfferPage({
       <Section title="Notes">
         <OfferMessages messages={offer.notes} zone={zone}>
           {({ id: noteId }) => (
-            <ActionForm action={deleteNote} fields={{ id, noteId }}>
+            <SingleButtonForm action={deleteNote} fields={{ id, noteId }}>
               <ConfirmButton
                 variant="quiet"
                 size="small"
@@ -123,7 +123,7 @@ export default async function OrganizeOfferPage({
               >
                 Delete
               </ConfirmButton>
-            </ActionForm>
+            </SingleButtonForm>
           )}
         </OfferMessages>
         <OfferNoteForm key={`note ${round}`} who={actor.id} id={id} action={note} />

@@ -8,7 +8,7 @@ import { SeriesForm } from '#components/events/series/series-form.tsx'
 import { seriesToFormValues } from '#components/events/series/series-form-values.ts'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { formatDay } from '#lib/date-format'
@@ -63,7 +63,7 @@ export default async function SeriesPage({
         />
       </Section>
       {series.hasRsvps ? null : (
-        <ActionForm action={remove} fields={{ id }} className="mt-12 grid justify-items-start gap-3">
+        <SingleButtonForm action={remove} fields={{ id }} className="mt-12 grid justify-items-start gap-3">
           <ConfirmButton
             variant="quiet"
             question="Delete this series?"
@@ -72,7 +72,7 @@ export default async function SeriesPage({
           >
             Delete series
           </ConfirmButton>
-        </ActionForm>
+        </SingleButtonForm>
       )}
     </Page>
   )

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { ActionForm } from '#components/organize/action-form.tsx'
+import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { resourceFormValuesOf } from '#components/resources/library-form-values.ts'
 import { ResourceMergeTargets } from '#components/resources/merge-choices.tsx'
@@ -67,7 +67,7 @@ export default async function EditResourcePage({
         <ResourceMergeTargets id={id} others={lookalikes.ok ? lookalikes.value : []} merge={mergeInto} />
       </Section>
       <Section title="Remove from library">
-        <ActionForm action={takeAway} fields={{ id }} className="grid justify-items-start gap-3">
+        <SingleButtonForm action={takeAway} fields={{ id }} className="grid justify-items-start gap-3">
           <p className="text-muted">Pages that mention it don’t change.</p>
           <ConfirmButton
             variant="danger"
@@ -77,7 +77,7 @@ export default async function EditResourcePage({
           >
             Remove
           </ConfirmButton>
-        </ActionForm>
+        </SingleButtonForm>
       </Section>
     </Page>
   )
