@@ -20,7 +20,7 @@ type Props = {
 }
 
 /** The form that assigns a planned offer to an event. */
-export function OfferEventForm({ id, state, speaks, chosen, events, action }: Props): ReactNode {
+export function AssignOfferToEventForm({ id, state, speaks, chosen, events, action }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(action, {
     scope: 'plan',
     defaults: ({ values }) => ({ eventId: chosen, ...values }),

@@ -8,7 +8,7 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { OfferReplyForm } from '#components/people/offers/offer-answer.tsx'
 import { OfferDetails, OfferKindLabel } from '#components/people/offers/offer-details.tsx'
-import { OfferEventForm } from '#components/people/offers/offer-event.tsx'
+import { AssignOfferToEventForm } from '#components/people/offers/offer-event.tsx'
 import { OfferMessages } from '#components/people/offers/offer-messages.tsx'
 import { OfferNoteForm } from '#components/people/offers/offer-note-form.tsx'
 import { OfferBadge, OfferStateButtons } from '#components/people/offers/offer-state.tsx'
@@ -62,7 +62,7 @@ export default async function OrganizeOfferPage({
       />
       <div className="mb-10">
         <OfferStateButtons key={`state ${round}`} id={id} state={offer.state} action={change} />
-        <OfferEventForm
+        <AssignOfferToEventForm
           key={`plan ${round}`}
           id={id}
           state={offer.state}
