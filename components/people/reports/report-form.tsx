@@ -8,7 +8,7 @@ import type { Failure } from '#lib/result'
 type Draft = { values: Record<string, string>; failure: Failure } | null
 
 /** The form to report an incident to the organizers. It can be sent anonymously. Works without JavaScript. */
-export function ReportForm({ draft }: { draft: Draft }): ReactNode {
+export function IncidentReportForm({ draft }: { draft: Draft }): ReactNode {
   const field = (name: string) => ({
     scope: 'report',
     name,
