@@ -5,7 +5,7 @@ import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { ReportCard } from '#components/people/reports/report-card.tsx'
+import { IncidentReportCard } from '#components/people/reports/report-card.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
 import { getReports } from '#lib/people/conduct-reports'
@@ -34,7 +34,13 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
       ) : (
         <div className="grid max-w-[46rem] gap-6">
           {reports.value.reports.map((report) => (
-            <ReportCard key={`${report.id} ${asked.at}`} who={actor.id} report={report} zone={zone} save={saveReport} />
+            <IncidentReportCard
+              key={`${report.id} ${asked.at}`}
+              who={actor.id}
+              report={report}
+              zone={zone}
+              save={saveReport}
+            />
           ))}
         </div>
       )}

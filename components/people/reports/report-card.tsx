@@ -21,7 +21,7 @@ type Props = {
   save: FormAction
 }
 
-export function ReportCard({ who, report, zone, save }: Props): ReactNode {
+export function IncidentReportCard({ who, report, zone, save }: Props): ReactNode {
   const scope = `report-${report.id}`
   const { state, failure, submit, field, typed } = useForm(save, {
     scope,
