@@ -4,7 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-entry'
 
-export function EntrySources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
+export function LibraryPageSources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null
   return (
     <p className="mt-10 max-w-[40rem] border-line border-t pt-5 text-muted">

@@ -5,7 +5,7 @@ import { escapeTitle } from '#components/layout/metadata.ts'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryTableOfContents } from '#components/resources/entry-contents.tsx'
-import { AdjacentPageLinks, DiscussionQuestions, EntrySources } from '#components/resources/entry-footer.tsx'
+import { AdjacentPageLinks, DiscussionQuestions, LibraryPageSources } from '#components/resources/entry-footer.tsx'
 import { EntryText } from '#components/resources/entry-text.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
@@ -83,7 +83,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
           <EntryTableOfContents contents={tableOfContentsOf(tree)} />
           <div className="min-w-0">
             <EntryText tree={tree} />
-            <EntrySources sources={sources} />
+            <LibraryPageSources sources={sources} />
             <TagLinks tags={entry.tags} className="mt-6" />
           </div>
         </div>
