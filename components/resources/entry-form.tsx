@@ -27,7 +27,7 @@ type Props = {
 }
 
 /** The form to create or edit a library page. Keeps its values after an error or a preview. */
-export function EntryForm({ who, action, values, history, status }: Props): ReactNode {
+export function LibraryPageForm({ who, action, values, history, status }: Props): ReactNode {
   const { state, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => editorFormValuesOf(values, history, result),

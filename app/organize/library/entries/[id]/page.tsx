@@ -5,7 +5,7 @@ import { ResetOnSave } from '#components/editor/reset-on-save.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
-import { EntryForm } from '#components/resources/entry-form.tsx'
+import { LibraryPageForm } from '#components/resources/entry-form.tsx'
 import { entryFormValuesOf, newEntryFormValues } from '#components/resources/library-form-values.ts'
 import { Badge } from '#components/ui/badge.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -37,7 +37,7 @@ export default async function EditEntryPage({
         <SuccessNotice done={done} />
         <PageHeader title="New page" lead="Something longer to read: study notes, a topic page, an article." />
         <ResetOnSave at={at}>
-          <EntryForm
+          <LibraryPageForm
             who={actor.id}
             action={writeEntry}
             values={newEntryFormValues(today)}
@@ -66,7 +66,7 @@ export default async function EditEntryPage({
         }
       />
       <ResetOnSave at={at}>
-        <EntryForm
+        <LibraryPageForm
           history={history}
           who={actor.id}
           action={writeEntry}
