@@ -20,6 +20,6 @@ function createAnchoredHeading(Tag: Heading) {
 
 const headings = { h2: createAnchoredHeading('h2'), h3: createAnchoredHeading('h3'), h4: createAnchoredHeading('h4') }
 
-export function EntryText({ tree }: { tree: Root }): ReactNode {
+export function LibraryPageMarkdown({ tree }: { tree: Root }): ReactNode {
   return <Markdown tree={tree} shift={0} className="entry" components={headings} />
 }

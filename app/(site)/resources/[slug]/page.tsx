@@ -6,7 +6,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
 import { EntryTableOfContents } from '#components/resources/entry-contents.tsx'
 import { AdjacentPageLinks, DiscussionQuestions, LibraryPageSources } from '#components/resources/entry-footer.tsx'
-import { EntryText } from '#components/resources/entry-text.tsx'
+import { LibraryPageMarkdown } from '#components/resources/entry-text.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -82,7 +82,7 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
         <div className="entry-columns">
           <EntryTableOfContents contents={tableOfContentsOf(tree)} />
           <div className="min-w-0">
-            <EntryText tree={tree} />
+            <LibraryPageMarkdown tree={tree} />
             <LibraryPageSources sources={sources} />
             <TagLinks tags={entry.tags} className="mt-6" />
           </div>
