@@ -2,7 +2,7 @@ import type { Element, Root } from 'hast'
 import { Gavel, Lightbulb, ListChecks } from 'lucide'
 import type { ReactNode } from 'react'
 import { LibraryItemMetadata } from '#components/resources/item-list.tsx'
-import { EntryRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { CountDots, maxDots } from '#components/ui/dots.tsx'
@@ -152,7 +152,7 @@ function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[]
         // is left out: for an item that only these notes mention, it would just repeat their date.
         const isInternal = href.startsWith('/')
         return (
-          <EntryRow
+          <IconListRow
             // biome-ignore lint/suspicious/noArrayIndexKey: a link can be repeated, and the order does not change
             key={at}
             kind={item.kind}
@@ -161,7 +161,7 @@ function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[]
             facts={<LibraryItemMetadata item={{ ...item, lastMentionDay: null }} url={isInternal ? item.url : href} />}
           >
             {said}
-          </EntryRow>
+          </IconListRow>
         )
       })}
     </ul>

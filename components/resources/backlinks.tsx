@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { EntryRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/entry-row.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay } from '#lib/date-format'
 import { type Backlink, type Backlinks, linkTargetPathOf } from '#lib/resources/mentions/view'
@@ -38,7 +38,7 @@ export function BacklinkList({ places }: { places: readonly Backlink[] }): React
   return (
     <ul className="card entry-rows max-w-[43.5rem]">
       {places.map((place) => (
-        <EntryRow
+        <IconListRow
           key={place.kind + place.id}
           kind={place.kind}
           title={place.title}
@@ -51,7 +51,7 @@ export function BacklinkList({ places }: { places: readonly Backlink[] }): React
           }
         >
           {place.said}
-        </EntryRow>
+        </IconListRow>
       ))}
     </ul>
   )

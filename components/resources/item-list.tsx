@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { EntryRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/entry-row.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatMonth } from '#lib/date-format'
 import { minutesToRead } from '#lib/resources/view-entry'
@@ -11,7 +11,7 @@ export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): R
   return (
     <ul className="card entry-rows">
       {items.map((item) => (
-        <EntryRow
+        <IconListRow
           key={item.id}
           as="h3"
           kind={item.kind}
@@ -20,7 +20,7 @@ export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): R
           facts={<LibraryItemMetadata item={item} />}
         >
           {item.line}
-        </EntryRow>
+        </IconListRow>
       ))}
     </ul>
   )

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { EntryRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/entry-row.tsx'
 import { type LibraryLink, linkTargetPathOf } from '#lib/resources/mentions/view'
 import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'
@@ -16,7 +16,7 @@ export function LibraryLinks({ title, links }: { title: string; links: readonly 
       <h2 className="eyebrow">{title}</h2>
       <ul className="entry-rows">
         {links.map((link) => (
-          <EntryRow
+          <IconListRow
             key={linkTargetPathOf(link)}
             kind={link.kind === 'page' ? 'page' : resourceKindOf(link.type)}
             title={link.title}

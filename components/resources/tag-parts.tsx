@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { EntryRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/entry-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/view-tags'
@@ -30,7 +30,7 @@ export function DiscussionList({ discussions }: { discussions: readonly Discussi
         const href = topic ? paths.topic(event.slug, topic.slug) : paths.notes(event.slug)
         const facts = [formatMonth(new Date(day), 'UTC'), topic && event.title].filter(Boolean).join(' · ')
         const { title } = topic ?? event
-        return <EntryRow key={href} as="h3" kind={topic ? 'topic' : 'notes'} {...{ title, href, facts }} />
+        return <IconListRow key={href} as="h3" kind={topic ? 'topic' : 'notes'} {...{ title, href, facts }} />
       })}
     </ul>
   )

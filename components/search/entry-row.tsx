@@ -12,7 +12,7 @@ type Props = {
 }
 
 /** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
-export function EntryRow({ kind, title, href, as: Title = 'p', facts, children }: Props): ReactNode {
+export function IconListRow({ kind, title, href, as: Title = 'p', facts, children }: Props): ReactNode {
   return (
     <li className="entry-row">
       <ItemKindIcon kind={kind} />

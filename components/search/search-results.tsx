@@ -5,7 +5,7 @@ import { resourceKindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { joinWithAnd } from '#lib/wording'
-import { EntryRow } from './entry-row.tsx'
+import { IconListRow } from './entry-row.tsx'
 import type { IconKind } from './kind-icon.tsx'
 
 const labels: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
   return (
     <ul className="card entry-rows">
       {results.map((result) => (
-        <EntryRow
+        <IconListRow
           key={`${result.kind} ${result.id}`}
           as="h2"
           kind={iconKindOf(result)}
@@ -34,7 +34,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
           }
         >
           {result.excerpt.length > 0 ? <HighlightedExcerpt parts={result.excerpt} /> : null}
-        </EntryRow>
+        </IconListRow>
       ))}
     </ul>
   )
