@@ -6,7 +6,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
+import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import type { Failure } from '#lib/result'
 
 export type ProfileState = {
@@ -32,7 +32,7 @@ export function ProfileForm({ name, timeZone, zones, action }: Props): ReactNode
       <FormErrors failure={failure} />
       {state.saved ? <FlashMessage key={state.at} title="Saved." /> : null}
       <TextInput key={`name ${typed.name}`} {...field('name')} label="Name" autoComplete="name" required />
-      <SuggestInput
+      <AutocompleteInput
         key={`zone ${typed.timeZone}`}
         {...field('timeZone')}
         label="Time zone"

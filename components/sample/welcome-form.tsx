@@ -10,7 +10,7 @@ import { notesHiddenCheckbox } from '#components/site/board-checkboxes.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
+import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { currentZoneName } from '#lib/date-format'
 
 const scope = 'welcome'
@@ -59,7 +59,7 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
         hint="Replies to our emails go there. It’s shown on every page."
         defaultChecked={!failure || typed.isContact === 'on'}
       />
-      <SuggestInput
+      <AutocompleteInput
         key={timeZone}
         {...field('timeZone')}
         label="Time zone"

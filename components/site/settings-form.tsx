@@ -9,7 +9,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
+import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentColorField } from './accent-field.tsx'
@@ -68,7 +68,7 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <TextInput {...field('name')} label="Name" required />
-        <SuggestInput {...field('timeZone')} label="Time zone" options={zones} required />
+        <AutocompleteInput {...field('timeZone')} label="Time zone" options={zones} required />
       </div>
       <TextInput {...field('headline')} label="Headline" optional placeholder={defaultHeadline} />
       <TextInput

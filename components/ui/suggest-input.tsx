@@ -36,7 +36,7 @@ type Props = FieldProps & {
 }
 
 /** A text field with suggestions. Without JavaScript, it uses the browser's datalist. */
-export function SuggestInput({ options, defaultValue, required, ...field }: Props): ReactNode {
+export function AutocompleteInput({ options, defaultValue, required, ...field }: Props): ReactNode {
   const [typed, setTyped] = useState('')
   const hydrated = useHydrated()
   return (

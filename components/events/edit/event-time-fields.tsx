@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
-import { SuggestInput, type Suggestion } from '#components/ui/suggest-input.tsx'
+import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 
 type Props = {
@@ -63,7 +63,7 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
           label="End"
         />
         <div className="col-span-2 @min-[42.5rem]:col-span-1">
-          <SuggestInput {...field('timeZone')} label="Time zone" hint="Type a city." options={zones} required />
+          <AutocompleteInput {...field('timeZone')} label="Time zone" hint="Type a city." options={zones} required />
         </div>
       </div>
     </div>
