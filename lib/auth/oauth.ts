@@ -17,7 +17,7 @@ export type PendingSignIn = {
   checks: Record<string, string>
 }
 
-export function findProvider(id: string): SignInProvider | null {
+export function findSignInProvider(id: string): SignInProvider | null {
   return env().signInProviders.find((provider) => provider.id === id) ?? null
 }
 

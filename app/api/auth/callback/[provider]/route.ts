@@ -1,7 +1,7 @@
 import { knownBrowserCookie } from '#lib/auth/known-browser'
 import {
   clearPendingSignInCookie,
-  findProvider,
+  findSignInProvider,
   finishOAuth,
   type PendingSignIn,
   readPendingSignIn,
@@ -32,7 +32,7 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 
 /** Signs someone in with the email address that their provider has verified. */
 export const GET = handle(finishProviderSignIn, async ({ params, query, request, address }) => {
-  const provider = findProvider(params.provider)
+  const provider = findSignInProvider(params.provider)
   if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
   const cookies = request.headers.get('cookie')
   const browser = identifyBrowser(cookies)

@@ -1,4 +1,4 @@
-import { findProvider, startOAuth } from '#lib/auth/oauth'
+import { findSignInProvider, startOAuth } from '#lib/auth/oauth'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitProviderSignIns } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
@@ -10,7 +10,7 @@ export const POST = handleForm(
   startProviderSignIn,
   { name: 'sign-in', back: (_params, { to }) => paths.signIn(to) },
   async ({ params, body, address }) => {
-    const provider = findProvider(params.provider)
+    const provider = findSignInProvider(params.provider)
     if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
     const limited = await limitProviderSignIns(address)
     if (!limited.ok) return limited
