@@ -3,7 +3,7 @@ import nextAuth, { type NextAuthOptions } from 'next-auth'
 import { env, type SignInProvider } from '#lib/env'
 import { readCookie, setCookie } from '#lib/http/cookies'
 import { log } from '#lib/log'
-import { type Profile, providerConfig } from './providers.ts'
+import { nextAuthProviderConfigOf, type Profile } from './providers.ts'
 
 /** How long a pending sign-in lasts. Matches the lifetime of next-auth's own signed cookies. */
 const pendingSeconds = 15 * 60
@@ -106,7 +106,7 @@ async function callNextAuth(
     send: () => undefined,
   }
   await handler({ ...request, headers: {}, query: { ...query, nextauth: [action, provider.id] } }, response, {
-    providers: [providerConfig(provider)],
+    providers: [nextAuthProviderConfigOf(provider)],
     secret: env().secret,
     useSecureCookies: false,
     callbacks,

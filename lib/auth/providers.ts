@@ -5,7 +5,7 @@ import type { SignInProvider } from '#lib/env'
 export type Profile = { sub: string; name?: string; email?: string; email_verified?: boolean | string }
 
 /** The configuration of a provider for next-auth. Requests only name and email address, and stores no tokens. */
-export function providerConfig(provider: SignInProvider): OAuthConfig<Profile> {
+export function nextAuthProviderConfigOf(provider: SignInProvider): OAuthConfig<Profile> {
   const { id, name, clientId, clientSecret } = provider
   const profile = ({ sub }: Profile) => ({ id: sub })
   const common = { id, name, clientId, clientSecret, profile, type: 'oauth', httpOptions: { timeout: 5_000 } } as const
