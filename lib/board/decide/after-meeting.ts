@@ -27,7 +27,7 @@ export function removeTakeaway(board: Board, authorId: Id, at: Instant): BoardEv
 }
 
 /** Marks one undiscussed topic, or all if `topicId` is null, as dropped or as carried over to the next meeting. */
-export function dropOrCarryTopics(board: Board, topicId: Id | null, drop: boolean, at: Instant): BoardEvent[] {
+export function dropOrCarryOverTopics(board: Board, topicId: Id | null, drop: boolean, at: Instant): BoardEvent[] {
   const type = drop ? 'topic-dropped' : 'topic-carried'
   return [...board.topics.values()]
     .filter(

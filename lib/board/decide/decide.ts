@@ -28,7 +28,13 @@ import { isLessPrivate, isOnlyActingModerator, isPrivate } from '#lib/board/rule
 import { isRecordedInModeratorLog, refusalOfCommand } from '#lib/board/rules/rules'
 import { checkConflictWithVotes } from '#lib/board/rules/votes'
 import { ok, type Result } from '#lib/result'
-import { decideCarryOverTopic, dropOrCarryTopics, dropOwnTopic, removeTakeaway, setTakeaway } from './after-meeting.ts'
+import {
+  decideCarryOverTopic,
+  dropOrCarryOverTopics,
+  dropOwnTopic,
+  removeTakeaway,
+  setTakeaway,
+} from './after-meeting.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
@@ -225,7 +231,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
       return requeueTopic(board, { type: 'topic-unmerged', topicId: command.topicId, whole: true, at })
     case 'drop-topic':
     case 'carry-topic':
-      return dropOrCarryTopics(board, command.topicId, command.type === 'drop-topic', at)
+      return dropOrCarryOverTopics(board, command.topicId, command.type === 'drop-topic', at)
     case 'rate':
       return [{ type: 'rated', participantId, value: command.value, at }]
     case 'set-takeaway':
