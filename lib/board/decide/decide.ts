@@ -38,7 +38,7 @@ import {
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
-import { checkUndoConflict, decideEndActingModerator, decideUndo, withLogEntry } from './moderator-log.ts'
+import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
 import {
   type ActingModeratorFacts,
   checkBecomeActingModerator,
@@ -96,10 +96,10 @@ export function decide(
     !by.appointed &&
     checkActingModeratorLimits(board, events.reduce(evolveWithHiddenVotes, board), command, by.id)
   if (exceedsRole) return refuse(exceedsRole)
-  if (isRecordedInModeratorLog(command)) return ok(withLogEntry(board, command, by.id, events, at))
+  if (isRecordedInModeratorLog(command)) return ok(withModeratorLogEntry(board, command, by.id, events, at))
   // `remove-line` is logged only if a moderator removes someone else's note, not if authors remove their own.
   const removesOthers = command.type === 'remove-line' && events.some(({ type }) => type === 'line-taken')
-  return ok(removesOthers ? withLogEntry(board, command, by.id, events, at) : events)
+  return ok(removesOthers ? withModeratorLogEntry(board, command, by.id, events, at) : events)
 }
 
 /**

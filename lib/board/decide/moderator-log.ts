@@ -10,7 +10,13 @@ import { evolveWithHiddenVotes } from './hidden-votes.ts'
 import type { SystemCommand } from './people.ts'
 
 /** Prepends the event that adds a moderator's action to the log, with the data for undoing it. */
-export function withLogEntry(board: Board, command: Logged, by: Id, events: BoardEvent[], at: Instant): BoardEvent[] {
+export function withModeratorLogEntry(
+  board: Board,
+  command: Logged,
+  by: Id,
+  events: BoardEvent[],
+  at: Instant,
+): BoardEvent[] {
   if (events.length === 0) return events
   const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
   const act = { kind, by: by || null, target: logEntryTargetOf(command) }
