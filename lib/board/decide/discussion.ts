@@ -5,7 +5,7 @@ import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/mod
 import { earlierEndAfterThumb, OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
-import { withUndoableEntry } from './moderator-log.ts'
+import { withUndoableLogEntry } from './moderator-log.ts'
 import type { SystemCommand } from './people.ts'
 
 /** The events for a timebox command that has passed all checks, or none if its timebox is no longer running. */
@@ -117,7 +117,7 @@ function eventsOfThumbVoteOutcome(
   const continues = round.outcome === 'continue'
   const events = continues ? startNextTimebox(board, current, id, at) : finishTopics(board, [current], at)
   const kind = continues ? 'vote-continued' : 'vote-moved-on'
-  return withUndoableEntry(
+  return withUndoableLogEntry(
     board,
     { id, kind, by: null, target: current.topicId, ...tableFieldOf(board, current.table) },
     withTableNumber(board, current, events),

@@ -25,14 +25,19 @@ export function withModeratorLogEntry(
   // A phase change belongs to no table, even if its first event does (closing the board finishes each table's topic).
   const [first] = events
   const table = command.type !== 'set-phase' && first && 'table' in first ? { table: first.table } : {}
-  return withUndoableEntry(board, { id: command.id, ...act, ...table }, events, at)
+  return withUndoableLogEntry(board, { id: command.id, ...act, ...table }, events, at)
 }
 
 /**
  * Prepends a log entry with the data for undo. Undo does not reopen a thumb vote, since everyone has seen the result.
  * After the undo, the vote's outcome no longer takes effect automatically: the moderator decides.
  */
-export function withUndoableEntry(board: Board, act: LogEntryFields, events: BoardEvent[], at: Instant): BoardEvent[] {
+export function withUndoableLogEntry(
+  board: Board,
+  act: LogEntryFields,
+  events: BoardEvent[],
+  at: Instant,
+): BoardEvent[] {
   const undo = undoDataOf(board, events.reduce(evolveWithHiddenVotes, board))
     .filter(({ path: [key, , field], from }) => !(key === 'rounds' && field === 'closedAt' && from === null))
     .map((place) => (place.path.at(-1) === 'actsAt' ? { ...place, from: null } : place))

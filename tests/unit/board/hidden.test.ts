@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents } from '#lib/board/decide/decide'
-import { type ActKind, withUndoableEntry } from '#lib/board/decide/moderator-log'
+import { type ActKind, withUndoableLogEntry } from '#lib/board/decide/moderator-log'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, type Phase, type ThumbValue, votesAreHidden } from '#lib/board/model/state'
@@ -44,7 +44,7 @@ function withOwnUndo(board: Board, events: BoardEvent[]): BoardEvent[] {
   const [first, ...rest] = events
   if (first?.type !== 'acted' || !first.undo) return events
   const { actId: id, kind, by, target, at } = first
-  return withUndoableEntry(board, { id, kind: kind as ActKind, by, target }, rest, at)
+  return withUndoableLogEntry(board, { id, kind: kind as ActKind, by, target }, rest, at)
 }
 
 describe('hidden votes', () => {
