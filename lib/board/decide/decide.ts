@@ -1,4 +1,4 @@
-import { paperVotesToMoveOnMerge } from '#lib/board/evolve/merge'
+import { transferablePaperVotesOf } from '#lib/board/evolve/merge'
 import { withActionUndone } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
@@ -224,7 +224,7 @@ function eventsOfAcceptedCommand(board: Board, command: BoardCommand, by: Partic
     case 'merge-topics': {
       const { topicId, intoId } = command
       const paperReleased =
-        (board.topics.get(topicId)?.paperVotes ?? 0) - paperVotesToMoveOnMerge(board, topicId, intoId)
+        (board.topics.get(topicId)?.paperVotes ?? 0) - transferablePaperVotesOf(board, topicId, intoId)
       return [{ type: 'topics-merged', topicId, intoId, ...(paperReleased > 0 && { paperReleased }), at }]
     }
     case 'unmerge-topic':

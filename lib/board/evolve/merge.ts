@@ -20,7 +20,7 @@ export function mergeTopics(
     movedVotes.set(participantId, { moved: movedCount, released: votes - movedCount })
     ballots = withBallot(ballots, participantId, addVotes(addVotes(ballot, topicId, -votes), intoId, movedCount))
   }
-  const paperVotes = paperVotesToMoveOnMerge(board, topicId, intoId)
+  const paperVotes = transferablePaperVotesOf(board, topicId, intoId)
   const gone = { status: 'merged', mergedInto: intoId, rank: null, paperVotes, paperReleased } as const
   const topics = addPaperVotes(withFields(board.topics, topicId, gone), intoId, paperVotes)
   return { ...board, ballots, topics, merged: withEntry(board.merged, topicId, movedVotes) }
@@ -58,7 +58,7 @@ export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   return { ...board, ballots, topics: withFields(topics, topicId, back), merged: withoutEntry(board.merged, topicId) }
 }
 
-export function paperVotesToMoveOnMerge(board: Board, topicId: Id, intoId: Id): number {
+export function transferablePaperVotesOf(board: Board, topicId: Id, intoId: Id): number {
   const votes = paperVotesOf(board, topicId)
   const room = board.settings.stacking ? votes : board.paperVoters - paperVotesOf(board, intoId)
   return Math.max(0, Math.min(votes, room))
