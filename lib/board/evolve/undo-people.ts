@@ -4,7 +4,7 @@ import type { Act, Deputy, Id, UndoData } from '#lib/board/model/state'
  * After a guest has signed in, moves their votes in the undo data to the member. A person has only one ballot, so the
  * votes are dropped instead if the member didn't get the guest's ballot, or has votes in the same log entry.
  */
-export function reassignGuestInUndo(
+export function moveGuestVotesInUndoData(
   acts: ReadonlyMap<Id, Act>,
   guestId: Id,
   memberId: Id | null,
