@@ -13,7 +13,7 @@ import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
-import { moveGuestVotesInUndoData, removeRolesFromUndo } from './undo-people.ts'
+import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './undo-people.ts'
 import {
   type Ballots,
   moveTopic,
@@ -187,7 +187,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
       )
       const apart = theirs.reduce(withPlaceholderAuthor, board)
       const left = withParticipant(withoutSpeakerAndDeputy(apart, event.participantId), event.participantId, nameless)
-      return { ...left, acts: removeRolesFromUndo(left.acts, event.participantId) }
+      return { ...left, acts: removeRolesFromUndoData(left.acts, event.participantId) }
     }
     case 'moderator-made':
     case 'moderator-ended':
@@ -307,7 +307,7 @@ function mergeGuestIntoMember(board: Board, guestId: Id, memberId: Id, at: numbe
     ...voting,
     topics: replaceParticipantId(left.topics, ['authorId', 'introducerId'], guestId, memberId),
     lines: replaceParticipantId(left.lines, ['authorId', 'ownerId'], guestId, memberId),
-    acts: moveGuestVotesInUndoData(removeRolesFromUndo(left.acts, guestId), guestId, takesBallot ? memberId : null),
+    acts: moveGuestVotesInUndoData(removeRolesFromUndoData(left.acts, guestId), guestId, takesBallot ? memberId : null),
   }
   return isFinal ? one : { ...one, ballots: withoutSelfVotes(one, memberId) }
 }

@@ -18,7 +18,7 @@ export function moveGuestVotesInUndoData(
 }
 
 /** Removes a departed person's roles and raised hand from the undo data, so that undo does not restore them. */
-export function removeRolesFromUndo(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
+export function removeRolesFromUndoData(acts: ReadonlyMap<Id, Act>, id: Id): ReadonlyMap<Id, Act> {
   return removeUndoChanges(removeHandAndSpeakerFromUndo(acts, id), ({ path: [key, of, field = ''], from }) => {
     if (key === 'deputy') return (from as Deputy | null)?.id === id
     return key === 'participants' && of === id && ['removedAt', 'moderates'].includes(field)
