@@ -16,7 +16,7 @@ const cookieNameOf = (boardId: Id) => `guest-${boardId}`
 const macOf = (boardId: Id, participantId: Id) => signWithSiteKey('board-guest', boardId, participantId).subarray(0, 24)
 
 /** The Set-Cookie header for a guest. There is one cookie per board, since a guest belongs to one board. */
-export function guestCookie(boardId: Id, participantId: Id): string {
+export function guestSetCookieHeaderOf(boardId: Id, participantId: Id): string {
   const value = `${participantId}.${macOf(boardId, participantId).toString('base64url')}`
   return setCookie(cookieNameOf(boardId), value, guestSeconds)
 }

@@ -1,5 +1,5 @@
 import { sessionCookie } from '#lib/auth/session'
-import { guestCookie } from '#lib/board/identity'
+import { guestSetCookieHeaderOf } from '#lib/board/identity'
 import type { Board, Id } from '#lib/board/model/state'
 import { readBoard } from '#lib/board/store/read'
 import { createBoardIfMissing } from '#lib/board/store/write'
@@ -70,7 +70,7 @@ export async function aPerson(role: Role, name: string, boardId: Id, id: Id = ne
     sessionId,
     session: sessionId === null ? null : cookieIn(await sessionCookie(sessionId)),
     guestId,
-    guest: guestId === null ? null : cookieIn(guestCookie(boardId, guestId)),
+    guest: guestId === null ? null : cookieIn(guestSetCookieHeaderOf(boardId, guestId)),
   }
 }
 

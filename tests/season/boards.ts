@@ -1,5 +1,5 @@
 import { joinBoard, runBoardCommand } from '#lib/board/commands'
-import { readSessionAndGuestCookies as claimInCookies, guestCookie } from '#lib/board/identity'
+import { readSessionAndGuestCookies as claimInCookies, guestSetCookieHeaderOf } from '#lib/board/identity'
 import { type BoardCommandInput, boardCommand } from '#lib/board/model/schema'
 import { type BoardPage, getBoard } from '#lib/board/queries'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
@@ -35,7 +35,7 @@ export async function join({ world, user, event }: UserScene, watching = false):
   if (!joined.ok) return joined
   const { guest, participantId } = joined.value
   if (guest && participantId) {
-    const [cookie = ''] = guestCookie(event.id, participantId).split(';')
+    const [cookie = ''] = guestSetCookieHeaderOf(event.id, participantId).split(';')
     user.guestIds.set(event.id, (await claimInCookies(cookie, event.id)).guest ?? '')
     // Their browser remembers the seat that they saved with someone else's invitation.
     const [seat = ''] = user.forwarded ? makeInvitationCookie(event, user.forwarded.token).split(';') : []

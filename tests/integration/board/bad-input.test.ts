@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import { sessionCookie } from '#lib/auth/session'
-import { type Claim, guestCookie } from '#lib/board/identity'
+import { type Claim, guestSetCookieHeaderOf } from '#lib/board/identity'
 import type { BoardCommandInput } from '#lib/board/model/schema'
 import { getBoard } from '#lib/board/queries'
 import { admissionCode } from '#lib/board/write/admission'
@@ -30,7 +30,7 @@ async function post(route: typeof postCommand, boardId: string, body: object, co
 }
 
 async function cookieOf(boardId: string, { sessionId, guest }: Claim): Promise<string> {
-  const line = sessionId === null ? guestCookie(boardId, guest ?? '') : await sessionCookie(sessionId)
+  const line = sessionId === null ? guestSetCookieHeaderOf(boardId, guest ?? '') : await sessionCookie(sessionId)
   return line.split(';')[0] ?? ''
 }
 

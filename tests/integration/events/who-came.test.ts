@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { makeToken } from '#lib/auth/token'
 import { joinBoard } from '#lib/board/commands'
-import { guestCookie } from '#lib/board/identity'
+import { guestSetCookieHeaderOf } from '#lib/board/identity'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
@@ -165,7 +165,7 @@ describe('after the board is closed', () => {
     await close()
     accepted(await run(guest, event.id, { type: 'rate', value: 1 }))
     const token = makeToken(rsvp.id, feedbackExpiry(event.endsAt), feedbackTokenScope({ eventId: event.id, email }))
-    const cookies = header(guestCookie(event.id, guest.guest ?? ''))
+    const cookies = header(guestSetCookieHeaderOf(event.id, guest.guest ?? ''))
     accepted(await submitFeedback(token, { action: 'rate', value: 2 }, cookies))
     expect(await getEventRatings(visitor, event.id)).toMatchObject({ count: 1 })
   })

@@ -1,7 +1,7 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
-import { guestCookie, readSessionAndGuestCookies } from '#lib/board/identity'
+import { guestSetCookieHeaderOf, readSessionAndGuestCookies } from '#lib/board/identity'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { browserHashOf } from '#lib/http/browser-identity'
@@ -39,7 +39,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     isNewParticipant = isNew === true
     const headers = new Headers({ 'cache-control': 'no-store' })
     if (guest && answer.participantId) {
-      headers.append('set-cookie', guestCookie(boardId, answer.participantId))
+      headers.append('set-cookie', guestSetCookieHeaderOf(boardId, answer.participantId))
       if (joinToken) await linkMeetingRsvpToParticipant(joinToken, boardId, answer.participantId)
       else await linkCookieRsvpToParticipant(cookies, boardId, answer.participantId)
     }
