@@ -14,7 +14,7 @@ const secondMs = 1_000
  * Returns a function that collects session look-ups and answers them with one query per board. It collects for longer
  * under load, since 1,000 clients may reconnect within milliseconds after a restart.
  */
-export function batchIdentityLookups(read: Read): Identify {
+export function createSessionLookupBatcher(read: Read): Identify {
   const pendingByBoard = new Map<Id, PendingLookups>()
   /** The time of each session's last look-up, oldest first. */
   const askedAt = new Map<Id, number>()
@@ -71,7 +71,7 @@ export function batchIdentityLookups(read: Read): Identify {
 
 // Stored on globalThis to get one per process, because each Next.js bundle has its own copy of this module.
 const shared = globalThis as { __quorumIdentify?: Identify }
-shared.__quorumIdentify ??= batchIdentityLookups((boardId, sessionIds) =>
+shared.__quorumIdentify ??= createSessionLookupBatcher((boardId, sessionIds) =>
   readPeopleOfSessions(db(), boardId, sessionIds),
 )
 

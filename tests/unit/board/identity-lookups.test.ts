@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { batchIdentityLookups } from '#lib/board/live/identity-lookups'
+import { createSessionLookupBatcher } from '#lib/board/live/identity-lookups'
 import type { Id } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/read'
 
@@ -18,7 +18,7 @@ const memberOf = (sessionId: Id): Identity => ({
 /** Counts the queries. Sessions that end in `x` are expired. */
 function reading() {
   const groups: number[] = []
-  const identify = batchIdentityLookups(async (_, sessionIds) => {
+  const identify = createSessionLookupBatcher(async (_, sessionIds) => {
     groups.push(sessionIds.length)
     return new Map(sessionIds.filter((id) => !id.endsWith('x')).map((id) => [id, memberOf(id)]))
   })
@@ -26,7 +26,7 @@ function reading() {
 }
 
 /** Makes this many sessions ask, one after another. */
-async function come(identify: ReturnType<typeof batchIdentityLookups>, count: number, gapMs: number) {
+async function come(identify: ReturnType<typeof createSessionLookupBatcher>, count: number, gapMs: number) {
   const asked: Promise<Identity | null>[] = []
   for (let at = 0; at < count; at++) {
     asked.push(identify('board', `session ${at}`))
@@ -88,7 +88,7 @@ it('answers null for guests without a query, and for expired sessions; asks once
 
 it('fails for everyone who asked while the database is unreachable, and tries again for the next', async () => {
   const read = vi.fn().mockRejectedValueOnce(new Error('away')).mockResolvedValue(new Map())
-  const identify = batchIdentityLookups(read)
+  const identify = createSessionLookupBatcher(read)
   const [one, other] = [identify('board', 'one'), identify('board', 'other')]
   const told = Promise.all([expect(one).rejects.toThrow('away'), expect(other).rejects.toThrow('away')])
   await vi.runAllTimersAsync()
