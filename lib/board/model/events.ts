@@ -111,7 +111,7 @@ type WithoutTexts<E> = E extends unknown ? Omit<E, TextField> : never
 /** An event as it is stored in the log: without names and texts, so that a person's data can be deleted. */
 export type LoggedEvent = WithoutTexts<BoardEvent>
 
-export function stripTexts(event: BoardEvent): LoggedEvent {
+export function withoutNamesAndTexts(event: BoardEvent): LoggedEvent {
   const { name: _name, title: _title, details: _details, text: _text, ...rest } = { ...EMPTY_TEXTS, ...event }
   return rest as LoggedEvent
 }

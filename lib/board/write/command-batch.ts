@@ -2,7 +2,7 @@ import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
 import { findGuestToMerge, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
 import type { Claim } from '#lib/board/identity'
-import { stripTexts } from '#lib/board/model/events'
+import { withoutNamesAndTexts } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -296,7 +296,16 @@ export class CommandBatch {
     const { version } = this.#board
     const answer = this.#answer(participantId)
     const { id: commandId, type } = command
-    this.entries.push({ version, commandId, participantId, type, bodyHash, answer, events: events.map(stripTexts), at })
+    this.entries.push({
+      version,
+      commandId,
+      participantId,
+      type,
+      bodyHash,
+      answer,
+      events: events.map(withoutNamesAndTexts),
+      at,
+    })
     this.#known.set(commandId, { participantId, bodyHash, answer, at })
     return ok(answer)
   }

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { SYSTEM_COMMANDS, type SystemCommand } from '#lib/board/decide/people'
-import { type BoardEvent, stripTexts } from '#lib/board/model/events'
+import { type BoardEvent, withoutNamesAndTexts } from '#lib/board/model/events'
 import { type BoardCommand, boardCommand } from '#lib/board/model/schema'
 import { type Board, newBoard, type Settings } from '#lib/board/model/state'
 import type { LogRow } from '#tests/support/replay'
@@ -184,7 +184,9 @@ export function play({ settings, tries }: History): Played {
     const after = result.ok ? applyEvents(board, result.value, now) : board
     steps.push({ before: board, after, by, command, now, events: result.ok ? result.value : null })
     if (result.ok)
-      log.push(JSON.parse(JSON.stringify({ at: after.lastAt, events: result.value.map(stripTexts) })) as LogRow)
+      log.push(
+        JSON.parse(JSON.stringify({ at: after.lastAt, events: result.value.map(withoutNamesAndTexts) })) as LogRow,
+      )
     board = after
   }
   return { board, steps, log }

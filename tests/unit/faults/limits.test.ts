@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import { type LoggedEvent, stripTexts } from '#lib/board/model/events'
+import { type LoggedEvent, withoutNamesAndTexts } from '#lib/board/model/events'
 import { newBoard } from '#lib/board/model/state'
 import { limitsHold, limitsOf } from '#tests/faults/checks/limits'
 import { logIsTheTables } from '#tests/faults/checks/replayed'
@@ -28,7 +28,7 @@ function logOf(orders: [BoardActor, CommandDraft][], force: LoggedEvent[] = []) 
     const decided = decide(board, command(board, order), who, noon)
     if (!decided.ok) throw new Error(decided.failure.code)
     board = applyEvents(board, decided.value, noon)
-    add(order.type, decided.value.map(stripTexts))
+    add(order.type, decided.value.map(withoutNamesAndTexts))
   }
   for (const event of force) add('forced', [event])
   return { start, board, log }
