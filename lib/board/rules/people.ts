@@ -35,7 +35,7 @@ export function checkMakeModerator(situation: Situation, id: Id): RefusalCode | 
   return person.moderates ? 'moderates-already' : null
 }
 
-export function checkEndModerator(situation: Situation, id: Id): RefusalCode | null {
+export function checkRevokeModeratorRole(situation: Situation, id: Id): RefusalCode | null {
   if (situation.me?.deputy) return 'not-for-deputies'
   const person = situation.person(id)
   if (!person) return 'no-such-participant'

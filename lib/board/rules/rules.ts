@@ -12,10 +12,10 @@ import {
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
 import {
   checkCallOnSpeaker,
-  checkEndModerator,
   checkMakeModerator,
   checkRaiseOrLowerHand,
   checkRemoveParticipant,
+  checkRevokeModeratorRole,
 } from './people.ts'
 import type { Situation } from './situation.ts'
 import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
@@ -250,7 +250,7 @@ function checkCommandRule(situation: Situation, command: BoardCommand, now: Inst
     case 'make-moderator':
       return checkMakeModerator(situation, command.participantId)
     case 'end-moderator':
-      return checkEndModerator(situation, command.participantId)
+      return checkRevokeModeratorRole(situation, command.participantId)
     case 'hide':
     case 'restore':
       return checkHideItem(situation, command.what, command.targetId)
