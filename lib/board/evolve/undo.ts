@@ -1,7 +1,7 @@
 import type { BoardEvent } from '#lib/board/model/events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
-import { votesCast, votesConflictWithSettings } from '#lib/board/rules/votes'
+import { totalVotesCastBy, votesConflictWithSettings } from '#lib/board/rules/votes'
 import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
@@ -171,7 +171,7 @@ export function withActionUndone(board: Board, actId: Id, whole: boolean, by: Id
   const returned = unchanged
     .filter(({ path, from, to }) => path[0] === 'topics' && to === 'removed' && !(whole && from === 'discussed'))
     .map(({ path }) => path[1] ?? '')
-  return markUndone(enforceVoteLimits(back, returned, whole ? votesSpent : votesCast), actId, by)
+  return markUndone(enforceVoteLimits(back, returned, whole ? votesSpent : totalVotesCastBy), actId, by)
 }
 
 export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board {

@@ -53,7 +53,7 @@ function arePaperVotesWithinLimits(
 }
 
 /** All votes of a participant, including those on discussed topics. */
-export function votesCast(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
+export function totalVotesCastBy(board: Pick<Board, 'ballots' | 'topics'>, participantId: Id): number {
   let cast = 0
   for (const [topicId, votes] of board.ballots.get(participantId) ?? []) if (findTopic(board, topicId)) cast += votes
   return cast
@@ -129,6 +129,6 @@ export function votesConflictWithSettings(
   if (rules.every((rule) => next[rule] === settings[rule])) return false
   if (!arePaperVotesWithinLimits({ ...settings, stacking: next.stacking }, paperVoters, paperVotesOf(board)))
     return true
-  for (const id of board.ballots.keys()) if (votesCast(board, id) > 0) return true
+  for (const id of board.ballots.keys()) if (totalVotesCastBy(board, id) > 0) return true
   return [...board.merged.values()].some((people) => [...people.values()].some(({ released }) => released > 0))
 }

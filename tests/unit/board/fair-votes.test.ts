@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { votesCast } from '#lib/board/rules/votes'
+import { totalVotesCastBy } from '#lib/board/rules/votes'
 import { playOnce } from '#tests/unit/board/always'
 import { historyOf, type Step } from '#tests/unit/board/histories'
 
@@ -23,7 +23,7 @@ const [votes, paper] = [playOnce(aboutVotes, 500), playOnce(onPaper, 500)]
 const always = (holds: (steps: Step[]) => void, histories = votes) => histories(({ steps }) => holds(steps))
 
 const rulesOf = ({ settings: { stacking, selfVotes, votesNamed } }: Board) => ({ stacking, selfVotes, votesNamed })
-const anyVotes = (board: Board) => [...board.ballots.keys()].some((id) => votesCast(board, id) > 0)
+const anyVotes = (board: Board) => [...board.ballots.keys()].some((id) => totalVotesCastBy(board, id) > 0)
 
 describe('in any history', () => {
   it('votes keep the rules under which they were cast', () => {
