@@ -5,7 +5,7 @@ import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import {
-  hasJoined,
+  hasPersonJoinedBoard,
   readCarriedTopics,
   readTopicHistory,
   readTopicsToCarryOver,
@@ -95,7 +95,7 @@ export async function getCarryOverTopicsForRsvp(
   if (!mayActForGuest) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
     readCarriedTopics(db(), eventId, personId),
-    hasJoined(db(), eventId, personId),
+    hasPersonJoinedBoard(db(), eventId, personId),
   ])
   return {
     count: waiting.length,

@@ -83,7 +83,7 @@ export async function readTopicsToCarryOver(tx: Tx, boardId: Id, authorId?: Id):
   return latest.toSorted((a, b) => b.votes - a.votes)
 }
 
-export async function hasJoined(tx: Tx, boardId: Id, personId: Id): Promise<boolean> {
+export async function hasPersonJoinedBoard(tx: Tx, boardId: Id, personId: Id): Promise<boolean> {
   return (await tx.participant.count({ where: { boardId, personId } })) > 0
 }
 
