@@ -6,7 +6,7 @@ import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import {
   hasPersonJoinedBoard,
-  readCarriedTopics,
+  readCarriedOverTopicsOfPerson,
   readTopicHistory,
   readTopicsToCarryOver,
   type TopicHistoryRow,
@@ -94,7 +94,7 @@ export async function getCarryOverTopicsForRsvp(
   const waiting = await readTopicsToCarryOver(db(), eventId, personId)
   if (!mayActForGuest) return { count: waiting.length, waiting: [], brought: [] }
   const [brought, joined] = await Promise.all([
-    readCarriedTopics(db(), eventId, personId),
+    readCarriedOverTopicsOfPerson(db(), eventId, personId),
     hasPersonJoinedBoard(db(), eventId, personId),
   ])
   return {

@@ -91,7 +91,7 @@ export async function hasPersonJoinedBoard(tx: Tx, boardId: Id, personId: Id): P
 export type CarriedTopicRow = { id: Id; title: string; own: boolean; by: string | null; nameHidden: boolean }
 
 /** A person's topics from earlier boards that are on this one. */
-export async function readCarriedTopics(tx: Tx, boardId: Id, personId: Id): Promise<CarriedTopicRow[]> {
+export async function readCarriedOverTopicsOfPerson(tx: Tx, boardId: Id, personId: Id): Promise<CarriedTopicRow[]> {
   return tx.$queryRaw<CarriedTopicRow[]>`
     SELECT c."id", c."title", c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
       CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT e."chathamHouse" THEN nullif(w."name", '') END AS "by"
