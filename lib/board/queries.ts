@@ -4,7 +4,7 @@ import { identifySession } from '#lib/board/live/identity-lookups'
 import { viewerAccessOf } from '#lib/board/live/reader'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
-import { findEventByJoinCode, readBoard, readConnectedParticipants, type StoredBoard } from '#lib/board/store/read'
+import { findEventByJoinCode, readBoard, readConnectedParticipantIds, type StoredBoard } from '#lib/board/store/read'
 import { createBoardIfMissing } from '#lib/board/store/write'
 import type { BoardPage } from '#lib/board/view/schemas'
 import { viewBoard } from '#lib/board/view/view'
@@ -28,7 +28,7 @@ export async function getBoard(claim: Claim, boardId: Id): Promise<Result<BoardP
   const [existing, who, here] = await Promise.all([
     readBoard(db(), boardId),
     identifySession(boardId, claim.sessionId),
-    readConnectedParticipants(db(), boardId, participantsConnectedLocally(boardId)),
+    readConnectedParticipantIds(db(), boardId, participantsConnectedLocally(boardId)),
     syncServerClock(),
   ])
   const first = existing ?? (await createAndReadBoard(boardId, who?.organizer ?? false))

@@ -232,7 +232,7 @@ export async function findBoardIdsWithOutdatedName(
  * The ids of the connected participants: those seen by any process in the last 20 seconds, and those in `here`
  * (connected to this process). Sorted by id, because the physical row order would reveal who acted last.
  */
-export async function readConnectedParticipants(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
+export async function readConnectedParticipantIds(tx: Tx, boardId: Id, here: readonly Id[]): Promise<Id[]> {
   const rows = await tx.$queryRaw<{ id: Id }[]>`
     SELECT "id" FROM "Participant" WHERE "boardId" = ${boardId}::uuid AND "removedAt" IS NULL
       AND ("seenAt" > clock_timestamp() - interval '20 seconds' OR "id" = ANY(${here}::uuid[])) ORDER BY "id"`
