@@ -3,7 +3,7 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
-import { estimateTopicsThatFit, type TopicsThatFit } from '#lib/board/view/topics-that-fit'
+import { estimateTopicsFittingInTime, type TopicsThatFit } from '#lib/board/view/topics-that-fit'
 
 const tickMs = 1_000
 
@@ -25,7 +25,7 @@ export function useTopicsThatFitBeforeEnd(until: Instant | null): TopicsThatFit 
   )
   const read = useCallback(
     (now: Instant): TopicsThatFit | null => {
-      const line = estimateTopicsThatFit(store.get().view, now, until)
+      const line = estimateTopicsFittingInTime(store.get().view, now, until)
       if (JSON.stringify(line) !== JSON.stringify(last.current)) last.current = line
       return last.current
     },

@@ -27,7 +27,7 @@ export function expectedMsPerTopic({ topics, settings: { ladder } }: Pick<Queue,
  * Estimates which open topics fit before the meeting's end (`until`). The current topic takes at least the time left on
  * its timer. Null if the end is unknown or more than 12 hours from now.
  */
-export function estimateTopicsThatFit(queue: Queue, now: Instant, until: Instant | null): TopicsThatFit | null {
+export function estimateTopicsFittingInTime(queue: Queue, now: Instant, until: Instant | null): TopicsThatFit | null {
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null
   const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)

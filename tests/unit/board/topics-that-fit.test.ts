@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { estimateTopicsThatFit, expectedMsPerTopic, type Queue } from '#lib/board/view/topics-that-fit'
+import { estimateTopicsFittingInTime, expectedMsPerTopic, type Queue } from '#lib/board/view/topics-that-fit'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds } from '#tests/unit/board/boards'
 
@@ -33,7 +33,7 @@ describe('the expected time per topic', () => {
 
 describe('the finish line', () => {
   it('is below the last topic that fits completely', () => {
-    const fits = (min: number) => estimateTopicsThatFit(queue(...waiting), noon, noon + minutes(min))?.fits
+    const fits = (min: number) => estimateTopicsFittingInTime(queue(...waiting), noon, noon + minutes(min))?.fits
     expect(fits(21)).toEqual(['a', 'b', 'c'])
     expect(fits(20)).toEqual(['a', 'b'])
     expect(fits(6)).toEqual([])
@@ -42,7 +42,7 @@ describe('the finish line', () => {
 
   it('first counts the current topic: the time left on its clock, and at least the expected time', () => {
     const fits = (spent: number, left: number) =>
-      estimateTopicsThatFit(talking(spent, left, [discussed('y', 8), ...waiting]), noon, noon + minutes(15))?.fits
+      estimateTopicsFittingInTime(talking(spent, left, [discussed('y', 8), ...waiting]), noon, noon + minutes(15))?.fits
         .length
     expect(fits(0, 5)).toBe(0) // it needs eight minutes, so seven are left
     expect(fits(5, 3)).toBe(1)
@@ -53,28 +53,28 @@ describe('the finish line', () => {
 
   it('leaves out hidden topics, and counts open ones', () => {
     const hidden: Topic = { ...open('h'), hidden: true }
-    const line = estimateTopicsThatFit(queue(hidden, ...waiting), noon, noon + minutes(8))
+    const line = estimateTopicsFittingInTime(queue(hidden, ...waiting), noon, noon + minutes(8))
     expect(line).toEqual({ fits: ['a'], waiting: 4, perTopicMs: minutes(7) })
   })
 
   it('shows that nothing fits after the end, and is missing long before or after the meeting, or without an end time', () => {
-    const at = (min: number) => estimateTopicsThatFit(queue(...waiting), noon, noon + minutes(min))
+    const at = (min: number) => estimateTopicsFittingInTime(queue(...waiting), noon, noon + minutes(min))
     expect(at(-30)?.fits).toEqual([])
     expect(at(13 * 60)).toBeNull()
     expect(at(-13 * 60)).toBeNull()
-    expect(estimateTopicsThatFit(queue(...waiting), noon, null)).toBeNull()
+    expect(estimateTopicsFittingInTime(queue(...waiting), noon, null)).toBeNull()
   })
 
   it("can be computed from a participant's view", () => {
     const started = viewBoard(discussingTea(), 'participant')
-    expect(estimateTopicsThatFit(started, noon, noon + minutes(14))).toEqual({
+    expect(estimateTopicsFittingInTime(started, noon, noon + minutes(14))).toEqual({
       fits: ['naps'],
       waiting: 1,
       perTopicMs: seconds(390),
     })
     const done = viewBoard(act(discussingTea(), by('mo'), { type: 'finish-topic' }, noon + minutes(11)), 'participant')
-    expect(estimateTopicsThatFit(done, noon + minutes(11), noon + minutes(14))?.fits).toEqual([])
-    expect(estimateTopicsThatFit(done, noon + minutes(11), noon + minutes(22))?.fits).toEqual(['naps'])
+    expect(estimateTopicsFittingInTime(done, noon + minutes(11), noon + minutes(14))?.fits).toEqual([])
+    expect(estimateTopicsFittingInTime(done, noon + minutes(11), noon + minutes(22))?.fits).toEqual(['naps'])
   })
 })
 
@@ -97,7 +97,7 @@ describe('any finish line', () => {
   it('never promises more time than there is', () => {
     fc.assert(
       fc.property(aQueue, aWhile, (some, left) => {
-        const line = estimateTopicsThatFit(some, noon, noon + left)
+        const line = estimateTopicsFittingInTime(some, noon, noon + left)
         if (!line) throw new Error('There is always a line near the meeting.')
         expect(line.fits.length * line.perTopicMs).toBeLessThanOrEqual(Math.max(0, left))
         expect(line.fits).toEqual(
@@ -113,7 +113,7 @@ describe('any finish line', () => {
   it('moves up as time passes, and down if the event is extended', () => {
     fc.assert(
       fc.property(aQueue, aWhile, fc.integer({ min: 0, max: 90 }).map(minutes), (some, left, more) => {
-        const fits = (now: number, until: number) => estimateTopicsThatFit(some, now, until)?.fits.length ?? 0
+        const fits = (now: number, until: number) => estimateTopicsFittingInTime(some, now, until)?.fits.length ?? 0
         const at = fits(noon, noon + left)
         expect(fits(noon + more, noon + left)).toBeLessThanOrEqual(at)
         expect(fits(noon, noon + Math.min(left + more, minutes(700)))).toBeGreaterThanOrEqual(at)
