@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/practice'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { Board } from './board.tsx'
 import type { BoardEvent } from './board-header.tsx'
@@ -42,7 +42,7 @@ export function PracticeBoard({ name, settings, now, timeZone, logoUrl }: Props)
     present: board.participants.size,
     viewer,
     view: viewBoard(board, 'moderator'),
-    me: privateView(board, practiceModeratorId, true),
+    me: privateViewOfParticipant(board, practiceModeratorId, true),
   }
   return <Board first={first} event={event} serve={() => createPracticeServer(board)} notice={<PracticeNotice />} />
 }

@@ -7,7 +7,7 @@ import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
 import { nextTimer } from '#lib/board/view/next-timer'
 import { diffViews } from '#lib/board/view/patch'
 import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/practice'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
 import type { BoardServer } from './board-backend.ts'
@@ -30,7 +30,7 @@ export function createPracticeServer(first: Board): BoardServer {
     listeners?.get(name)?.({ data: JSON.stringify(frame), lastEventId: `${board.version}.moderator` })
   }
 
-  const ownPrivateView = () => privateView(board, practiceModeratorId, true)
+  const ownPrivateView = () => privateViewOfParticipant(board, practiceModeratorId, true)
 
   function execute(command: BoardCommand | SystemCommand, by: BoardActor): Result<unknown> {
     const now = Date.now()

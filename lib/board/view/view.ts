@@ -62,7 +62,7 @@ export function viewBoard(board: Board, kind: ViewKind, cancelled = false): Boar
 }
 
 /** What only this participant sees, such as their own votes. Null if they have not joined. */
-export function privateView(board: Board, participantId: Id, moderator: boolean): Me | null {
+export function privateViewOfParticipant(board: Board, participantId: Id, moderator: boolean): Me | null {
   const participant = board.participants.get(participantId)
   if (!participant) return null
   const ballot = board.ballots.get(participantId)

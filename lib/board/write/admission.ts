@@ -1,6 +1,6 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import type { Board, Id } from '#lib/board/model/state'
-import { type Me, privateView } from '#lib/board/view/view'
+import { type Me, privateViewOfParticipant } from '#lib/board/view/view'
 import { codeAlphabet } from '#lib/ids'
 
 // A board has two codes. The join code in its short address is public and leads to the board. The admission code is
@@ -34,7 +34,7 @@ export function privateViewWithAdmissionCode(
   participantId: Id,
   moderator: boolean,
 ): Me | null {
-  const me = privateView(board, participantId, moderator)
+  const me = privateViewOfParticipant(board, participantId, moderator)
   if (!me || !moderator || board.settings.admission !== 'code') return me
   return { ...me, code: admissionCode(boardId, board.codeNumber) }
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
 import { averageRatingOf } from '#lib/board/view/ratings'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, answer, by, discussingTea, minutes, noon, site, withTopics } from './boards.ts'
 import { aHistory, play } from './histories.ts'
 
@@ -16,7 +16,7 @@ describe('rating a meeting', () => {
   it('is possible on the closed board; a second rating replaces the first', () => {
     expect(answer(discussingTea(), by('ana'), { type: 'rate', value: 4 })).toBe('not-closed')
     const board = rate(rate(closed(), 'ana', 2), 'ana', 4)
-    expect(privateView(board, 'ana', false)?.rating).toBe(4)
+    expect(privateViewOfParticipant(board, 'ana', false)?.rating).toBe(4)
     expect(viewBoard(board, 'participant').ratings).toEqual({ count: 1, values: null })
   })
 
@@ -73,7 +73,8 @@ describe('a rating', () => {
           for (const kind of KINDS)
             expect(JSON.stringify(viewBoard(other, kind))).toBe(JSON.stringify(viewBoard(after, kind)))
           for (const { id } of after.participants.values())
-            if (id !== one.id) expect(privateView(other, id, false)).toEqual(privateView(after, id, false))
+            if (id !== one.id)
+              expect(privateViewOfParticipant(other, id, false)).toEqual(privateViewOfParticipant(after, id, false))
         }
       }),
       { numRuns: 300 },

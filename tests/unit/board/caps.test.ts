@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Line, Participant, Topic } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const propose = { type: 'propose', title: 'More', details: '' } as const
@@ -25,7 +25,7 @@ function crowded(authorId: string, topics: number, lines: number): Board {
 
 /** The browser's answer, which must be the same as the server's. */
 function seen(board: Board, who: string, order: CommandDraft): string {
-  const me = privateView(board, who, who === 'mo')
+  const me = privateViewOfParticipant(board, who, who === 'mo')
   const verdict = checkCommandInBrowser(
     viewBoard(board, 'participant'),
     me,
@@ -58,8 +58,8 @@ describe('a member', () => {
     expect(answer(crowded('mo', 0, 1_200), by('mo'), line)).toBe('too-many-lines')
   })
   it('sees the same limits before and after their first command', () => {
-    expect(privateView(aBoard(), 'bo', false)).toMatchObject({ topicsLeft: 30, linesLeft: 300 })
-    expect(privateView(withTopics(), 'bo', false)).toMatchObject({ topicsLeft: 29, linesLeft: 300 })
+    expect(privateViewOfParticipant(aBoard(), 'bo', false)).toMatchObject({ topicsLeft: 30, linesLeft: 300 })
+    expect(privateViewOfParticipant(withTopics(), 'bo', false)).toMatchObject({ topicsLeft: 29, linesLeft: 300 })
   })
 })
 
@@ -72,7 +72,10 @@ describe('a guest', () => {
     ])
     expect([answer(full, by('ana'), line), seen(full, 'ana', line)]).toEqual(['too-many-lines', 'too-many-lines'])
     const claim = { type: 'claim-guest', guestId: 'ana', personId: 'person-ana', name: 'Ana' } as const
-    expect(privateView(act(full, site, claim), 'ana', false)).toMatchObject({ topicsLeft: 20, linesLeft: 200 })
+    expect(privateViewOfParticipant(act(full, site, claim), 'ana', false)).toMatchObject({
+      topicsLeft: 20,
+      linesLeft: 200,
+    })
   })
   it('cannot add to a board that holds half of its limit; members can', () => {
     const half = crowded('somebody', 498, 2_500)

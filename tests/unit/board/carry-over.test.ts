@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { earlierTopicKey, type Source } from '#lib/board/rules/carry-over'
 import { topicOriginOf } from '#lib/board/view/topic-origin'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site } from './boards.ts'
 
 const from = { boardId: 'may', topicId: 'tea' }
@@ -32,7 +32,7 @@ describe('a topic of an earlier board', () => {
       authorId: 'ana',
       carried: { ...from, own: false },
     })
-    expect(privateView(board, 'ana', false)).toMatchObject({ topics: ['here'], topicsLeft: 9 })
+    expect(privateViewOfParticipant(board, 'ana', false)).toMatchObject({ topics: ['here'], topicsLeft: 9 })
   })
 
   it('belongs to its author if they carry it over', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 const noted = act(withTopics(aBoard({ chathamHouse: true })), by('ana'), {
@@ -9,7 +9,7 @@ const noted = act(withTopics(aBoard({ chathamHouse: true })), by('ana'), {
 } as const)
 const board = act(noted, by('ana'), { type: 'offer-intro', topicId: 'naps' })
 const shared = viewBoard(board, 'participant')
-const me = (id: string) => privateView(board, id, false)
+const me = (id: string) => privateViewOfParticipant(board, id, false)
 const seenBy = (id: string) => withOwnAuthorship(shared, me(id))
 
 it('lets people change what is theirs, though the shared view names no one', () => {

@@ -4,7 +4,7 @@ import type { Board, Settings } from '#lib/board/model/state'
 import { CLOSING_ROUND_MS } from '#lib/board/rules/after-meeting'
 import { diffViews } from '#lib/board/view/patch'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { newId } from '#lib/ids'
@@ -29,7 +29,7 @@ describe('the closing round', () => {
         { id: 'Nap', text: 'Nap', authorId: 'bo' },
       ],
     })
-    expect(privateView(board, 'ana', false)?.takeaway).toEqual({ id: 'Brew', text: 'Steep' })
+    expect(privateViewOfParticipant(board, 'ana', false)?.takeaway).toEqual({ id: 'Brew', text: 'Steep' })
     expect(texts(act(board, ana, takeBack))).toEqual(['Nap'])
     expect(answer(board, mo, takeBack)).toBe('no-such-line')
   })
@@ -37,7 +37,7 @@ describe('the closing round', () => {
   it('adds no field to the views while it is empty', () => {
     const board = act(say(closed(), 'ana', 'Brew'), ana, takeBack)
     expect(viewBoard(board, 'moderator')).not.toHaveProperty('closing')
-    expect(privateView(board, 'ana', false)).not.toHaveProperty('takeaway')
+    expect(privateViewOfParticipant(board, 'ana', false)).not.toHaveProperty('takeaway')
   })
 
   it('sends readers only the takeaway that changed', () => {
@@ -103,7 +103,7 @@ describe('the closing round', () => {
   it('gives a guest’s takeaway to the member that they turn out to be', () => {
     const claim = { type: 'claim-guest', guestId: 'ana', personId: 'person-bo', name: 'Bo' } as const
     const board = act(undo(say(closed(), 'ana', 'Brew')), site, claim)
-    expect(privateView(board, 'bo', false)?.takeaway?.text).toBe('Brew')
+    expect(privateViewOfParticipant(board, 'bo', false)?.takeaway?.text).toBe('Brew')
   })
 })
 

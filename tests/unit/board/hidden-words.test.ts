@@ -4,7 +4,7 @@ import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove'
 import { Channel } from '#lib/board/live/channel'
 import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
 
@@ -99,7 +99,10 @@ describe('hidden texts', () => {
             .map((kind) => JSON.stringify(viewBoard(after, kind)))
             .join()
           const own = new Map(
-            [...after.participants.keys()].map((id) => [id, JSON.stringify(privateView(after, id, false))]),
+            [...after.participants.keys()].map((id) => [
+              id,
+              JSON.stringify(privateViewOfParticipant(after, id, false)),
+            ]),
           )
           for (const { word, authorId } of words) {
             hidden += 1
@@ -148,8 +151,8 @@ describe('hidden texts', () => {
       details: '',
       hidden: true,
     })
-    expect(privateView(board, 'ana', false)?.hidden).toEqual([{ id: 'tea', title: 'Tea', details: '' }])
-    expect(privateView(board, 'bo', false)).not.toHaveProperty('hidden')
+    expect(privateViewOfParticipant(board, 'ana', false)?.hidden).toEqual([{ id: 'tea', title: 'Tea', details: '' }])
+    expect(privateViewOfParticipant(board, 'bo', false)).not.toHaveProperty('hidden')
     const { acts, undoable, ...shown } = viewBoard(act(board, mo, restore), 'public')
     expect(shown).toEqual({
       ...viewBoard(withTopics(), 'public'),
@@ -194,7 +197,7 @@ describe('hiding and restoring', () => {
     expect(answer(discussing, mo, { type: 'start-topic', topicId: 'tea' })).toBe('hidden-by-moderator')
     const verdict = checkCommandInBrowser(
       viewBoard(board, 'participant'),
-      privateView(board, 'ana', false),
+      privateViewOfParticipant(board, 'ana', false),
       { id: 'x', ...edit },
       noon,
     )

@@ -5,7 +5,7 @@ import { type ActKind, withUndoableLogEntry } from '#lib/board/decide/moderator-
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type Board, findTopic, type Id, type Phase, type ThumbValue, votesAreHidden } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play, type Step } from '#tests/unit/board/histories'
 
@@ -114,7 +114,9 @@ describe('hidden votes', () => {
         for (const { after } of play(history).steps) {
           const mine = after.ballots.get(`p${who}`)
           const alone = { ...after, ballots: new Map(mine ? [[`p${who}`, mine]] : []) }
-          expect(privateView(alone, `p${who}`, false)).toEqual(privateView(after, `p${who}`, false))
+          expect(privateViewOfParticipant(alone, `p${who}`, false)).toEqual(
+            privateViewOfParticipant(after, `p${who}`, false),
+          )
         }
       }),
       RUNS,

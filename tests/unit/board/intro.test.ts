@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -66,5 +66,5 @@ it('passes a guest’s offer on to the member that the guest has become', () => 
   const claim = { type: 'claim-guest', guestId: 'ana', personId: 'person-bo', name: 'Bo' } as const
   const board = act(act(withTopics(), ana, { type: 'offer-intro', topicId: 'naps' }), site, claim)
   expect(introducerOf(board, 'naps')).toBe('bo')
-  expect(privateView(board, 'bo', false)?.topics).toContain('tea')
+  expect(privateViewOfParticipant(board, 'bo', false)?.topics).toContain('tea')
 })

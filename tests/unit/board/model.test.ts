@@ -8,7 +8,7 @@ import { viewKind } from '#lib/board/rules/policy'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
 import { applyPendingCommands, checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { type BoardView, privateView, viewBoard } from '#lib/board/view/view'
+import { type BoardView, privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { replay, withoutWords } from '#tests/support/replay'
 import { aimsOf } from '#tests/unit/board/aims'
 import { playOnce } from '#tests/unit/board/always'
@@ -35,7 +35,7 @@ function kindOf(board: Board, { id, moderator }: { id: string; moderator: boolea
 function seenBy({ before, by }: Step) {
   if ('system' in by) return null
   const shown = viewBoard(before, kindOf(before, by))
-  const me = privateView(before, by.id, by.moderator)
+  const me = privateViewOfParticipant(before, by.id, by.moderator)
   return { shown: withOwnAuthorship(shown, me), me }
 }
 
@@ -246,7 +246,7 @@ describe('the browser', () => {
         return
       }
       const saved = viewBoard(after, kindOf(after, by))
-      const me = privateView(after, by.id, by.moderator)
+      const me = privateViewOfParticipant(after, by.id, by.moderator)
       // What `unnamed` lists is compared in the view, where it is marked.
       const own = (one: typeof me) => ({ ...one, votes: one?.votes.toSorted(), unnamed: null })
       expect(own(shown.me)).toEqual(own(me))

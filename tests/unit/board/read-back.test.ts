@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { Board, Id, Round } from '#lib/board/model/state'
 import { boardFromRows, flattenedColumnsOf, type StoredBoardRow } from '#lib/board/store/rows'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { withoutWords } from '#tests/support/replay'
 import { act, by, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { aHistory, play } from '#tests/unit/board/histories'
@@ -66,7 +66,9 @@ function readBack(board: Board): Board {
 /** What each viewer sees, in bytes. Private parts are sorted by participant, since their order does not matter. */
 const shown = (board: Board) => [
   ...(['public', 'participant', 'moderator'] as const).map((kind) => JSON.stringify(viewBoard(board, kind))),
-  ...[...board.participants.keys()].toSorted().map((id) => JSON.stringify(privateView(board, id, id === 'p0'))),
+  ...[...board.participants.keys()]
+    .toSorted()
+    .map((id) => JSON.stringify(privateViewOfParticipant(board, id, id === 'p0'))),
 ]
 
 it('shows everyone the same bytes, whichever process serves them', () => {
@@ -94,7 +96,10 @@ it('lists votes that were given back in the order of topics, not of merging', ()
     voted,
   )
   for (const one of [board, readBack(board)])
-    expect(privateView(one, 'ana', false)?.released.map(({ topicId }) => topicId)).toEqual(['naps', 'cats'])
+    expect(privateViewOfParticipant(one, 'ana', false)?.released.map(({ topicId }) => topicId)).toEqual([
+      'naps',
+      'cats',
+    ])
 })
 
 it('picks the same Roman vote as the last one if two were opened in the same millisecond', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, Settings } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -21,7 +21,10 @@ describe('a second vote', () => {
   it('starts with all votes except those on open topics, which can be moved; those on discussed topics no longer count', () => {
     const first = act(act(act(with2({ votesEach: 2 }), mo, phase('voting')), ana, vote('tea')), ana, vote('naps'))
     const again = act(discuss(act(first, bo, vote('tea'))), mo, phase('voting'))
-    expect([privateView(again, 'ana', false)?.votesLeft, privateView(again, 'bo', false)?.votesLeft]).toEqual([1, 2])
+    expect([
+      privateViewOfParticipant(again, 'ana', false)?.votesLeft,
+      privateViewOfParticipant(again, 'bo', false)?.votesLeft,
+    ]).toEqual([1, 2])
     expect(answer(again, ana, { type: 'unvote', topicId: 'tea' })).toBe('topic-not-open')
     const more = act(again, bo, { type: 'propose', id: 'cats', title: 'Cats', details: '' })
     const moved = act(act(more, ana, { type: 'unvote', topicId: 'naps' }), ana, vote('cats'))

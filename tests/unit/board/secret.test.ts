@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { withOwnSecretTopics } from '#lib/board/view/own-topics'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
 
@@ -34,13 +34,13 @@ describe('topics that are hidden while people write', () => {
 
   it('are read by their authors, also after an edit', () => {
     const edited = act(board, by('ana'), { type: 'edit-topic', topicId: 'tea', title: 'Green tea', details: 'Hot' })
-    const me = privateView(edited, 'ana', false)
+    const me = privateViewOfParticipant(edited, 'ana', false)
     expect(me?.secrets).toEqual([{ id: 'tea', title: 'Green tea', details: 'Hot' }])
     const [own, other] = withOwnSecretTopics(viewBoard(edited, 'participant'), me).topics
     expect(own).toMatchObject({ title: 'Green tea', details: 'Hot' })
     expect(own).not.toHaveProperty('secret')
     expect(other).toMatchObject({ title: 'Hidden until voting starts', secret: true })
-    expect(privateView(act(edited, mo, phase('voting')), 'ana', false)).not.toHaveProperty('secrets')
+    expect(privateViewOfParticipant(act(edited, mo, phase('voting')), 'ana', false)).not.toHaveProperty('secrets')
   })
 
   it('cannot be voted for before the event, and stay shown when the board collects again', () => {
@@ -60,7 +60,7 @@ describe('topics that are hidden while people write', () => {
     const files = (who: 'ana' | 'mo') => {
       const moderator = who === 'mo'
       const seen = viewBoard(board, moderator ? 'moderator' : 'participant')
-      const copy = exportedBoardOf({ ...seen, me: privateView(board, who, moderator) }, event)
+      const copy = exportedBoardOf({ ...seen, me: privateViewOfParticipant(board, who, moderator) }, event)
       return [JSON.stringify(copy), boardToCsv(copy), boardToMarkdown(copy)]
     }
     for (const file of files('ana')) expect(file).toContain('Tea')
@@ -83,14 +83,15 @@ describe('authors that are hidden', () => {
 
   it('are in no file until then', () => {
     const named = (one: typeof board) =>
-      exportedBoardOf({ ...viewBoard(one, 'moderator'), me: privateView(one, 'mo', true) }, event).topics.map(
-        (topic) => topic.proposedBy,
-      )
+      exportedBoardOf(
+        { ...viewBoard(one, 'moderator'), me: privateViewOfParticipant(one, 'mo', true) },
+        event,
+      ).topics.map((topic) => topic.proposedBy)
     expect(named(voting)).toEqual([null, null])
     expect(named(act(voting, mo, phase('discussing')))).toEqual(['Ana', 'Bo'])
   })
 
   it('still know their own topics', () => {
-    expect(privateView(voting, 'ana', false)?.topics).toEqual(['tea'])
+    expect(privateViewOfParticipant(voting, 'ana', false)?.topics).toEqual(['tea'])
   })
 })

@@ -6,7 +6,7 @@ import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
 import { sortTopicsForTable, tableLabelOf, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
@@ -148,10 +148,10 @@ describe('thumbs and hands', () => {
 
   it('count once for someone who moves during a vote', () => {
     const moved = all(thumbing(), [di, thumb('naps')], [di, sit(3)])
-    expect(privateView(moved, 'di', false)?.thumb).toBeNull()
+    expect(privateViewOfParticipant(moved, 'di', false)?.thumb).toBeNull()
     const board = act(moved, di, thumb('cats'))
     expect(viewBoard(board, 'public').tables?.map(({ round }) => round?.thumbs)).toEqual([0, 0, 1])
-    expect(privateView(board, 'di', false)?.thumb).toBe('up')
+    expect(privateViewOfParticipant(board, 'di', false)?.thumb).toBe('up')
   })
 
   it('are refused for another table, also from a moderator and after a move', () => {
@@ -344,7 +344,7 @@ describe('views', () => {
   it('and the log have no word of tables on a board that was never split', () => {
     const board = votingOnTea()
     const events = decide(board, command(board, { type: 'finish-topic' }), mo, noon)
-    const shown = [viewBoard(board, 'moderator'), privateView(board, 'ana', false), events]
+    const shown = [viewBoard(board, 'moderator'), privateViewOfParticipant(board, 'ana', false), events]
     expect(events.ok).toBe(true)
     expect(JSON.stringify(shown)).not.toMatch(/table/i)
   })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Board, Settings } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -30,7 +30,7 @@ it('gives no one a second ballot: votes of a guest from before a reset go to the
   const merged = act(act(guest, mo, fresh), site, anaIsBo)
   const back = act(merged, mo, undo(merged))
   expect([...back.ballots.keys()]).toEqual(['bo'])
-  expect(privateView(back, 'bo', false)).toMatchObject({ votes: ['tea', 'naps'], votesLeft: 1 })
+  expect(privateViewOfParticipant(back, 'bo', false)).toMatchObject({ votes: ['tea', 'naps'], votesLeft: 1 })
 })
 
 it("restores the member's own votes if both had voted", () => {

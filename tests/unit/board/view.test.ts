@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { applyPendingCommands } from '#lib/board/view/optimistic'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
@@ -38,7 +38,7 @@ describe('a view', () => {
         expect(
           applyPendingCommands(
             viewBoard(status, 'participant', true),
-            privateView(status, 'ana', false),
+            privateViewOfParticipant(status, 'ana', false),
             pending(order),
             noon,
           ).view,
@@ -113,17 +113,17 @@ describe('a view', () => {
     expect(ids(viewBoard(done, 'public').topics)).toEqual(['naps', 'tea'])
   })
   it('gives everyone their own part', () => {
-    expect(privateView(running, 'ana', false)).toEqual({
+    expect(privateViewOfParticipant(running, 'ana', false)).toEqual({
       ...{ id: 'ana', name: 'Ana', guest: true, moderator: false, removed: false },
       ...{ votes: ['naps'], votesLeft: 2, topicsLeft: 9, linesLeft: 100, topics: ['tea'], thumb: null },
       ...{ released: [], done: false, rating: null },
     })
-    expect(privateView(running, 'nobody', false)).toBeNull()
+    expect(privateViewOfParticipant(running, 'nobody', false)).toBeNull()
   })
 })
 
 describe('pending commands', () => {
-  const me = privateView(voted, 'ana', false)
+  const me = privateViewOfParticipant(voted, 'ana', false)
   const shown = viewBoard(voted, 'participant')
 
   it('are shown on top, in order', () => {
@@ -151,7 +151,7 @@ describe('pending commands', () => {
     const gone: CommandDraft = { type: 'withdraw-topic', topicId: 'tea' }
     const withdrawn = applyPendingCommands(
       viewBoard(parked, 'participant'),
-      privateView(parked, 'ana', false),
+      privateViewOfParticipant(parked, 'ana', false),
       pending(gone),
       at,
     )
@@ -161,7 +161,12 @@ describe('pending commands', () => {
   it('move a thumb in the tally that moderators see', () => {
     const up = untilDecided(act(votingOnTea(), mo, { type: 'thumb', value: 'up' }, noon + minutes(5)))
     const down = pending({ type: 'thumb', value: 'down' })
-    const seen = applyPendingCommands(viewBoard(up, 'moderator'), privateView(up, 'mo', true), down, noon + minutes(5))
+    const seen = applyPendingCommands(
+      viewBoard(up, 'moderator'),
+      privateViewOfParticipant(up, 'mo', true),
+      down,
+      noon + minutes(5),
+    )
     expect(seen.view.round).toMatchObject({ thumbs: 1, tally: { up: 0, sideways: 0, down: 1 } })
     expect(seen.me?.thumb).toBe('down')
   })

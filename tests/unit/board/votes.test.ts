@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Settings } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, site, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -15,9 +15,14 @@ const votesOf = (board: ReturnType<typeof with3>, topicId: string) =>
 describe('stacked votes', () => {
   it('can be given to one topic several times, up to the limit, and are taken back one by one', () => {
     const board = [0, 1, 2].reduce((next) => act(next, ana, vote('naps')), with3({ stacking: true }))
-    expect(privateView(board, 'ana', false)).toMatchObject({ votes: ['naps', 'naps', 'naps'], votesLeft: 0 })
+    expect(privateViewOfParticipant(board, 'ana', false)).toMatchObject({
+      votes: ['naps', 'naps', 'naps'],
+      votesLeft: 0,
+    })
     expect(answer(board, ana, vote('tea'))).toBe('no-votes-left')
-    expect(privateView(act(board, ana, { type: 'unvote', topicId: 'naps' }), 'ana', false)?.votesLeft).toBe(1)
+    expect(
+      privateViewOfParticipant(act(board, ana, { type: 'unvote', topicId: 'naps' }), 'ana', false)?.votesLeft,
+    ).toBe(1)
     expect(answer(act(with3(), ana, vote('naps')), ana, vote('naps'))).toBe('already-voted')
   })
 })
@@ -55,7 +60,7 @@ describe('named votes', () => {
 describe('settings', () => {
   it('raise the limit immediately, but cannot lower it below what someone has spent', () => {
     const board = act(act(with3(), ana, vote('tea')), ana, vote('naps'))
-    expect(privateView(act(board, mo, change({ votesEach: 10 })), 'ana', false)?.votesLeft).toBe(8)
+    expect(privateViewOfParticipant(act(board, mo, change({ votesEach: 10 })), 'ana', false)?.votesLeft).toBe(8)
     expect(answer(board, mo, change({ votesEach: 1 }))).toBe('votes-spent')
     expect(act(board, mo, change({ votesEach: 2 })).settings.votesEach).toBe(2)
     expect(answer(board, bo, change({ votesEach: 2 }))).toBe('not-moderator')
@@ -83,13 +88,13 @@ describe('resetting votes', () => {
   it('gives everyone all votes again, and keeps showing the earlier ones', () => {
     const board = act(act(with3(), ana, vote('naps')), ana, { type: 'set-done', done: true })
     const fresh = act(board, mo, { type: 'fresh-ballots' })
-    expect(privateView(fresh, 'ana', false)).toMatchObject({ votes: [], votesLeft: 3, done: false })
+    expect(privateViewOfParticipant(fresh, 'ana', false)).toMatchObject({ votes: [], votesLeft: 3, done: false })
     expect(viewBoard(fresh, 'public').topics[1]).toMatchObject({ id: 'naps', interest: 1, votes: 0 })
   })
   it('does not reveal hidden votes', () => {
     const hidden = act(act(with3(), mo, { type: 'set-phase', phase: 'voting' }), ana, vote('naps'))
     const fresh = act(hidden, mo, { type: 'fresh-ballots' })
-    expect(privateView(fresh, 'ana', false)).toMatchObject({ votes: [], votesLeft: 3 })
+    expect(privateViewOfParticipant(fresh, 'ana', false)).toMatchObject({ votes: [], votesLeft: 3 })
     for (const kind of ['public', 'participant', 'moderator'] as const)
       for (const topic of viewBoard(fresh, kind).topics) expect(topic).not.toHaveProperty('interest')
     const over = act(fresh, mo, { type: 'set-phase', phase: 'discussing' })
@@ -134,23 +139,29 @@ describe('merging', () => {
   it('moves votes to the other topic; people who voted for both get one back, and are told', () => {
     const board = act(both, mo, merge)
     expect(votesOf(board, 'naps')).toBe(2)
-    expect(privateView(board, 'ana', false)).toMatchObject({
+    expect(privateViewOfParticipant(board, 'ana', false)).toMatchObject({
       votes: ['naps'],
       votesLeft: 2,
       released: [{ topicId: 'tea', intoId: 'naps', votes: 1 }],
     })
-    expect(privateView(board, 'bo', false)).toMatchObject({ votes: ['naps'], votesLeft: 2, released: [] })
+    expect(privateViewOfParticipant(board, 'bo', false)).toMatchObject({ votes: ['naps'], votesLeft: 2, released: [] })
     expect(viewBoard(board, 'public').topics).toMatchObject([{ id: 'naps', merged: [{ id: 'tea', title: 'Tea' }] }])
   })
   it('adds votes up if they may be stacked', () => {
     const stacked = act(act(with3({ stacking: true }), ana, vote('tea')), ana, vote('naps'))
-    expect(privateView(act(stacked, mo, merge), 'ana', false)).toMatchObject({ votes: ['naps', 'naps'], votesLeft: 1 })
+    expect(privateViewOfParticipant(act(stacked, mo, merge), 'ana', false)).toMatchObject({
+      votes: ['naps', 'naps'],
+      votesLeft: 1,
+    })
   })
   it("gives back votes that would be for one's own topic, except on anonymous ones, which would reveal the author", () => {
     const votedFor = (board: ReturnType<typeof with3>) => act(act(board, bo, vote('tea')), mo, merge)
     const board = votedFor(with3({ selfVotes: false }))
     expect(votesOf(board, 'naps')).toBe(0)
-    expect(privateView(board, 'bo', false)).toMatchObject({ votesLeft: 3, released: [{ topicId: 'tea', votes: 1 }] })
+    expect(privateViewOfParticipant(board, 'bo', false)).toMatchObject({
+      votesLeft: 3,
+      released: [{ topicId: 'tea', votes: 1 }],
+    })
     const naps: CommandDraft = { type: 'propose', id: 'naps', title: 'Naps', details: '', anonymous: true }
     const tea: CommandDraft = { type: 'propose', id: 'tea', title: 'Tea', details: '' }
     const anonymous = act(act(aBoard({ selfVotes: false }), bo, naps), ana, tea)
@@ -167,7 +178,11 @@ describe('merging', () => {
   it('can be reversed with the votes that were given back, and never creates more votes than there are', () => {
     const board = act(act(both, mo, merge), mo, unmerge)
     expect([votesOf(board, 'tea'), votesOf(board, 'naps')]).toEqual([2, 1])
-    expect(privateView(board, 'ana', false)).toMatchObject({ votes: ['tea', 'naps'], votesLeft: 1, released: [] })
+    expect(privateViewOfParticipant(board, 'ana', false)).toMatchObject({
+      votes: ['tea', 'naps'],
+      votesLeft: 1,
+      released: [],
+    })
     const spent = act(act(both, mo, merge), bo, { type: 'unvote', topicId: 'naps' })
     expect(votesOf(act(spent, mo, unmerge), 'tea')).toBe(1)
   })
@@ -190,7 +205,7 @@ describe('merging', () => {
     expect(gone.ballots.has('ana')).toBe(false)
     const strict = act(with3({ selfVotes: false }), bo, { type: 'propose', id: 'cats', title: 'Cats', details: '' })
     const theirs = act(act(strict, bo, vote('tea')), mo, { ...merge, intoId: 'cats' } as CommandDraft)
-    expect(privateView(theirs, 'bo', false)?.released).toHaveLength(1)
+    expect(privateViewOfParticipant(theirs, 'bo', false)?.released).toHaveLength(1)
     expect(act(theirs, mo, unmerge).ballots.get('bo')).toEqual(new Map([['tea', 1]]))
     const anaIsBo: CommandDraft = { type: 'claim-guest', guestId: 'ana', personId: 'person-bo', name: 'Bo' }
     expect(act(act(theirs, site, anaIsBo), mo, unmerge).ballots.has('bo')).toBe(false)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { boardCopy } from '#lib/export/schema'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
@@ -10,7 +10,10 @@ const event = { title: 'Coffee *Chat*', date: '2026-12-10', address: 'https://ex
 const copy = (board: Board, who: 'ana' | 'bo' | 'mo' | null) => {
   const kind = who === 'mo' ? 'moderator' : who ? 'participant' : 'public'
   return boardCopy.parse(
-    exportedBoardOf({ ...viewBoard(board, kind), me: who && privateView(board, who, who === 'mo') }, event),
+    exportedBoardOf(
+      { ...viewBoard(board, kind), me: who && privateViewOfParticipant(board, who, who === 'mo') },
+      event,
+    ),
   )
 }
 const csv = (board: Board, who: 'ana' | 'bo' | 'mo' | null = 'ana') => boardToCsv(copy(board, who))

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { createBoardAutoJoiner } from '#components/board/live/auto-join.ts'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, noon } from '#tests/unit/board/boards'
 
 const unreachable: Outcome = { ok: false, refusal: { code: 'unreachable', message: 'Not now.' } }
@@ -16,7 +16,7 @@ function aPage(answers: Outcome[], who: 'a member' | 'a visitor' | 'joined' = 'a
     moderator: false,
     going: false,
   }
-  const me = who === 'joined' ? privateView(board, 'bo', false) : null
+  const me = who === 'joined' ? privateViewOfParticipant(board, 'bo', false) : null
   const store = createBoardStore({ view: viewBoard(board, 'public'), me, present: 0 }, viewer, () => noon)
   const joins: string[] = []
   const join = async ({ name }: { name: string }) => {

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { createBoardLive } from '#components/board/live/live-board.ts'
 import { applyEvents, decide } from '#lib/board/decide/decide'
 import { type Board, findParticipantByPersonId, type Id } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 afterEach(() => void vi.unstubAllGlobals())
@@ -41,14 +41,14 @@ function aBrowser(answers: (body: unknown) => Response) {
 const boardFor = (id: Id) =>
   Response.json({
     ...viewBoard(board, 'participant'),
-    me: privateView(board, id, false),
+    me: privateViewOfParticipant(board, id, false),
     kind: 'participant',
     present: 1,
     now: noon,
   })
 
 function aPage(id: Id | null) {
-  const me = id === null ? null : privateView(board, id, false)
+  const me = id === null ? null : privateViewOfParticipant(board, id, false)
   const viewer = { member: null, moderator: false, going: false }
   return createBoardLive({ boardId: 'board', now: noon, present: 0, viewer, view: viewBoard(board, 'public'), me })
 }
@@ -118,7 +118,7 @@ function behind(who: string, shown: Board, later: Board, at: number) {
   const viewer = { member: { id: `person-${who}`, name: who }, moderator, going: true }
   const first = {
     view: viewBoard(shown, moderator ? 'moderator' : 'participant'),
-    me: privateView(shown, who, moderator),
+    me: privateViewOfParticipant(shown, who, moderator),
   }
   const page = createBoardLive({ boardId: 'board', now: noon, present: 1, viewer, ...first })
   const goOnline = () => {
@@ -162,7 +162,7 @@ it('keeps unsent commands of a member who has not joined yet for that person onl
   })
   const pageOf = (personId: string, me: Id | null = null) => {
     const viewer = { member: { id: personId, name: 'Ana' }, moderator: false, going: false }
-    const own = me === null ? null : privateView(board, me, false)
+    const own = me === null ? null : privateViewOfParticipant(board, me, false)
     return createBoardLive({
       boardId: 'board',
       now: noon,

@@ -3,7 +3,7 @@ import type { PendingCommand } from '#components/board/live/command-outbox.ts'
 import { createBoardStore, type Viewer } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { diffViews } from '#lib/board/view/patch'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, withTopics } from '#tests/unit/board/boards'
 
 const member = { member: { id: 'person-bo', name: 'Bo' }, moderator: false, going: false }
@@ -11,7 +11,11 @@ const visitor = { member: null, moderator: false, going: false }
 
 function aStore(board: Board, who: string | null, viewer: Viewer = visitor) {
   const kind = who ? 'participant' : 'public'
-  const first = { view: viewBoard(board, kind), me: who ? privateView(board, who, false) : null, present: 1 }
+  const first = {
+    view: viewBoard(board, kind),
+    me: who ? privateViewOfParticipant(board, who, false) : null,
+    present: 1,
+  }
   return createBoardStore(first, viewer, () => noon)
 }
 
@@ -42,7 +46,7 @@ describe('the board store', () => {
     store.subscribe(() => seen.push(store.get().index.topics.get('tea')?.votes))
     store.batch(() => {
       store.tryApplyPatch(diffViews(viewBoard(early, 'participant'), viewBoard(mine, 'participant')))
-      store.applyMe(privateView(mine, 'ana', false))
+      store.applyMe(privateViewOfParticipant(mine, 'ana', false))
     })
     expect(seen).toEqual([1])
   })
@@ -74,7 +78,7 @@ describe('the board store', () => {
       )
       expect(store.get().refusals['topic naps'], how).toEqual(refusal)
       store.applySnapshot(viewBoard(after, 'participant'))
-      store.applyMe(privateView(after, 'ana', false))
+      store.applyMe(privateViewOfParticipant(after, 'ana', false))
       expect(store.get().refusals, how).toEqual({})
     }
   })

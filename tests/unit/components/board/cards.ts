@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { BoardProvider } from '#components/board/live/context.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
 
 // Static markup can't wait for code.
@@ -18,7 +18,7 @@ export function shownTo<P extends object>(
 ): string {
   const moderator = who === 'mo'
   const kind = moderator ? 'moderator' : who ? 'participant' : 'public'
-  const me = who ? privateView(board, who, moderator) : null
+  const me = who ? privateViewOfParticipant(board, who, moderator) : null
   const viewer = { member: who ? { id: `person-${who}`, name: who } : null, going: false, moderator }
   const first = { boardId: 'board', view: viewBoard(board, kind), me, present: 2, now: noon, viewer }
   const children: ReactNode = createElement(part, props)

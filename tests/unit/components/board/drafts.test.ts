@@ -4,7 +4,7 @@ import { createBoardStore } from '#components/board/live/store.ts'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo } from './cards.ts'
 
@@ -52,7 +52,11 @@ it('keeps drafts of different people in this tab apart', () => {
 it("deletes a person's drafts when their session ends, and nothing else", () => {
   typedBy('bo', withTopics())
   sessionStorage.setItem('board 7 bo', '[]')
-  const first = { view: viewBoard(withTopics(), 'participant'), me: privateView(withTopics(), 'bo', false), present: 1 }
+  const first = {
+    view: viewBoard(withTopics(), 'participant'),
+    me: privateViewOfParticipant(withTopics(), 'bo', false),
+    present: 1,
+  }
   createBoardStore(
     first,
     { member: { id: 'person-bo', name: 'Bo' }, moderator: false, going: false },

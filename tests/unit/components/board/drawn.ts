@@ -4,7 +4,7 @@ import { BoardProvider } from '#components/board/live/context.tsx'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Board, Instant } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { noon } from '#tests/unit/board/boards'
 
 // Static markup can't wait for code.
@@ -23,7 +23,7 @@ export function drawn(board: Board, who: 'ana' | 'bo' | 'mo' | null, part: React
       writesNotes: moderator,
     },
     view: viewBoard(board, moderator ? 'moderator' : who ? 'participant' : 'public'),
-    me: who && privateView(board, who, moderator),
+    me: who && privateViewOfParticipant(board, who, moderator),
   }
   const page = createElement(BoardDialogs, {} as ComponentProps<typeof BoardDialogs>, part)
   return renderToStaticMarkup(createElement(BoardProvider, { first } as ComponentProps<typeof BoardProvider>, page))

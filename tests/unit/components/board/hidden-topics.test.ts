@@ -3,7 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Board } from '#components/board/board.tsx'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { wordsOf } from './cards.ts'
 
@@ -20,7 +20,14 @@ function read(who: string, cancelled = false, seen = board): string {
   const moderator = who === 'mo'
   const viewer = { member: { id: `person-${who}`, name: who }, going: false, moderator }
   const shown = { ...viewBoard(seen, moderator ? 'moderator' : 'participant'), cancelled }
-  const first = { boardId: 'board', view: shown, me: privateView(seen, who, moderator), present: 2, now: noon, viewer }
+  const first = {
+    boardId: 'board',
+    view: shown,
+    me: privateViewOfParticipant(seen, who, moderator),
+    present: 2,
+    now: noon,
+    viewer,
+  }
   return wordsOf(renderToStaticMarkup(createElement(Board, { first, event })))
 }
 

@@ -7,7 +7,7 @@ import {
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 
 const [ana, bo, mo] = [by('ana'), by('bo'), by('mo')]
@@ -57,12 +57,12 @@ describe('the summary of what was missed', () => {
 describe('a line about what was missed', () => {
   /** What Bo still reads at the last of these states, if he left at `before` and came back at `after`. */
   function stillShown(before: Board, after: Board, ...later: Board[]): string[] {
-    const first = { view: shown(after), me: privateView(after, 'bo', false), present: 1 }
+    const first = { view: shown(after), me: privateViewOfParticipant(after, 'bo', false), present: 1 }
     const store = createBoardStore(first, { member: null, moderator: false, going: false }, () => noon)
     store.setMissed(summarizeMissedChanges(shown(before), shown(after)))
     for (const board of later) {
       store.applySnapshot(shown(board))
-      store.applyMe(privateView(board, 'bo', false))
+      store.applyMe(privateViewOfParticipant(board, 'bo', false))
     }
     return plain(store.get().missed)
   }

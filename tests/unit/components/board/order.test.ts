@@ -7,7 +7,7 @@ import { type Move, moveTopicCommandOf, openTopicIds } from '#components/board/t
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
 import { applyPendingCommands } from '#lib/board/view/optimistic'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
 
@@ -61,7 +61,7 @@ it("announces a moved topic's place, and shows it there before the server answer
           const command: BoardCommand = { id: 'c', ...found.command }
           const shown = applyPendingCommands(
             viewBoard(board, 'moderator'),
-            privateView(board, 'mo', true),
+            privateViewOfParticipant(board, 'mo', true),
             [command],
             noon,
           )

@@ -3,7 +3,7 @@ import { announcementIntervalMs, createScreenReaderAnnouncer } from '#components
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, discussingTea, noon, site, votingOnTea, withTopics } from '#tests/unit/board/boards'
 
 const told = (before: Board, after: Board) =>
@@ -98,7 +98,7 @@ it('announces that votes were reset, if there were any, but not earlier resets',
 
 it('tells new moderators, and no one else, that they moderate; announces once that no moderator is there', () => {
   const tea = discussingTea()
-  const me = privateView(tea, 'bo', false)
+  const me = privateViewOfParticipant(tea, 'bo', false)
   const store = createBoardStore(
     { view: viewBoard(tea, 'participant'), me, present: 1 },
     { member: null, moderator: false, going: false },
@@ -118,7 +118,7 @@ it('tells new moderators, and no one else, that they moderate; announces once th
 
 it('tells removed participants once', () => {
   const board = discussingTea()
-  const me = privateView(board, 'ana', false)
+  const me = privateViewOfParticipant(board, 'ana', false)
   const store = createBoardStore(
     { view: viewBoard(board, 'participant'), me, present: 1 },
     { member: null, moderator: false, going: false },

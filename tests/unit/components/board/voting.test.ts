@@ -4,12 +4,12 @@ import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { castVote, markDoneIfNoVotesLeft, takeVoteBack } from '#components/board/voting/use-voting.ts'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 
 /** Ana's browser. Her commands show immediately, and `sent` lists them. */
 function hands(board: Board, answers: boolean[] = []) {
-  const first = { view: viewBoard(board, 'participant'), me: privateView(board, 'ana', false), present: 1 }
+  const first = { view: viewBoard(board, 'participant'), me: privateViewOfParticipant(board, 'ana', false), present: 1 }
   const store = createBoardStore(first, { member: null, going: false, moderator: false }, () => noon)
   const pending: PendingCommand[] = []
   const run = (order: CommandDraft, place: string) => {

@@ -4,7 +4,7 @@ import { isMeetingUnderway } from '#components/board/live/meeting-time.ts'
 import { createServerClock } from '#components/board/live/server-clock.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
-import { privateView, viewBoard } from '#lib/board/view/view'
+import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
   act,
@@ -28,7 +28,7 @@ function aTab(first: Board, who = 'ana', alertsAtOnce = false) {
   const moderator = who === 'mo'
   const seen = () => ({
     view: viewBoard(board, moderator ? 'moderator' : 'participant'),
-    me: privateView(board, who, moderator),
+    me: privateViewOfParticipant(board, who, moderator),
   })
   const clock = createServerClock(async () => Date.now(), Date.now, Date.now())
   const store = createBoardStore({ ...seen(), present: 3 }, { member: null, moderator, going: false }, clock.now)
