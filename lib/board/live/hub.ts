@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { serverNow, syncServerClock } from '#lib/board/server-time'
 import { onBoardChange } from '#lib/board/write/changes'
-import { type Presence, sharedPresence } from '#lib/board/write/presence'
+import { type Presence, presenceTracker } from '#lib/board/write/presence'
 import { renamePersonOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
@@ -25,7 +25,7 @@ export class Hub {
   readonly #presence: Presence
   readonly #cleanups: (() => void)[]
 
-  constructor(people: Presence = sharedPresence()) {
+  constructor(people: Presence = presenceTracker()) {
     this.#presence = people
     const every = (ms: number, work: () => void) => {
       const timer = setInterval(work, ms).unref()

@@ -73,11 +73,11 @@ export class Presence {
 
 const shared = globalThis as { __quorumPresence?: Presence }
 
-export function sharedPresence(): Presence {
+export function presenceTracker(): Presence {
   shared.__quorumPresence ??= new Presence()
   return shared.__quorumPresence
 }
 
 export function participantsConnectedLocally(boardId: Id): Id[] {
-  return sharedPresence().here(boardId)
+  return presenceTracker().here(boardId)
 }

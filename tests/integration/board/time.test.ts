@@ -5,7 +5,7 @@ import type { Board } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { syncServerClock } from '#lib/board/server-time'
 import { readBoard } from '#lib/board/store/read'
-import { sharedPresence } from '#lib/board/write/presence'
+import { presenceTracker } from '#lib/board/write/presence'
 import { BoardQueues } from '#lib/board/write/queue'
 import { nextScheduledCommand, scheduleNextTimer } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
@@ -113,7 +113,7 @@ it('counts locked phones for the quorum, but not people who only voted days ago 
   }
   accepted(await run(moderator, boardId, { type: 'remove-participant', participantId: ids[4] ?? '' }))
   await db().participant.updateMany({ where: { boardId, id: { in: ids.slice(1, 4) } }, data: early })
-  const leave = sharedPresence().arrive(boardId, ids[2] ?? '')
+  const leave = presenceTracker().arrive(boardId, ids[2] ?? '')
   await endTimebox(boardId)
   expect(accepted(await getBoard(stranger, boardId))).toMatchObject({ present: 1, round: { headCount: 4 } })
   leave()
@@ -123,7 +123,7 @@ it('counts the people who are connected, to this process or another', async () =
   const { boardId } = await aDiscussion()
   const [here, elsewhere] = [await aGuest(boardId), await aGuest(boardId, 'Cy')]
   await aGuest(boardId, 'Locked')
-  const leave = [1, 2].map(() => sharedPresence().arrive(boardId, here.guest ?? ''))
+  const leave = [1, 2].map(() => presenceTracker().arrive(boardId, here.guest ?? ''))
   await db().participant.updateMany({ where: { boardId, id: elsewhere.guest ?? '' }, data: { seenAt: new Date() } })
   expect(accepted(await getBoard(stranger, boardId)).present).toBe(2)
   for (const end of leave) end()
