@@ -7,7 +7,7 @@ import { refuseNoSuchBoard } from './access-refusals.ts'
 import { publishBoardChange } from './changes.ts'
 import { CommandRateLimiter } from './rate-limit.ts'
 import { type BoardRequest, requestIdOf } from './request.ts'
-import { type BatchResult, runBatch } from './run-batch.ts'
+import { type BatchResult, runCommandBatch } from './run-batch.ts'
 
 /** `batchSize`: the most commands in one transaction. `maxWaiting`: the most that may be queued for one board. */
 const batchSize = 64
@@ -59,7 +59,7 @@ class BoardQueue {
     // The cached board is cleared first, since its state is unknown if the transaction fails.
     this.#cached = null
     const { answers, board } = await transaction<BatchResult>(
-      (tx) => runBatch(tx, this.#boardId, requests, cached),
+      (tx) => runCommandBatch(tx, this.#boardId, requests, cached),
       boardDb(),
     )
     this.#cached = board

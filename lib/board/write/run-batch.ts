@@ -27,7 +27,7 @@ import { type BoardRequest, earlierTopicRefsOf, mayChangePrivacyOrEndTime, reque
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 
 /** Locks the board, decides all requests in memory and saves once. Uses the `cached` board if it is still current. */
-export async function runBatch(
+export async function runCommandBatch(
   tx: Tx,
   boardId: Id,
   requests: readonly BoardRequest[],

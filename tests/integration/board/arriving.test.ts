@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import type { Claim } from '#lib/board/identity'
 import { Hub } from '#lib/board/live/hub'
 import type { BoardRequest } from '#lib/board/write/request'
-import { runBatch } from '#lib/board/write/run-batch'
+import { runCommandBatch } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, aCommand, accepted, aGuest, aMember, codeOf, joins, run, stranger, watch } from '#tests/support/board'
@@ -48,7 +48,7 @@ it('refuses it in one batch, too, for members and guests', async () => {
       { type: 'command', claim: sender, command: aCommand(secret) },
       { type: 'command', claim: sender, command: aCommand({ type: 'propose', title: 'Tea' }) },
     ]
-    const { answers } = await transaction((tx) => runBatch(tx, boardId, intakes, null))
+    const { answers } = await transaction((tx) => runCommandBatch(tx, boardId, intakes, null))
     expect(answers.map(codeOf)).toEqual(['accepted', 'join-first', 'accepted'])
     expect(codeOf(await run(sender, boardId, secret))).toBe('accepted')
   }

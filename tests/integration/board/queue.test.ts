@@ -5,7 +5,7 @@ import type { Board } from '#lib/board/model/state'
 import { lockBoard, readBoard, type StoredBoard } from '#lib/board/store/read'
 import { BoardQueues, boardQueues } from '#lib/board/write/queue'
 import type { BoardRequest } from '#lib/board/write/request'
-import { runBatch } from '#lib/board/write/run-batch'
+import { runCommandBatch } from '#lib/board/write/run-batch'
 import { nextScheduledCommand } from '#lib/board/write/timers'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
@@ -228,6 +228,6 @@ it('saves a batch that finishes one topic and starts the next, whatever their id
   const finish = aCommand(await asSeen(boardId, { type: 'finish-topic' }))
   const both = [intake(finish), intake(aCommand({ type: 'start-topic', topicId: second }))]
   // Without the queue, which would retry a failing batch one by one and hide the fault.
-  const { answers } = await transaction((tx) => runBatch(tx, boardId, both, null))
+  const { answers } = await transaction((tx) => runCommandBatch(tx, boardId, both, null))
   expect(answers.map((answer) => answer.ok)).toEqual([true, true])
 })

@@ -1,6 +1,6 @@
 import { boardCommand } from '#lib/board/model/schema'
 import type { BoardPage } from '#lib/board/queries'
-import { runBatch } from '#lib/board/write/run-batch'
+import { runCommandBatch } from '#lib/board/write/run-batch'
 import { runTransactionOrRollBack } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, type Result } from '#lib/result'
@@ -88,7 +88,7 @@ async function tryOut(user: User, event: StoredEvent, orders: Order[]): Promise<
   )
   let answers: Result<unknown>[] = []
   await runTransactionOrRollBack(async (tx) => {
-    answers = (await runBatch(tx, event.id, [join, ...commands], null)).answers
+    answers = (await runCommandBatch(tx, event.id, [join, ...commands], null)).answers
     return fail('conflict', 'rolled-back', 'This was only a try.')
   })
   return answers.slice(1)
