@@ -22,7 +22,7 @@ export const optionHints = {
 export const meansOptionHint =
   'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
 
-export function formatReport(report: Report, options: ImportOptions, usesSite: boolean): string {
+export function formatImportReport(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
   const lines = [
     ...(isPeople ? formatPeopleReport(report) : formatImportedItems(report, options)),

@@ -10,7 +10,7 @@ import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { commandLine, home, root } from './data-folder.ts'
-import { formatReport, meansOptionHint, optionHints } from './import-report.ts'
+import { formatImportReport, meansOptionHint, optionHints } from './import-report.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -60,7 +60,7 @@ await runCommand(async (lifecycle) => {
             ...(usesSite && { counts }),
             ...(statusColumns.length > 0 && { statusColumns, undecided }),
           })
-        : formatReport({ ...report, problems }, options, usesSite),
+        : formatImportReport({ ...report, problems }, options, usesSite),
     )
   } catch (error) {
     if (values.json && error instanceof Refusal)
