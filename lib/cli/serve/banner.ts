@@ -4,7 +4,7 @@ import type { Env } from '#lib/env'
 import { lanSiteUrl } from '#lib/http/shareable-url'
 
 export function startupBanner(env: Env, networks?: typeof networkInterfaces): string {
-  return [siteLinks(env, networks), '  Ctrl-C stops it.', ''].join('\n')
+  return [formatSiteLinksForBanner(env, networks), '  Ctrl-C stops it.', ''].join('\n')
 }
 
 /** The startup message in a container. It omits the sign-in links, which work only from the server's own machine. */
@@ -16,7 +16,7 @@ export function containerBanner(env: Env): string {
   return ['', `  Quorum is at  ${env.siteUrl}`, ...(env.mode === 'local' ? sample : []), ''].join('\n')
 }
 
-export function siteLinks(env: Env, networks?: typeof networkInterfaces): string {
+export function formatSiteLinksForBanner(env: Env, networks?: typeof networkInterfaces): string {
   const rows: [string, string][] = [['Quorum is at', env.siteUrl]]
   if (env.mode === 'local') {
     rows.push(['sign in as the organizer', `${env.siteUrl}/local/sign-in/organizer`])

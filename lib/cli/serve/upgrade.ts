@@ -7,7 +7,7 @@ import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
 import { isProcessWithSignatureAlive } from '#lib/db/embedded/processes'
 import type { Env } from '#lib/env'
-import { siteLinks } from './banner.ts'
+import { formatSiteLinksForBanner } from './banner.ts'
 import { findRunningSite, pidOf, type RunningSite } from './running.ts'
 import { connectAndMigrateDatabase } from './site.ts'
 
@@ -26,7 +26,7 @@ export async function upgradeRunningSite(
 ): Promise<void> {
   if (site.build === build) {
     printStep('the site is already running, and nothing has changed since')
-    console.log(siteLinks(env))
+    console.log(formatSiteLinksForBanner(env))
     return
   }
   await connectAndMigrateDatabase(lifecycle)
@@ -36,7 +36,7 @@ export async function upgradeRunningSite(
   process.kill(supervisorPid, 'SIGUSR2')
   await lifecycle.open(() => waitForNewVersion(env.port, site, () => readSupervisorStatus(supervisorPid), successors))
   printStep('the new version is running')
-  console.log(siteLinks(env))
+  console.log(formatSiteLinksForBanner(env))
 }
 
 /** The status file that the supervisor writes (lib/cli/bootstrap/supervisor.mjs), from the first upgrade on. */
