@@ -13,7 +13,7 @@ export const home: string = process.env.QUORUM_HOME ?? root
 export const inContainer: boolean = Boolean(process.env.QUORUM_CONTAINER)
 
 /** A command as the user types it: with npm in a clone, npx for an installed package, or `quorum` in a container. */
-export function commandLine(command: string, rest = ''): string {
+export function formatCliCommand(command: string, rest = ''): string {
   if (inContainer) return `quorum ${command}${rest && ` ${rest}`}`
   if (home !== root) return `npx quorum ${command}${rest && ` ${rest}`}`
   return command === 'start' ? 'npm start' : `npm run ${command}${rest && ` -- ${rest}`}`

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, connectAndMigrateDatabase, requireExistingSite } from '#lib/cli/serve/site'
-import { commandLine, home, root } from './data-folder.ts'
+import { formatCliCommand, home, root } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -11,7 +11,7 @@ import { printStep, runCommand } from './steps.ts'
 await runCommand(async (lifecycle) => {
   const [name, ...more] = parseArgs({ allowPositionals: true }).positionals
   if (!name || more.length > 0)
-    throw new Refusal(`Name one folder, new or empty: ${commandLine('export', '../our-community')}`)
+    throw new Refusal(`Name one folder, new or empty: ${formatCliCommand('export', '../our-community')}`)
   // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
   requireExistingSite(await checkEnvironment())

@@ -9,7 +9,7 @@ import { reportOf } from '#lib/import/report'
 import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
-import { commandLine, home, root } from './data-folder.ts'
+import { formatCliCommand, home, root } from './data-folder.ts'
 import { formatImportReport, meansOptionHint, optionHints } from './import-report.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
@@ -34,7 +34,7 @@ await runCommand(async (lifecycle) => {
   const { values, positionals } = readArguments()
   const [path] = positionals
   if (!path || positionals.length > 1)
-    throw new Refusal(`Name one file or folder: ${commandLine('import', 'notes --dry-run')}`)
+    throw new Refusal(`Name one file or folder: ${formatCliCommand('import', 'notes --dry-run')}`)
   try {
     const options = optionsOf(values)
     // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.

@@ -1,7 +1,7 @@
 import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, connectAndMigrateDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { emailAddress } from '#lib/text'
-import { commandLine } from './data-folder.ts'
+import { formatCliCommand } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -10,7 +10,7 @@ import { printStep, runCommand } from './steps.ts'
 
 await runCommand(async (lifecycle) => {
   const address = emailAddress.safeParse(process.argv[2])
-  if (!address.success) throw new Refusal(`Name the address: ${commandLine('organizer', 'you@example.org')}`)
+  if (!address.success) throw new Refusal(`Name the address: ${formatCliCommand('organizer', 'you@example.org')}`)
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
   await connectAndMigrateDatabase(lifecycle)

@@ -2,7 +2,7 @@ import { resolve } from 'node:path'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { formatCount } from '#lib/wording'
-import { commandLine, home } from './data-folder.ts'
+import { formatCliCommand, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -11,7 +11,7 @@ import { printStep, runCommand } from './steps.ts'
 await runCommand(async (lifecycle) => {
   const [file, more] = process.argv.slice(2)
   if (!file || more !== undefined)
-    throw new Refusal(`Name the backup: ${commandLine('restore', 'path/to/the.backup.gz')}`)
+    throw new Refusal(`Name the backup: ${formatCliCommand('restore', 'path/to/the.backup.gz')}`)
   await checkEnvironment()
   const env = await connectDatabase(lifecycle)
   const { madeAt, rows, migrated, tokens } = await lifecycle.open(() =>

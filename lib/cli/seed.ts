@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util'
 import { ensurePrismaClient } from '#lib/cli/serve/build'
 import { checkEnvironment, connectAndMigrateDatabase } from '#lib/cli/serve/site'
-import { commandLine } from './data-folder.ts'
+import { formatCliCommand } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
 
@@ -12,7 +12,7 @@ await runCommand(async (lifecycle) => {
   const { mode } = await checkEnvironment()
   if (mode === 'production' && name === undefined) {
     throw new Refusal(
-      `The sample community stays out of production. Start from a name: ${commandLine('seed', '--empty "Name"')}`,
+      `The sample community stays out of production. Start from a name: ${formatCliCommand('seed', '--empty "Name"')}`,
     )
   }
   await lifecycle.open(ensurePrismaClient)
@@ -23,7 +23,7 @@ await runCommand(async (lifecycle) => {
 })
 
 function readCommunityNameArgument(): string | undefined {
-  const usage = `${commandLine('seed')}, or ${commandLine('seed', '--empty "Name of the community"')}`
+  const usage = `${formatCliCommand('seed')}, or ${formatCliCommand('seed', '--empty "Name of the community"')}`
   try {
     const { empty } = parseArgs({ options: { empty: { type: 'string' } } }).values
     if (empty?.trim() === '') throw new Error('no name')

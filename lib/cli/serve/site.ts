@@ -1,6 +1,12 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { backupFolder, commandLine, dataFolder, dataFolderIdentityOf, isDataPersistent } from '#lib/cli/data-folder'
+import {
+  backupFolder,
+  dataFolder,
+  dataFolderIdentityOf,
+  formatCliCommand,
+  isDataPersistent,
+} from '#lib/cli/data-folder'
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
@@ -45,7 +51,7 @@ export async function checkPort(env: Env): Promise<void> {
   const other = `PORT=${env.port + 1}`
   throw new Refusal(
     `Port ${env.port} of ${env.host} cannot be had: another program listens there, or this account may not. ` +
-      `Stop it, or take another port: ${other} ${commandLine('start')}`,
+      `Stop it, or take another port: ${other} ${formatCliCommand('start')}`,
   )
 }
 
