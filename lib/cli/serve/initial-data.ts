@@ -1,7 +1,7 @@
 import { backupFolder } from '#lib/cli/data-folder'
 import { printStep } from '#lib/cli/steps'
 import { saveBackup } from '#lib/db/backup/file'
-import { setBackupService } from '#lib/db/backup/service'
+import { setBackupSaver } from '#lib/db/backup/service'
 import type { Env } from '#lib/env'
 
 /**
@@ -13,7 +13,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
   if (env.mode === 'local') {
     // Lets “Start your own community” make a backup before it replaces the sample.
     const folder = backupFolder(env.mode)
-    setBackupService({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
+    setBackupSaver({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // These imports are dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
     const { scheduleUpcomingSampleEvents } = await import('#lib/sample/next-meeting')
     const { hasNoCommunity } = await import('#lib/sample/queries')

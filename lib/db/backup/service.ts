@@ -10,7 +10,7 @@ export type BackupService = { folder: string; save: (before: string) => Promise<
 const shared = globalThis as { __quorumBackups?: BackupService }
 
 /** Sets the service at startup. It is stored on globalThis, because Next's bundles have their own copy of this file. */
-export function setBackupService(backupService: BackupService): void {
+export function setBackupSaver(backupService: BackupService): void {
   shared.__quorumBackups = backupService
 }
 

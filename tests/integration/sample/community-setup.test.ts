@@ -6,7 +6,7 @@ import sharp from 'sharp'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { saveBackup } from '#lib/db/backup/file'
-import { setBackupService } from '#lib/db/backup/service'
+import { setBackupSaver } from '#lib/db/backup/service'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { sendTestMail } from '#lib/mail/commands'
@@ -37,7 +37,7 @@ const start = (actor: Actor, local: boolean, change: Partial<typeof form> = {}) 
 let folder: string
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorum-welcome-'))
-  setBackupService({ folder, save: (before) => saveBackup(folder, databaseUrl, before) })
+  setBackupSaver({ folder, save: (before) => saveBackup(folder, databaseUrl, before) })
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
