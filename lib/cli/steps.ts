@@ -1,4 +1,4 @@
-import { isDiskFull, measureDisk } from '#lib/db/disk'
+import { isDiskFull, measureDiskSpace } from '#lib/db/disk'
 import { siteModeOf } from '#lib/env'
 import { dataFolder, home, root } from './data-folder.ts'
 import { createShutdownHandler, type Lifecycle } from './lifecycle.ts'
@@ -37,7 +37,7 @@ export async function runCommand(work: (lifecycle: Lifecycle) => Promise<void>):
  * their file, and PostgreSQL cannot log anything on a full disk.
  */
 async function errorMessageWithDiskHint(error: unknown): Promise<string> {
-  const disks = await Promise.all([dataFolder(siteModeOf(process.env)), home].map(measureDisk))
+  const disks = await Promise.all([dataFolder(siteModeOf(process.env)), home].map(measureDiskSpace))
   const full = disks.find((disk) => disk && disk.free < FULL_BYTES)
   if (!full) return errorMessageOf(error)
   const advice = `The disk with ${full.folder} is full. Make room there, and try again.`

@@ -5,7 +5,7 @@ import { sqlState } from './errors.ts'
 export type Disk = { folder: string; free: number; total: number }
 
 /** Measures a folder's disk. Null if the folder is missing, or its file system reports no size. */
-export async function measureDisk(folder: string): Promise<Disk | null> {
+export async function measureDiskSpace(folder: string): Promise<Disk | null> {
   const stats = await statfs(folder).catch(() => null)
   return stats?.blocks ? { folder, free: stats.bavail * stats.bsize, total: stats.blocks * stats.bsize } : null
 }

@@ -1,7 +1,7 @@
 import { saveDailyBackup } from '#lib/db/backup/file'
 import { backupInterval, recordBackup } from '#lib/db/backup/record'
 import { backupFolderOf } from '#lib/db/backup/service'
-import { measureDisk } from '#lib/db/disk'
+import { measureDiskSpace } from '#lib/db/disk'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { lowDiskThreshold } from './rules.ts'
@@ -25,7 +25,7 @@ export async function backUpIfDue(now: Date, signal: AbortSignal): Promise<void>
   if (!(await acquireBackupLease(now, until, after(backupInterval.command + claimMs)))) return
   try {
     const folder = backupFolderOf(data.folder)
-    const disk = (await measureDisk(folder)) ?? (await measureDisk(data.folder))
+    const disk = (await measureDiskSpace(folder)) ?? (await measureDiskSpace(data.folder))
     // The free space that a backup must leave. It is half of the low-disk warning's threshold, so backups continue for
     // a while after that warning.
     const spare = lowDiskThreshold(disk?.total ?? 0) / 2

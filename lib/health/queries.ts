@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkWritable } from '#lib/db/check-writable'
-import { measureDisk } from '#lib/db/disk'
+import { measureDiskSpace } from '#lib/db/disk'
 import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
@@ -39,7 +39,7 @@ export async function readHealthMeasurements(timeoutMs: number, now: Date): Prom
   const [rows, write, disk] = await Promise.all([
     orNull(readQueueStats()),
     orNull(checkWritable()),
-    data && orNull(measureDisk(data.folder)),
+    data && orNull(measureDiskSpace(data.folder)),
   ])
   const queue = rows?.[0]
   const [refusals, backup] = queue

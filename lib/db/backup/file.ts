@@ -3,7 +3,7 @@ import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { PassThrough, type Writable } from 'node:stream'
 import { finished, pipeline } from 'node:stream/promises'
-import { measureDisk } from '#lib/db/disk'
+import { measureDiskSpace } from '#lib/db/disk'
 import { withLock } from '#lib/db/embedded/lock'
 import { BackupError } from '#lib/db/errors'
 import { writeBackup } from './backup.ts'
@@ -37,7 +37,7 @@ export function saveDailyBackup(
 ): Promise<SavedBackup> {
   async function* requireFreeSpace(parts: AsyncIterable<Buffer>) {
     for await (const part of parts) {
-      const disk = await measureDisk(folder)
+      const disk = await measureDiskSpace(folder)
       if (disk && disk.free - part.length < spare) throw diskFullError(folder)
       yield part
     }
