@@ -9,9 +9,9 @@ import { EmbeddedError } from './error.ts'
 import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
 import {
-  dataFolderMarkerSetting,
   findPostmastersByDataFolder,
   isProcessAlive,
+  postgresArgNamingDataFolder,
   processesWorkingInFolder,
 } from './processes.ts'
 
@@ -124,7 +124,7 @@ async function tryStartPostmaster(
   const cluster = clusterFolderOf(launchConfig)
   const command = launchConfig.byPgCtl
     ? [launchConfig.binaries.pgCtl, 'start', '--silent', '-o', args.join(' ')]
-    : [launchConfig.binaries.postgres, ...args, '-c', dataFolderMarkerSetting(cluster)]
+    : [launchConfig.binaries.postgres, ...args, '-c', postgresArgNamingDataFolder(cluster)]
   const child = spawnPostgresProgram(launchConfig, (reach) => [...command, '-D', reach(cluster)], {
     output: [log, log],
     detached: true,

@@ -36,13 +36,13 @@ function allProcessIds(): number[] | undefined {
 }
 
 /** A dummy setting that shows the real path on PostgreSQL's command line, where `-D` may be only a file descriptor. */
-export function dataFolderMarkerSetting(folder: string): string {
+export function postgresArgNamingDataFolder(folder: string): string {
   return `quorum.folder=${join(realpathSync(dirname(folder)), basename(folder))}`
 }
 
 /** The ids of PostgreSQL servers started with this data folder, even if it has moved since. Empty without /proc. */
 export function findPostmastersByDataFolder(folder: string): number[] {
-  const names = [folder, dataFolderMarkerSetting(folder)]
+  const names = [folder, postgresArgNamingDataFolder(folder)]
   const started = (pid: number) => {
     const words = commandLineOfProcess(pid)
     return words[0]?.endsWith('postgres') && words.some((word) => names.includes(word)) && isProcessAlive(pid)
