@@ -35,7 +35,7 @@ export async function announceEvent(
       const timed =
         inviteDays && inviteDays !== event.inviteDays ? checkInvitationLeadTime(event, inviteDays, now) : ok(null)
       if (!timed.ok) return timed
-      await store.saveInvitation(tx, id, { ...invitation, inviteDays })
+      await store.saveAnnouncementSettings(tx, id, { ...invitation, inviteDays })
       if (action === 'try')
         await enqueueMail(tx, { kind: 'event-announced', to: actor.email, payload: { eventId: id } })
       await recordAuditEntry(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
@@ -45,7 +45,7 @@ export async function announceEvent(
       return sent
         ? ok(null)
         : fail('conflict', 'no-recipients', 'There’s no one to email yet. You can come back later.')
-    await store.saveInvitation(tx, id, invitation)
+    await store.saveAnnouncementSettings(tx, id, invitation)
     await recordAuditEntry(tx, actor, { act: 'event-announced', subject: 'event', subjectId: id })
     return ok(null)
   })

@@ -55,7 +55,7 @@ export async function listUnannouncedEvents(
      ORDER BY e."startsAt"`
 }
 
-export async function saveInvitation(
+export async function saveAnnouncementSettings(
   tx: Tx,
   id: string,
   data: { inviteNote: string; inviteTopics: string; inviteDays?: number | null },
