@@ -12,7 +12,7 @@ import { paths } from '#lib/paths'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
-import { readApprovedTopicBlocks } from './previewed-topics.ts'
+import { readPreviewedTopicMailBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
 import { type Recipient, shouldReceiveAnnouncement } from './store.ts'
 
@@ -95,10 +95,10 @@ export const announcementMails = (teaser: TopicTeaser): Pick<MailTemplates, 'eve
   'event-announced': async ({ eventId, subscriptionId }, to) => {
     const event = await store.findEvent(eventId)
     if (!event || !checkMayAnnounceEvent(event, new Date()).ok) return null
-    if (!subscriptionId) return testAnnouncementMail(event, await readApprovedTopicBlocks(event, teaser))
+    if (!subscriptionId) return testAnnouncementMail(event, await readPreviewedTopicMailBlocks(event, teaser))
     const recipient = { id: subscriptionId, email: to }
     return (await shouldReceiveAnnouncement(eventId, recipient))
-      ? announcementMail(event, recipient, await readApprovedTopicBlocks(event, teaser))
+      ? announcementMail(event, recipient, await readPreviewedTopicMailBlocks(event, teaser))
       : null
   },
 })

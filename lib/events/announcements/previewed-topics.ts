@@ -21,7 +21,7 @@ export async function previewAnnouncementTopics(
 }
 
 /** The list of topics in a sent email: only those that an organizer has previewed. */
-export function readApprovedTopicBlocks(
+export function readPreviewedTopicMailBlocks(
   event: { id: string; inviteTopics: string },
   teaser: TopicTeaser,
 ): Promise<MailBlock[]> {

@@ -9,7 +9,7 @@ import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/kinds'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { announcementMail } from './mail.ts'
-import { previewAnnouncementTopics, readApprovedTopicBlocks } from './previewed-topics.ts'
+import { previewAnnouncementTopics, readPreviewedTopicMailBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
 import { countAnnouncementRecipients, findAnnouncement, listUnannouncedEvents } from './store.ts'
 
@@ -51,7 +51,7 @@ export async function getAnnouncement(
   if (!event || !announcement) return noSuchEvent()
   const isDone = announcement.state === 'sent' && announcement.late === 0
   const { blocks, topics } = isDone
-    ? { blocks: await readApprovedTopicBlocks(event, teaser), topics: event.inviteTopics }
+    ? { blocks: await readPreviewedTopicMailBlocks(event, teaser), topics: event.inviteTopics }
     : await previewAnnouncementTopics(event, teaser)
   return ok({ event, announcement, mail: await announcementMail(event, null, blocks), topics })
 }

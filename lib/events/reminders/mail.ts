@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { readApprovedTopicBlocks } from '#lib/events/announcements/previewed-topics'
+import { readPreviewedTopicMailBlocks } from '#lib/events/announcements/previewed-topics'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -76,7 +76,7 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         ...roleNote,
         { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
         { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
-        ...(await readApprovedTopicBlocks(event, teaser)),
+        ...(await readPreviewedTopicMailBlocks(event, teaser)),
         ...(await directionsAndQrCodeBlocks(rsvp, link)),
         { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
       ],
