@@ -52,7 +52,7 @@ export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   ]
 }
 
-export function removalRefusalOf(
+export function deleteOrUnpublishRefusalOf(
   removal: Removal,
   event: EventVersion,
   { dependencies: ties, guests, walkIns }: ChangeContext,

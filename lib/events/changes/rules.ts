@@ -15,7 +15,7 @@ import {
   oldValuesToTellGuest,
   valuesBeforeEdit,
 } from './rules-notices.ts'
-import { eventSpecificTextLabelsOf, isDeletion, type Removal, removalRefusalOf } from './rules-removal.ts'
+import { deleteOrUnpublishRefusalOf, eventSpecificTextLabelsOf, isDeletion, type Removal } from './rules-removal.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
@@ -141,7 +141,7 @@ export function consequencesOf(change: Change, found: ChangeContext, choices: Ch
   return {
     before,
     after,
-    refusal: removal ? removalRefusalOf(removal, before, found) : null,
+    refusal: removal ? deleteOrUnpublishRefusalOf(removal, before, found) : null,
     deletion: isDeletion(removal) ? { ownText: eventSpecificTextLabelsOf(before) } : null,
     rsvpsToDelete: removal === 'skip' ? found.guests.map(({ id }) => id) : [],
     changes,
