@@ -61,7 +61,7 @@ export async function applyChanges(
       await store.deleteEvent(tx, change.event.id)
       continue
     }
-    await store.saveChange(tx, change, plan.after, now)
+    await store.saveEventChange(tx, change, plan.after, now)
     await applyConsequences(tx, plan, now, async (more) => void mails.push(more))
     // Skipping or restoring a date is logged for the series, not for the event.
     if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChangeInAuditLog(tx, actor, plan)

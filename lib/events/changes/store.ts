@@ -57,7 +57,7 @@ export async function unscheduleMessages(tx: Tx, messages: readonly { id: string
 }
 
 /** Saves a change to an event and notifies its board's open connections. The caller must hold the Event lock. */
-export async function saveChange(tx: Tx, { event, row }: Change, after: EventVersion, now: Date): Promise<void> {
+export async function saveEventChange(tx: Tx, { event, row }: Change, after: EventVersion, now: Date): Promise<void> {
   const { id, status, skippedFrom, sequence, cancelReason, cancelledAs } = after
   const fields = row && {
     ...row,
