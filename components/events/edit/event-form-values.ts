@@ -1,7 +1,7 @@
 import { mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
-import { questionRows } from '#lib/events/form/rules'
+import { questionsToFormRows } from '#lib/events/form/rules'
 import type { ManagedEvent } from '#lib/events/queries'
 import { wantedFields } from '#lib/events/roles/rules'
 import type { EventMode } from '#lib/events/schema'
@@ -106,8 +106,8 @@ export function stateAfterEditConflict(
   for (const name of ['coverSeen', 'placeSeen', 'placeRevision']) values[name] = saved[name] ?? ''
   // The form shows the questions as rows, so rebuild the rows if the merge changed the questions.
   if (values.questions !== typed.questions) {
-    for (const name of Object.keys(questionRows(typed.questions ?? ''))) values[name] = ''
-    Object.assign(values, questionRows(values.questions ?? ''))
+    for (const name of Object.keys(questionsToFormRows(typed.questions ?? ''))) values[name] = ''
+    Object.assign(values, questionsToFormRows(values.questions ?? ''))
   }
   return { failure: { ...failure, fields }, values }
 }

@@ -1,10 +1,15 @@
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { useForm } from '#components/organize/use-form.ts'
-import { questionRows } from '#lib/events/form/rules'
+import { questionsToFormRows } from '#lib/events/form/rules'
 
 export type EventFormFields = ReturnType<typeof useForm<FormState>>
 
 export function withSubmittedValues(saved: FormValues, { values }: FormState): FormValues {
-  return { ...saved, opened: serializeInitialFormValues(saved), ...questionRows(saved.questions ?? ''), ...values }
+  return {
+    ...saved,
+    opened: serializeInitialFormValues(saved),
+    ...questionsToFormRows(saved.questions ?? ''),
+    ...values,
+  }
 }

@@ -6,7 +6,7 @@ type Values = Readonly<Record<string, string>>
 
 const yesOrNo = ['Yes', 'No']
 
-export function questionRows(questions: string): Values {
+export function questionsToFormRows(questions: string): Values {
   return Object.fromEntries(
     parseQuestions(questions).flatMap(({ text, choices, required }, at) => {
       const type = choices.length === 0 ? 'text' : choices.join('|') === yesOrNo.join('|') ? 'yes-no' : 'choice'

@@ -4,7 +4,7 @@ import { mergeNotesEdit } from '#components/notes/notes-form-values.ts'
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import { mergeLibraryEdit } from '#components/resources/library-form-values.ts'
 import { mergeSettingsEdit } from '#components/site/settings-form-values.ts'
-import { questionRows } from '#lib/events/form/rules'
+import { questionsToFormRows } from '#lib/events/form/rules'
 import { editConflict } from '#lib/result'
 
 it('names no field that only I changed', () => {
@@ -49,7 +49,7 @@ it('shows the questions that only they changed in the rows of an event’s form'
   const saved = { title: 'Tea', questions: 'Milk?\nSugar?' }
   const mine = {
     ...saved,
-    ...questionRows(saved.questions),
+    ...questionsToFormRows(saved.questions),
     opened: serializeInitialFormValues(saved),
     title: 'Coffee',
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { questionRows, questionsFromRows } from '#lib/events/form/rules'
+import { questionsFromRows, questionsToFormRows } from '#lib/events/form/rules'
 import { checkRsvpAnswers, mergeEditedQuestions } from '#lib/events/rules-questions'
 
 it.each([
@@ -9,7 +9,7 @@ it.each([
   'Why? Tell us :: Fun? Maybe | Work',
   'What is std::vector?',
 ])('saves the rows of %j unchanged', (questions) =>
-  expect(questionsFromRows(questionRows(questions))).toEqual({ ok: true, value: questions }),
+  expect(questionsFromRows(questionsToFormRows(questions))).toEqual({ ok: true, value: questions }),
 )
 
 it.each([
