@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { rsvpButton } from '#lib/events/announcements/mail'
-import { confirmRequestButton } from '#lib/events/guests/mail'
+import { reviewRsvpRequestButton } from '#lib/events/guests/mail'
 import { eventCard, eventMailSubjectOf, isOver, subscriberFooter, upcomingEventsButton } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/kinds'
@@ -27,7 +27,7 @@ export async function readInviteeButtonAndFooter(event: Event, to: string): Prom
   const [invitee] = await listUnansweredInvitees(db(), event.id, to)
   if (!invitee) return null
   if (invitee.askedFrom !== null)
-    return { button: confirmRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
+    return { button: reviewRsvpRequestButton(event, invitee), last: [], why: importedListFooter(invitee.askedFrom) }
   const { block, headers } = subscriberFooter(makeUnsubscribeToken(invitee.id))
   return { button: rsvpButton(event, invitee), last: [block], why: await getSubscriberEmailFooter(invitee.id), headers }
 }

@@ -10,7 +10,10 @@ import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 
-export function confirmRequestButton(event: Event, { id, email }: { id: string; email: string }): { link: MailLink } {
+export function reviewRsvpRequestButton(
+  event: Event,
+  { id, email }: { id: string; email: string },
+): { link: MailLink } {
   return { link: { label: 'Review and confirm', url: manageRsvpUrl({ id, event, person: { email }, generation: 0 }) } }
 }
 
@@ -26,7 +29,7 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
       [
         ...message.split(/\n+/).map((text) => ({ text })),
         await eventCard(event, site, false),
-        confirmRequestButton(event, { id: requestId, email: to }),
+        reviewRsvpRequestButton(event, { id: requestId, email: to }),
         { small: 'This link works for 7 days. Not interested? Ignore this email, and nothing happens.' },
       ],
       importedListFooter(source),
