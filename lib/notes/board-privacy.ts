@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import type { Privacy } from '#lib/board/model/state'
 import { readPrivacy, setPrivacy } from '#lib/board/privacy'
 import { db, type Tx } from '#lib/db/client'
-import { listSeatedNames } from '#lib/events/guests/store-names'
+import { listSeatedGuestNames } from '#lib/events/guests/store-names'
 import { mayEditNotes } from './policy.ts'
 import { readEventWithNotes } from './store.ts'
 
@@ -15,7 +15,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
   const meeting = await readEventWithNotes(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
   const line = await db().line.findFirst({ where: { boardId: eventId, removed: false }, select: { id: true } })
-  const names = [...(await listSeatedNames(db(), actor, eventId)), ...(await listOtherAttendeeNames(eventId))]
+  const names = [...(await listSeatedGuestNames(db(), actor, eventId)), ...(await listOtherAttendeeNames(eventId))]
   return {
     ...(await readPrivacy(db(), eventId)),
     hasNotes: line !== null,

@@ -62,7 +62,7 @@ export async function listLatestGuestNames(viewer: Actor, eventId: string): Prom
 }
 
 /** The names of guests who have a seat or were checked in: both the account names and the names typed at check-in. */
-export async function listSeatedNames(tx: Tx, viewer: Actor, eventId: string): Promise<string[]> {
+export async function listSeatedGuestNames(tx: Tx, viewer: Actor, eventId: string): Promise<string[]> {
   const found = await tx.$queryRaw<{ name: string }[]>`
     SELECT n."name" FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)}, unnest(ARRAY[p."name", r."doorName"]) n("name")
      WHERE r."eventId" = ${eventId}::uuid AND (r."status" = 'going' OR r."cameAt" IS NOT NULL) AND n."name" <> ''`
