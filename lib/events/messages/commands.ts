@@ -117,7 +117,7 @@ export async function cancelScheduledMessage(actor: Actor, id: string, eventId: 
   })
 }
 
-export async function runMessageAction(
+export async function saveSendOrUnscheduleMessage(
   actor: Actor,
   { eventId, messageId: id }: { eventId: string; messageId: string },
   request: MessageAction,

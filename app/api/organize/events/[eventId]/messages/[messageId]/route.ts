@@ -1,5 +1,5 @@
 import { changeMessage, readMessage } from '#lib/events/messages/api'
-import { runMessageAction } from '#lib/events/messages/commands'
+import { saveSendOrUnscheduleMessage } from '#lib/events/messages/commands'
 import { getMessageForApi } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
@@ -8,5 +8,5 @@ export const GET = handle(readMessage, ({ actor, params, query }) => getMessageF
 
 /** Saves a message to guests, sends a test of it, sends it, or cancels its scheduled sending. */
 export const POST = handle(changeMessage, ({ actor, params, body }) =>
-  runActionAs(actor, (organizer) => runMessageAction(organizer, params, body)),
+  runActionAs(actor, (organizer) => saveSendOrUnscheduleMessage(organizer, params, body)),
 )
