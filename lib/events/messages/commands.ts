@@ -11,7 +11,7 @@ import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { checkMessageSendable, encodeAudience, messageStateOf, noSuchMessage } from './rules.ts'
+import { checkMessageSendable, encodeAudience, messageNotFoundError, messageStateOf } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
 
@@ -107,7 +107,7 @@ export async function cancelScheduledMessage(actor: Actor, id: string, eventId: 
   if (!mayEditEvents(actor)) return organizersOnly('manage events')
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, id)
-    if (!message || message.eventId !== eventId) return noSuchMessage()
+    if (!message || message.eventId !== eventId) return messageNotFoundError()
     const state = messageStateOf(message, await readDatabaseTime(tx))
     if (state === 'draft') return ok(null)
     if (state !== 'scheduled') return alreadySending()

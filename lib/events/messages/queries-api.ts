@@ -6,7 +6,7 @@ import { isId } from '#lib/ids'
 import type { DeliveryStatus } from '#lib/mail/rules'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
-import { type Audience, audiences, type MessageState, noSuchMessage } from './rules.ts'
+import { type Audience, audiences, type MessageState, messageNotFoundError } from './rules.ts'
 import { countRecipientsByTag, type DeliveryCounts, type TagCount } from './store.ts'
 
 /** An event's messages and the size of each audience, for the API. For organizers. */
@@ -54,7 +54,7 @@ export async function getMessageForApi(
   const found = await getMessage(actor, { eventId, id, page })
   if (!found.ok) return found
   const { state, saved, when, outcome } = found.value
-  if (!saved) return noSuchMessage()
+  if (!saved) return messageNotFoundError()
   const { revision, subject, markdown, audience, tag, mail } = saved
   const chosen = Object.fromEntries(audiences.map((each) => [each, audience.includes(each)]))
   return ok({

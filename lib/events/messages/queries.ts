@@ -21,8 +21,8 @@ import {
   audienceFilterOf,
   audiences,
   type MessageState,
+  messageNotFoundError,
   messageStateOf,
-  noSuchMessage,
 } from './rules.ts'
 import * as store from './store.ts'
 
@@ -79,7 +79,7 @@ export async function getMessage(
 ): Promise<Result<MessageView>> {
   if (!mayEditEvents(actor)) return organizersOnly('email guests')
   const event = eventId && isId(eventId) ? await findEvent(eventId) : null
-  const missing = eventId ? noSuchEvent : noSuchMessage
+  const missing = eventId ? noSuchEvent : messageNotFoundError
   if (!isId(id) || (eventId && !event)) return missing()
   const message = await store.findMessage(id)
   if (message && message.eventId !== eventId) return missing()

@@ -46,6 +46,6 @@ export function checkMessageSendable(
   return ok(null)
 }
 
-export function noSuchMessage(): ReturnType<typeof fail> {
+export function messageNotFoundError(): ReturnType<typeof fail> {
   return fail('not-found', 'no-such-message', 'We can’t find that message.')
 }
