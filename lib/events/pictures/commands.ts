@@ -52,7 +52,7 @@ export async function shuffleCover(actor: Actor, id: string): Promise<Result<nul
   })
 }
 
-export async function runCoverAction(actor: Actor, owner: CoverOwner, action: CoverAction): Promise<Result<null>> {
+export async function saveOrRemoveCover(actor: Actor, owner: CoverOwner, action: CoverAction): Promise<Result<null>> {
   if (action.action === 'remove') return removeCover(actor, owner)
   const bytes = Uint8Array.from(Buffer.from(action.picture ?? '', 'base64'))
   return saveCover(actor, owner, { bytes, alt: action.alt })

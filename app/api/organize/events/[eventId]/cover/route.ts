@@ -1,5 +1,5 @@
 import { changeEventCover } from '#lib/events/pictures/api'
-import { runCoverAction, shuffleCover } from '#lib/events/pictures/commands'
+import { saveOrRemoveCover, shuffleCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
@@ -7,6 +7,6 @@ export const POST = handle(changeEventCover, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) =>
     body.action === 'shuffle'
       ? shuffleCover(organizer, params.eventId)
-      : runCoverAction(organizer, { of: 'event', id: params.eventId }, body),
+      : saveOrRemoveCover(organizer, { of: 'event', id: params.eventId }, body),
   ),
 )
