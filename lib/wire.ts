@@ -10,7 +10,7 @@ import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { guestMails } from '#lib/events/guests/mail'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { messageMails } from '#lib/events/messages/mail'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { reminderMails } from '#lib/events/reminders/mail'
 import { roleHolderMails } from '#lib/events/reminders/mail-role-holders'
 import { eventRoleMails } from '#lib/events/roles/mail'
@@ -87,7 +87,7 @@ export const workers: Workers = {
   'post-topics': ({ rsvpId }) => postPendingRsvpTopics(rsvpId, guestTopics),
   'ask-approval': () => queueApprovalMails(),
   'extend-series': () => createMissingEventsOfAllSeries(),
-  'remind-guests': () => remindGuests(),
+  'remind-guests': () => sendDueInvitationsAndReminders(),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
   'send-webhook': ({ deliveryId }, attempt) => sendWebhook(deliveryId, attempt),
   'render-texts': () => rerenderAllStoredMarkdown(),

@@ -13,7 +13,7 @@ import * as store from './store.ts'
 import { findRoleHoldersToRemind } from './store-role-holders.ts'
 
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
-export async function remindGuests(): Promise<void> {
+export async function sendDueInvitationsAndReminders(): Promise<void> {
   await sendDueCalendarInvitations()
   await startAllDueAnnouncements()
   for (const reminder of reminders) {

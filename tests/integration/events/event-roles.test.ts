@@ -6,7 +6,7 @@ import type { Event } from '#lib/db/generated/client'
 import { cancelEvent, publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { getEvent } from '#lib/events/queries'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
@@ -212,7 +212,7 @@ it('says in the reminder what someone does', async () => {
   valued(await rsvpAsMember(ana, event.id))
   await db().outgoingMail.deleteMany()
   for (const role of ['speaker', 'note-taker'] as const) valued(await volunteerForRole(ana, event.id, role))
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   await deliver()
   const [reminder] = await mailbox(ana.email)
   expect(reminder?.text).toContain('You’re taking notes and speaking at this event.')

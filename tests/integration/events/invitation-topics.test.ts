@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { announceEvent, startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { accepted, aGuest, aTopic, run } from '#tests/support/board'
@@ -76,7 +76,7 @@ it('gives the first reminder the same topics', async () => {
   valued(await rsvpAsMember(bo, event.id))
   await runDueJobs()
   await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-9 * day) } })
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   const text = await received(bo.email)
   expect(text).toContain('- Clock skew')
   expect(text).not.toContain(unseen)

@@ -10,7 +10,7 @@ import {
 } from '#lib/events/announcements/invitation'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, requestRsvp } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries, publishSeriesDrafts } from '#lib/events/series/commands'
 import { getSeriesForOrganizer } from '#lib/events/series/queries'
@@ -148,7 +148,7 @@ it('sends a scheduled invitation with its note, at a time that moves with the ev
     [4, ['ana']],
   ] as const) {
     await db().event.updateMany({ data: startingIn(days * day) })
-    await Promise.all([remindGuests(), remindGuests()])
+    await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
     expect(await invited()).toEqual(names)
   }
   expect((await mailbox(ana.email))[0]?.text).toMatch(/^We have cake\./)
@@ -181,7 +181,7 @@ describe('a series', () => {
     const olga = await aMember('Olga', 'organizer')
     await aSubscriber('ana')
     const { id } = valued(await createSeries(olga, weekly()))
-    await remindGuests()
+    await sendDueInvitationsAndReminders()
     expect(await invited()).toEqual([])
     const saved = []
     for (const [revision, change] of [{ inviteDays: '7' }, {}, { inviteDays: '' }].entries()) {
@@ -196,7 +196,7 @@ describe('a series', () => {
     valued(await createSeries(await aMember('Olga', 'organizer'), weekly({ inviteDays: '7' })))
     expect(await invited()).toEqual([])
     await aSubscriber('ana')
-    await remindGuests()
+    await sendDueInvitationsAndReminders()
     expect(await invited()).toEqual(['ana'])
   })
 

@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import { publishEvent } from '#lib/events/commands'
 import { blockPerson } from '#lib/events/commands-block'
 import { getEvent, getSeriesForRegularSignup } from '#lib/events/queries'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
 import { createSeries } from '#lib/events/series/commands'
@@ -50,13 +50,13 @@ it('seats a member at each new event, and invites them to a later one when it is
     ['Ana going'],
     ['Ana going'],
   ])
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect(await mailsTo(ana.email)).toHaveLength(1)
   await db().event.update({
     where: { id: second?.id ?? '' },
     data: { startsAt: fromNow(6 * day), endsAt: fromNow(7 * day) },
   })
-  await Promise.all([remindGuests(), remindGuests()])
+  await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
   const mails = await mailsTo(ana.email)
   expect(mails.map(({ kind }) => kind)).toEqual(['rsvp-confirmed', 'rsvp-confirmed'])
   const rendered = await seatConfirmationTemplates()['rsvp-confirmed'](mails[1]?.payload as never, ana.email)

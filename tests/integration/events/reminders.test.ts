@@ -4,7 +4,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { listAllGuests } from '#lib/events/guests/store'
 import { getRsvpLinkPageData } from '#lib/events/queries'
-import { remindGuests, setReminderEnabled } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders, setReminderEnabled } from '#lib/events/reminders/commands'
 import { getReminders } from '#lib/events/reminders/queries'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
@@ -33,15 +33,19 @@ const move = (event: Event, ms: number) => db().event.update({ where: { id: even
 it('reminds guests a week and a day before, once, however many workers run', async () => {
   const event = await anEvent(startingIn(7 * day + hour))
   await aSeat('Ana', event)
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect(await reminded()).toEqual([])
   await move(event, 7 * day - hour)
-  await Promise.all([remindGuests(), remindGuests(), remindGuests()])
-  await remindGuests()
+  await Promise.all([
+    sendDueInvitationsAndReminders(),
+    sendDueInvitationsAndReminders(),
+    sendDueInvitationsAndReminders(),
+  ])
+  await sendDueInvitationsAndReminders()
   expect(await reminded()).toEqual(['event-reminder ana@example.org'])
   await deliver()
   await move(event, 23 * hour)
-  await Promise.all([remindGuests(), remindGuests()])
+  await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
   expect(await reminded()).toHaveLength(2)
   await deliver()
   expect((await mailbox('ana@example.org')).map(({ subject }) => subject)).toEqual([
@@ -53,11 +57,11 @@ it('reminds guests a week and a day before, once, however many workers run', asy
 it('follows an event that moves, without repeating itself', async () => {
   const event = await anEvent(startingIn(20 * hour))
   await aSeat('Ana', event)
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   await deliver()
   for (const hours of [40, 20, 10]) {
     await move(event, hours * hour)
-    await remindGuests()
+    await sendDueInvitationsAndReminders()
   }
   expect(await reminded()).toHaveLength(1)
 })
@@ -73,14 +77,14 @@ it('asks “Still coming?” again if the event is postponed by a day or more', 
   const passDays = (days: number) =>
     db().$executeRaw`UPDATE "Rsvp" SET "dayReminder" = "dayReminder" - make_interval(days => ${days}::int),
       "keptAt" = "keptAt" - make_interval(days => ${days}::int)`
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   for (const days of [1, 3]) {
     expect(await page()).toMatchObject({ asksStillComing: true })
     valued(await actByRsvpLink(visitor, ana.link, { action: 'keep' }, 'a test'))
     expect([await kept(), (await page()).asksStillComing]).toEqual([1, false])
     await passDays(days)
     expect([await kept(), (await page()).asksStillComing]).toEqual([0, false])
-    await remindGuests()
+    await sendDueInvitationsAndReminders()
   }
   expect(await page()).toMatchObject({ asksStillComing: true })
   expect(await reminded()).toHaveLength(3)
@@ -89,12 +93,12 @@ it('asks “Still coming?” again if the event is postponed by a day or more', 
 it('sends a reminder later if the event moved away before it went out', async () => {
   const event = await anEvent(startingIn(20 * hour))
   await aSeat('Ana', event)
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   await move(event, 3 * day)
   await deliver()
   expect(await mailbox('ana@example.org')).toEqual([])
   await move(event, 20 * hour)
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   await deliver()
   expect(await mailbox('ana@example.org')).toHaveLength(1)
 })
@@ -112,7 +116,7 @@ it('leaves out people who just got their seat, wait for one, or canceled, and ev
     await aSeat(`Guest${newId().slice(0, 6)}`, other)
     await db().event.update({ where: { id: other.id }, data: change })
   }
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   // Di got the seat that Cy gave back a moment ago.
   expect(await reminded()).toEqual(['event-reminder bo@example.org'])
 })
@@ -132,11 +136,11 @@ it('reminds people who have a role but no seat, once, also moderators who have n
     valued(await assignRole(olga, event.id, { role, email }))
   const told = async () => (await queued()).filter((mail) => /reminder/.test(mail))
   // They have just heard of it.
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect(await told()).toEqual(['event-reminder sam@example.org'])
   await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-20 * day) } })
-  await Promise.all([remindGuests(), remindGuests()])
-  await remindGuests()
+  await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
+  await sendDueInvitationsAndReminders()
   const all = ['role-reminder hana@example.org', 'role-reminder mo@example.org', 'role-reminder new@example.org']
   expect((await told()).slice(1)).toEqual(all)
   await deliver()
@@ -149,7 +153,7 @@ it('reminds people who have a role but no seat, once, also moderators who have n
 
   await move(event, 20 * hour)
   valued(await removeRole(olga, event.id, { role: 'host', personId: hana.id }))
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect((await told()).filter((one) => one.startsWith('role'))).toHaveLength(5)
 })
 
@@ -173,12 +177,12 @@ it('can be switched off for an event and for the site, by organizers', async () 
   for (const which of [{}, { id: event.id }]) {
     valued(await setReminderEnabled(olga, { ...off, ...which }))
     valued(await setReminderEnabled(olga, { ...off, ...which }))
-    await remindGuests()
+    await sendDueInvitationsAndReminders()
     expect(await reminded()).toEqual([])
     expect(await days()).toMatchObject('id' in which ? { on: false } : { on: true, offForSite: true })
     valued(await setReminderEnabled(olga, { ...off, ...which, to: 'on' }))
   }
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect(await reminded()).toHaveLength(1)
   expect(await days()).toMatchObject({ on: true, offForSite: false, sent: 1 })
 })
@@ -187,7 +191,7 @@ it('asks “Still coming?” with times in both zones, and takes the answer from
   const event = await anEvent(startingIn(20 * hour))
   const ana = await aSeat('Ana', event, 20 * day, 'Europe/Berlin')
   expect(valued(await getRsvpLinkPageData(visitor, ana.link)).asksStillComing).toBe(false)
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   await deliver()
   const [mail] = await mailbox(ana.email)
   expect(mail?.text).toMatch(/PT\nYour time: .*\(Berlin\)/)
@@ -220,7 +224,7 @@ it('reminds an hour before with Join or the ticket, also guests who got their se
   const [ana, bo] = [await aSeat('Ana', event, 3 * hour), await aSeat('Bo', event)]
   await aSeat('Cy', event, 0)
   await db().rsvp.update({ where: { id: ana.rsvpId }, data: { mode: 'online' } })
-  await Promise.all([remindGuests(), remindGuests()])
+  await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
   expect(await reminded()).toEqual(['event-reminder ana@example.org', 'event-reminder bo@example.org'])
   await deliver()
   const [[online], [there]] = [await mailbox(ana.email), await mailbox(bo.email)]

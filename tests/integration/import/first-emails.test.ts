@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { announceEvent, queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { importFile } from '#lib/import/commands'
 import { aMember, anEvent, day, fromNow, rsvpsOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, outbox, tokenIn } from '#tests/support/mails'
@@ -25,10 +25,10 @@ it('tells an imported subscriber why they are invited, and does not ask for thei
 it('sends an imported guest only the reminders that come due afterward, and says why', async () => {
   const event = await anEvent({ startsAt: fromNow(5 * day) })
   valued(await importFile(null, file, { ...agreed, eventId: event.id }))
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect(await outbox()).toEqual([])
   await db().rsvp.updateMany({ data: { createdAt: fromNow(-3 * day) } })
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   await deliver()
   expect(await mailbox('ana@example.org')).toMatchObject([{ text: expect.stringContaining('Our form') }])
 })

@@ -6,7 +6,7 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { getPublicCalendar } from '#lib/events/feeds'
 import { getEventIcsFile } from '#lib/events/queries'
-import { remindGuests } from '#lib/events/reminders/commands'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getNotes, getPublishedNotesList } from '#lib/notes/queries'
 import { getFeed } from '#lib/notes/queries-feeds'
@@ -157,7 +157,7 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
   const startsAt = new Date(Date.now() + 5 * 86_400_000)
   const endsAt = new Date(startsAt.getTime() + 3_600_000)
   await db().event.update({ where: { id: next?.id ?? '' }, data: { startsAt, endsAt } })
-  await remindGuests()
+  await sendDueInvitationsAndReminders()
   expect((await outbox()).length).toBeGreaterThan(10)
   await deliver()
   expect((await outbox()).filter(({ droppedAt }) => !droppedAt)).toEqual([])
