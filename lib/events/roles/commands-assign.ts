@@ -42,7 +42,7 @@ export async function assignRole(
     if (!seats) return noSuchEvent()
     if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role })))
       return volunteerNotPendingError()
-    await giveRole(tx, actor, seats, person, role)
+    await assignRoleAndNotify(tx, actor, seats, person, role)
     return ok(null)
   })
 }
@@ -68,7 +68,7 @@ export async function removeRole(
 }
 
 /** Assigns a role and emails the person. Idempotent. The caller must lock the Person and Event rows. */
-export async function giveRole(
+export async function assignRoleAndNotify(
   tx: Tx,
   actor: Actor,
   seats: LockedSeats,
