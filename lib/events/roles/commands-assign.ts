@@ -61,7 +61,7 @@ export async function removeRole(
     const { holders } = await store.readRoles(tx, eventId)
     if (claimed && holders.some((one) => one.personId === personId && one.role === role && !one.waits))
       return editConflict('accepted them', 'Reload the page to remove them.')
-    return ok(person !== null && (await revokeRole(tx, actor, seats, person, role)))
+    return ok(person !== null && (await revokeRoleAndNotify(tx, actor, seats, person, role)))
   })
   if (!done.ok) return done
   return role === 'moderator' && !done.value ? unassignModerator(actor, eventId, personId) : ok(null)
@@ -85,7 +85,7 @@ export async function assignRoleAndNotify(
 }
 
 /** Removes a role and emails the person; false if they lacked it. The caller must lock the Person and Event rows. */
-export async function revokeRole(
+export async function revokeRoleAndNotify(
   tx: Tx,
   actor: Actor,
   seats: LockedSeats,

@@ -22,7 +22,7 @@ import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
 import { lockExistingPerson, lockOrCreatePersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
-import { assignRoleAndNotify, revokeRole } from './commands-assign.ts'
+import { assignRoleAndNotify, revokeRoleAndNotify } from './commands-assign.ts'
 
 /** An offer as the organizer's page showed it, to detect a concurrent edit. `seenEvent` is empty if it had no event. */
 type SeenOffer = { id: string; seenState?: OfferState | undefined; seenEvent?: string | undefined }
@@ -78,7 +78,7 @@ async function setPlannedEventOfOffer(
     if (!saved.ok || !person) return saved
     const from = events.get(eventIdOfTalk(offer))
     if (from && !(await listTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
-      await revokeRole(tx, actor, from, person, 'speaker')
+      await revokeRoleAndNotify(tx, actor, from, person, 'speaker')
     if (speaks && to) {
       await assignRoleAndNotify(tx, actor, to, person, 'speaker')
       await seatSpeaker(tx, to, person)
