@@ -66,6 +66,6 @@ export async function getEventsWithOpenRoles(_actor: Actor): Promise<EventWithOp
   return views.filter(({ needed }) => needed !== '').slice(0, maxEventsWithOpenRoles)
 }
 
-export async function getTalks(actor: Actor, event: Pick<EventView, 'id' | 'status'>): Promise<string[]> {
+export async function getPublicTalkTopics(actor: Actor, event: Pick<EventView, 'id' | 'status'>): Promise<string[]> {
   return maySeeEvent(actor, event) ? listPublicTalks(event.id) : []
 }

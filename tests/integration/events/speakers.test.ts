@@ -5,7 +5,7 @@ import type { Event } from '#lib/db/generated/client'
 import { publishEvent } from '#lib/events/commands'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
-import { getEventRoles, getTalks } from '#lib/events/roles/queries'
+import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
 import { readRoles } from '#lib/events/roles/store'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
@@ -73,11 +73,11 @@ it('shows a published talk only while it is planned and its speaker comes', asyn
     await aTalk(),
   ]
   valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
-  expect(await getTalks(visitor, event)).toEqual([])
+  expect(await getPublicTalkTopics(visitor, event)).toEqual([])
   valued(await publishTalkTopic(olga, { id, topic: 'Raft, by Sam' }))
-  expect(await getTalks(visitor, event)).toEqual(['Raft, by Sam'])
+  expect(await getPublicTalkTopics(visitor, event)).toEqual(['Raft, by Sam'])
   valued(await cancelRsvpAsMember(sam, event.id))
-  expect(await getTalks(visitor, event)).toEqual([])
+  expect(await getPublicTalkTopics(visitor, event)).toEqual([])
   valued(await setVolunteerOfferState(olga, { id, state: 'talking' }))
   valued(await undoCancelAsMember(sam, event.id))
   expect(await holders(event)).toEqual([])
@@ -100,7 +100,7 @@ it('refuses to save over what another organizer did to an offer', async () => {
     'edited-meanwhile',
   )
   expect(codeOf(await publishTalkTopic(olga, { id, topic: 'Paxos', seen: '' }))).toBe('edited-meanwhile')
-  expect(await getTalks(visitor, first)).toEqual(['Raft'])
+  expect(await getPublicTalkTopics(visitor, first)).toEqual(['Raft'])
 })
 
 it.each(['host', 'moderator'] as const)(

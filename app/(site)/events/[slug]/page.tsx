@@ -35,7 +35,7 @@ import { placeLabelForViewer } from '#lib/events/api-venue'
 import { getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
-import { getEventRoles, getTalks } from '#lib/events/roles/queries'
+import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
 import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { eventDescriptionExcerptOf, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
@@ -123,7 +123,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     over ? null : getVenuePhoto(actor, withViewerAttendanceMode(event)),
     getEventRoles(actor, event.id),
     over ? null : getMyUndoCancelPreview(actor, event),
-    getTalks(actor, found),
+    getPublicTalkTopics(actor, found),
     over || event.hasNotes ? null : getContentFromEarlierEvents(actor, event.id),
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
