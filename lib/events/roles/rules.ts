@@ -37,7 +37,7 @@ export function unfilledRoleCountsOf(
  * The roles that a guest gets back by undoing their cancellation: those in `freed` that are still open. A role counts
  * as needing at least one person, since an organizer can assign one that the event didn't ask for.
  */
-export function rolesStillOpen(
+export function filterRestorableRoles(
   event: WantedRoles,
   taken: Readonly<Record<EventRole, number>>,
   freed: readonly string[],

@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
-import { type EventRole, eventRoles, rolesStillOpen, type WantedRoles } from './rules.ts'
+import { type EventRole, eventRoles, filterRestorableRoles, type WantedRoles } from './rules.ts'
 
 export type RoleHolderRow = {
   role: EventRole
@@ -116,7 +116,7 @@ export async function removeRolesOf(
 /** The roles that a guest gets back by undoing their cancellation: all that no one else has taken since. */
 export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<EventRole[]> {
   if (rsvp.freedRoles.length === 0 || !rsvp.cancelledAt) return []
-  const open = rolesStillOpen(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
+  const open = filterRestorableRoles(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
   const newer = await tx.eventRole.findMany({ where: { eventId: event.id, createdAt: { gte: rsvp.cancelledAt } } })
   // Also restore a role that an organizer assigned, even if it is full, unless someone got it after the cancellation.
   const kept = rsvp.assignedRoles.filter((role) => !newer.some((other) => other.role === role))
