@@ -58,7 +58,7 @@ export async function removeRole(
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
-    const { holders } = await store.readRoles(tx, eventId)
+    const { holders } = await store.readRoleHoldersAndCounts(tx, eventId)
     if (claimed && holders.some((one) => one.personId === personId && one.role === role && !one.waits))
       return editConflict('accepted them', 'Reload the page to remove them.')
     return ok(person !== null && (await revokeRoleAndNotify(tx, actor, seats, person, role)))

@@ -33,7 +33,7 @@ export async function volunteerForRole(actor: Actor, eventId: string, role: Even
       if (!seats) return noSuchEvent()
       const open = checkEventAcceptsRsvps(seats.event, seats.now)
       if (!open.ok) return open
-      const { holders, taken } = await store.readRoles(tx, eventId)
+      const { holders, taken } = await store.readRoleHoldersAndCounts(tx, eventId)
       if (holders.some((holder) => holder.personId === actor.id && holder.role === role)) return ok(null)
       if (unfilledRoleCountsOf(seats.event, taken, seats.now)[role] === 0) return roleFilledError()
       const seated = role === 'moderator' ? ok(null) : await reserveSeatForVolunteer(tx, seats, actor)

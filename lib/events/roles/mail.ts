@@ -19,7 +19,7 @@ type Change = MailPayloads['event-roles-changed']
 async function readEventRolesSummary(eventId: string) {
   const event = await findEvent(eventId)
   if (event?.status !== 'published' || isOver(event)) return null
-  const { holders, taken } = await store.readRoles(db(), eventId)
+  const { holders, taken } = await store.readRoleHoldersAndCounts(db(), eventId)
   const needed = openRolesPhrase(unfilledRoleCountsOf(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
     const held = holders.filter((holder) => holder.role === role)

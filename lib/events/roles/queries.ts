@@ -14,7 +14,7 @@ import { listPublicTalks } from './volunteer-offers.ts'
 export async function getEventRoles(actor: Actor, eventId: string): Promise<RoleView[]> {
   const [event, { holders, taken }] = await Promise.all([
     store.readWantedRoleCounts(eventId),
-    store.readRoles(db(), eventId),
+    store.readRoleHoldersAndCounts(db(), eventId),
   ])
   if (!event || !maySeeEvent(actor, event)) return []
   const open = unfilledRoleCountsOf(event, taken, new Date())
@@ -44,7 +44,7 @@ export type ManagedRoles = {
 export async function getRoleHoldersAndOpenRoles(actor: Actor, eventId: string): Promise<Result<ManagedRoles>> {
   const event = await checkMaySeeGuests(actor, eventId)
   if (!event.ok) return event
-  const { holders, taken } = await store.readRoles(db(), eventId)
+  const { holders, taken } = await store.readRoleHoldersAndCounts(db(), eventId)
   return ok({
     open: unfilledRoleCountsOf(event.value, taken, new Date()),
     people: holders.map(({ role, personId, name, email, waits, hasSeat }) => {

@@ -43,7 +43,7 @@ export async function readWantedRoleCounts(
 }
 
 /** Everyone with a role at an event, and how many people it has for each. Invited moderators count too. */
-export async function readRoles(
+export async function readRoleHoldersAndCounts(
   tx: Tx,
   eventId: string,
 ): Promise<{ holders: RoleHolderRow[]; taken: Record<EventRole, number> }> {
@@ -116,7 +116,7 @@ export async function removeRolesOf(
 /** The roles that a guest gets back by undoing their cancellation: all that no one else has taken since. */
 export async function rolesToRestore(tx: Tx, event: Event, rsvp: Rsvp): Promise<EventRole[]> {
   if (rsvp.freedRoles.length === 0 || !rsvp.cancelledAt) return []
-  const open = filterRestorableRoles(event, (await readRoles(tx, event.id)).taken, rsvp.freedRoles)
+  const open = filterRestorableRoles(event, (await readRoleHoldersAndCounts(tx, event.id)).taken, rsvp.freedRoles)
   const newer = await tx.eventRole.findMany({ where: { eventId: event.id, createdAt: { gte: rsvp.cancelledAt } } })
   // Also restore a role that an organizer assigned, even if it is full, unless someone got it after the cancellation.
   const kept = rsvp.assignedRoles.filter((role) => !newer.some((other) => other.role === role))

@@ -6,7 +6,7 @@ import { publishEvent } from '#lib/events/commands'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
-import { readRoles } from '#lib/events/roles/store'
+import { readRoleHoldersAndCounts } from '#lib/events/roles/store'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
@@ -23,7 +23,7 @@ const aTalk = (side = 'explain') =>
     answers: { side, topic: 'Raft' },
     confirmedAt: new Date(),
   })
-const holders = async ({ id }: Event) => (await readRoles(db(), id)).holders
+const holders = async ({ id }: Event) => (await readRoleHoldersAndCounts(db(), id)).holders
 const seated = [{ name: 'Sam', role: 'speaker', hasSeat: true }]
 
 it('gives a planned speaker role and seat once, also at a full event', async () => {
