@@ -5,7 +5,7 @@ import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { guestState, isOnWaitlist, type RsvpState } from '#lib/events/guests/rules'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { type Guest, seatOrWaitlistGuests } from '#lib/events/rsvp/commands-admit'
-import { batchByEvent } from '#lib/events/rsvp/commands-batch'
+import { batchRsvpsByEvent } from '#lib/events/rsvp/commands-batch'
 import { checkEventAcceptsRsvps, invalidLinkError, noSuchEvent, rsvpLinkExpiry, rsvpsClosed } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-event-row'
 import { findEvent, findEventBySlug, findRsvp, findRsvps, lockSeats } from '#lib/events/store'
@@ -130,7 +130,7 @@ function invitationStateOf(state: RsvpState): InvitationView['state'] {
 
 type Acceptance = Invited & { input: InvitationInput }
 
-const acceptBatched = batchByEvent(acceptInvitations)
+const acceptBatched = batchRsvpsByEvent(acceptInvitations)
 
 /** Handles the button on an invitation's page: RSVPs for the subscriber, or for another member who is signed in. */
 export async function rsvpByInvitation(

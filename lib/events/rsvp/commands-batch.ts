@@ -11,7 +11,7 @@ const batchSize = 32
  * @param work - handles items with distinct email addresses, and returns a result for each, in order. If it fails, the
  * batch is rolled back and retried one item at a time.
  */
-export function batchByEvent<Item extends { email: string }, Done>(
+export function batchRsvpsByEvent<Item extends { email: string }, Done>(
   work: (tx: Tx, eventId: string, items: readonly Item[]) => Promise<Result<Done[]>>,
 ): (eventId: string, item: Item) => Promise<Result<Done>> {
   const queues = new Map<string, Batcher<Item, Result<Done>>>()

@@ -14,7 +14,7 @@ import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
 import { type Guest, type OwnSeatChoices, seatOrWaitlistGuests } from './commands-admit.ts'
-import { batchByEvent } from './commands-batch.ts'
+import { batchRsvpsByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
 import {
   type GuestProfileInput,
@@ -39,7 +39,7 @@ type ConfirmAttempt = LinkContext & {
   address: string | null
 }
 
-const confirmBatched = batchByEvent(confirmRsvpBatch)
+const confirmBatched = batchRsvpsByEvent(confirmRsvpBatch)
 
 /**
  * Confirms an RSVP request: seats or waitlists the guest, sends the invitation, proposes their topic, and may sign them
