@@ -109,7 +109,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
 }
 
 /** Replaces a guest's answers to the event's questions. Answers to questions that were since removed are kept. */
-export async function answerQuestions(tx: Tx, text: string, given: AnswerFields): Promise<Result<null>> {
+export async function saveRsvpAnswersByLink(tx: Tx, text: string, given: AnswerFields): Promise<Result<null>> {
   const locked = await lockRsvpByLink(tx, text)
   if (!locked.ok) return locked
   const { seats, rsvp } = locked.value
@@ -126,7 +126,7 @@ export async function saveAnswersAndPlusOnes(
   { plusOnes, ...given }: AnswerFields & { plusOnes?: number | undefined },
 ): Promise<Result<null>> {
   const party = plusOnes === undefined ? ok(null) : await changePlusOnes(tx, text, plusOnes)
-  return party.ok ? answerQuestions(tx, text, given) : party
+  return party.ok ? saveRsvpAnswersByLink(tx, text, given) : party
 }
 
 function allSeatsTakenError(hasSeat: boolean, mode: SeatMode) {

@@ -11,10 +11,10 @@ import { fail, ok, type Result } from '#lib/result'
 import { cancelRsvpByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
 import {
   acceptSeatOffer,
-  answerQuestions,
   changePlusOnes,
   confirmStillComingByLink,
   saveAnswersAndPlusOnes,
+  saveRsvpAnswersByLink,
   switchSeatModeByLink,
 } from './commands-choices.ts'
 import { confirmRsvp } from './commands-confirm.ts'
@@ -62,7 +62,7 @@ function applySeatActionByLink(
 ): Promise<Result<null>> {
   if (input.action === 'keep') return runTransactionOrRollBack((tx) => confirmStillComingByLink(tx, token))
   if (input.action === 'switch') return runTransactionOrRollBack((tx) => switchSeatModeByLink(tx, token, input))
-  if (input.action === 'answer') return runTransactionOrRollBack((tx) => answerQuestions(tx, token, input))
+  if (input.action === 'answer') return runTransactionOrRollBack((tx) => saveRsvpAnswersByLink(tx, token, input))
   if (input.action === 'accept') return runTransactionOrRollBack((tx) => acceptSeatOffer(tx, token))
   if (input.action === 'party') return runTransactionOrRollBack((tx) => changePlusOnes(tx, token, input.plusOnes))
   return input.action === 'cancel' ? cancelRsvpByLink(token) : undoCancelByLink(token)
