@@ -3,7 +3,7 @@ import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { eventCard, eventMailSubjectOf, isOver } from '#lib/events/mail-parts'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
-import { findRequestForMail } from '#lib/events/rsvp/store'
+import { findRsvpRequestForMail } from '#lib/events/rsvp/store'
 import type { MailTemplates } from '#lib/mail/kinds'
 import { type MailLink, renderMail } from '#lib/mail/layout'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
@@ -20,7 +20,7 @@ export function reviewRsvpRequestButton(
 /** Asks someone on an imported list to RSVP, with the organizer's own message. */
 export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
   'guest-asked': async ({ requestId, source, message }, to) => {
-    const event = (await findRequestForMail(requestId))?.event
+    const event = (await findRsvpRequestForMail(requestId))?.event
     if (event?.status !== 'published' || isOver(event) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
     return renderMail(

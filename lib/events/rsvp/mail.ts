@@ -25,7 +25,7 @@ import type { MailTemplates } from '#lib/mail/kinds'
 import { renderMail } from '#lib/mail/layout'
 import { getSite } from '#lib/site/queries'
 import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './resend-link.ts'
-import { findRequestForMail } from './store.ts'
+import { findRsvpRequestForMail } from './store.ts'
 
 type Kinds =
   | 'rsvp-request'
@@ -80,7 +80,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
   },
   // Asks a guest to confirm their RSVP. It omits the name and topic, which a stranger may have typed.
   'rsvp-request': async ({ requestId }, to) => {
-    const request = await findRequestForMail(requestId)
+    const request = await findRsvpRequestForMail(requestId)
     if (request?.event.status !== 'published' || isOver(request.event)) return null
     const { event } = request
     const site = await getSite(visitor)

@@ -106,7 +106,7 @@ export async function markRsvpRequestsConfirmed(
     FROM unnest(${requestIds}::uuid[], ${rsvpIds}::uuid[]) AS c(request, rsvp) WHERE r."id" = c.request`
 }
 
-export async function findRequestForMail(id: string) {
+export async function findRsvpRequestForMail(id: string) {
   return db().rsvpRequest.findUnique({ where: { id }, include: { event: true } })
 }
 
