@@ -30,7 +30,7 @@ import {
 import {
   differsFromAccountName,
   eventForSeatMode,
-  isLinkValid,
+  isRsvpLinkValid,
   mayLinkActForGuest,
   meetingUrlOf,
   noSuchEvent,
@@ -174,7 +174,7 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
   const verdict = token && link ? checkToken(token, rsvpTokenScope(link), new Date()) : 'bad'
   if (!link || verdict === 'bad')
     return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
-  if (token && !isLinkValid(token, link, new Date()))
+  if (token && !isRsvpLinkValid(token, link, new Date()))
     return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
   const row = await findEvent(link.eventId)
   const event = row && (await rows.readEvent(row.slug, link.rsvp?.personId ?? null))

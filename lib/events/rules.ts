@@ -86,7 +86,7 @@ export function rsvpLinkExpiry(endsAt: Date): Date {
 }
 
 /** Whether an RSVP link is still valid. If the event was postponed, older links work until a day after its new end. */
-export function isLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, now: Date): boolean {
+export function isRsvpLinkValid(link: { expiresAt: Date }, event: { endsAt: Date }, now: Date): boolean {
   return now < link.expiresAt || now < rsvpLinkExpiry(event.endsAt)
 }
 

@@ -9,7 +9,7 @@ import {
   checkPlusOnes,
   checkRsvpDeadline,
   invalidLinkError,
-  isLinkValid,
+  isRsvpLinkValid,
   nextCalendarSequence,
   noSuchEvent,
   rsvpTokenScope,
@@ -150,7 +150,7 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
   const now = await readDatabaseTime(tx)
   const verdict = checkToken(token, rsvpTokenScope(link), now)
   if (verdict === 'bad') return invalidLinkError()
-  if (!isLinkValid(token, link, now))
+  if (!isRsvpLinkValid(token, link, now))
     return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
   return ok(link)
 }
