@@ -3,7 +3,7 @@ import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
 import { operation } from '#lib/http/handler/operation'
 import { linkToken } from '#lib/text'
-import { eventForSeatMode, meetingUrlOf } from './rules.ts'
+import { meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
 
 /** In ms: how long before the start of an event its meeting opens. */
 const opensEarlyMs = 15 * 60_000
@@ -47,7 +47,7 @@ export function meetingUrlOrRefusalOf(
   fullEvent: Meeting,
   now: Date,
 ): { to: string } | { barrier: JoinBarrier } {
-  const event = eventForSeatMode(fullEvent, rsvp.mode)
+  const event = withOnlyPlaceOrMeetingLink(fullEvent, rsvp.mode)
   if (event.status === 'cancelled') return { barrier: 'event-canceled' }
   if (event.overAt.getTime() + staysOpenMs <= now.getTime()) return { barrier: 'over' }
   const state = guestState(rsvp, rsvp.person)

@@ -10,7 +10,7 @@ import { findCalendarOwner } from '#lib/people/calendar'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 import { personalMeetingUrlOf } from './meeting-links.ts'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries-calendar.ts'
-import { eventForSeatMode, joinDetailsOf, meetingUrlOf } from './rules.ts'
+import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
 import type { EventMode } from './schema.ts'
 import { placeLabel } from './view.ts'
 
@@ -191,7 +191,8 @@ async function listPersonalCalendarEvents(personId: string, span: FeedSpan): Pro
   })
   return rows.map(({ rsvps, ...whole }) => {
     const [rsvp] = rsvps
-    const { separateSeats: _separate, ...row } = rsvp?.status === 'going' ? eventForSeatMode(whole, rsvp.mode) : whole
+    const { separateSeats: _separate, ...row } =
+      rsvp?.status === 'going' ? withOnlyPlaceOrMeetingLink(whole, rsvp.mode) : whole
     return { ...toPublic(row), rsvp: rsvp ? { ...rsvp, state: guestState(rsvp, rsvp.person) } : null }
   })
 }

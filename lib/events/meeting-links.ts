@@ -13,7 +13,7 @@ import {
   meetingOpensAt,
   meetingUrlOrRefusalOf,
 } from './api-meeting-links.ts'
-import { eventForSeatMode, joinDetailsOf, rsvpLinkExpiry } from './rules.ts'
+import { joinDetailsOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from './rules.ts'
 import type { EventPageView } from './view.ts'
 
 const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
@@ -118,7 +118,7 @@ export async function getMeetingLinkPageData(_actor: Actor, text: string): Promi
 /** The personal link of someone with a seat online; null for everyone else. */
 export async function findPersonalMeetingPath(eventId: string, personId: string): Promise<string | null> {
   const seat = await findUpcomingSeatOfPerson(eventId, personId)
-  return seat && personalMeetingPathOf({ ...seat, event: eventForSeatMode(seat.event, seat.mode) })
+  return seat && personalMeetingPathOf({ ...seat, event: withOnlyPlaceOrMeetingLink(seat.event, seat.mode) })
 }
 
 /** The member's own link, if they have a seat online. Null for organizers and moderators, who use the meeting's URL. */

@@ -29,13 +29,13 @@ import {
 } from './queries-calendar.ts'
 import {
   differsFromAccountName,
-  eventForSeatMode,
   isRsvpLinkValid,
   mayLinkActForGuest,
   meetingUrlOf,
   noSuchEvent,
   rsvpTokenScope,
   shouldSignInOnRsvpConfirm,
+  withOnlyPlaceOrMeetingLink,
 } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { SeatMode } from './schema.ts'
@@ -77,7 +77,7 @@ export async function getEventIcsFile(
   if (!rsvp) return { method: 'PUBLISH', text: publicIcsOf(event, name) }
   return {
     method: 'REQUEST',
-    text: await invitationIcsOf({ ...rsvp, event: eventForSeatMode(event, rsvp.mode) }, name),
+    text: await invitationIcsOf({ ...rsvp, event: withOnlyPlaceOrMeetingLink(event, rsvp.mode) }, name),
   }
 }
 

@@ -65,7 +65,7 @@ export function joinDetailsOf(event: { mode: string; joinDetails: string }): str
 }
 
 /** The event as a guest attends it. With separate seats, it has only the place or only the link to join. */
-export function eventForSeatMode<E extends { mode: string; place: string | null; separateSeats: boolean }>(
+export function withOnlyPlaceOrMeetingLink<E extends { mode: string; place: string | null; separateSeats: boolean }>(
   event: E & { joinUrl?: string | null; joinDetails?: string },
   mode: string | null,
 ): E {

@@ -4,7 +4,7 @@ import type { Event, Person, Rsvp } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import type { CoverColumns } from '#lib/events/pictures/store'
 import { type Pool, type SeatPlan, type SeatStatus, seatPoolOf } from '#lib/events/seats/rules'
-import { eventForSeatMode } from './rules.ts'
+import { withOnlyPlaceOrMeetingLink } from './rules.ts'
 import type { Answer } from './rules-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { EventSettings } from './schema-settings.ts'
@@ -191,7 +191,7 @@ export async function findRsvpForMail(id: string, to: string) {
   const where = { id, person: { email: to } }
   const rsvp = await db().rsvp.findUnique({ where, include: { person: true, event: true } })
   if (!rsvp) return null
-  const event = eventForSeatMode(rsvp.event, rsvp.mode)
+  const event = withOnlyPlaceOrMeetingLink(rsvp.event, rsvp.mode)
   return { ...rsvp, event: { ...event, place: event.mode === 'online' ? null : event.place } }
 }
 

@@ -1,5 +1,5 @@
 import { formatEventTime, type HourCycle } from '#lib/date-format'
-import { eventForSeatMode, joinDetailsOf, meetingUrlOf } from '#lib/events/rules'
+import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
 import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/kinds'
@@ -45,7 +45,7 @@ export function oldValuesToTellGuest(
   before: NotifiedFields,
   after: NotifiedFields,
 ): EventBefore | null {
-  const [was, is] = [eventForSeatMode(before, rsvp.mode), eventForSeatMode(after, rsvp.mode)]
+  const [was, is] = [withOnlyPlaceOrMeetingLink(before, rsvp.mode), withOnlyPlaceOrMeetingLink(after, rsvp.mode)]
   const hasSeat = rsvp.status === 'going'
   const matters = {
     title: hasSeat,

@@ -1,4 +1,4 @@
-import { eventForSeatMode } from '#lib/events/rules'
+import { withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
 import {
   computeWaitlistPromotions,
   type Pool,
@@ -106,7 +106,7 @@ export function seatChangesOf(
 
 /** Whether the change removes a guest's kind of seat (in person or online), so that they need the other kind. */
 function losesSeatMode(before: EventVersion, after: EventVersion, mode: string | null): boolean {
-  const [was, is] = [eventForSeatMode(before, mode).mode, eventForSeatMode(after, mode).mode]
+  const [was, is] = [withOnlyPlaceOrMeetingLink(before, mode).mode, withOnlyPlaceOrMeetingLink(after, mode).mode]
   if (was === is || was === 'hybrid') return false
   return is !== 'hybrid' || (before.separateSeats && was === 'online')
 }

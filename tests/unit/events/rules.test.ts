@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import {
   checkEventAcceptsRsvps,
-  eventForSeatMode,
   mayLinkActForGuest,
   nextCalendarSequence,
   rsvpLinkExpiry,
   shouldSignInOnRsvpConfirm,
+  withOnlyPlaceOrMeetingLink,
 } from '#lib/events/rules'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -69,10 +69,18 @@ describe('an RSVP link may change name and topic', () => {
 
 it('shows a guest of an event with separate seats only how they attend', () => {
   const event = { mode: 'hybrid', place: 'Back room', joinUrl: 'https://example.org/room', separateSeats: true }
-  expect(eventForSeatMode(event, 'online')).toMatchObject({ mode: 'online', place: null, joinUrl: event.joinUrl })
-  expect(eventForSeatMode(event, 'in-person')).toMatchObject({ mode: 'in-person', place: 'Back room', joinUrl: null })
-  expect(eventForSeatMode(event, null)).toMatchObject({ mode: 'in-person', joinUrl: null })
-  expect(eventForSeatMode({ ...event, separateSeats: false }, null)).toMatchObject({
+  expect(withOnlyPlaceOrMeetingLink(event, 'online')).toMatchObject({
+    mode: 'online',
+    place: null,
+    joinUrl: event.joinUrl,
+  })
+  expect(withOnlyPlaceOrMeetingLink(event, 'in-person')).toMatchObject({
+    mode: 'in-person',
+    place: 'Back room',
+    joinUrl: null,
+  })
+  expect(withOnlyPlaceOrMeetingLink(event, null)).toMatchObject({ mode: 'in-person', joinUrl: null })
+  expect(withOnlyPlaceOrMeetingLink({ ...event, separateSeats: false }, null)).toMatchObject({
     mode: 'hybrid',
     joinUrl: event.joinUrl,
   })
