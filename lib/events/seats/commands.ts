@@ -6,7 +6,7 @@ import * as store from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
-import { computeWaitlistPromotions, offerDeadline, selectPartiesToSeat, type WaitingParty } from './rules.ts'
+import { computeWaitlistPromotions, seatOfferDeadlineOf, selectPartiesToSeat, type WaitingParty } from './rules.ts'
 import { markApproved } from './store-counts-and-modes.ts'
 import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
@@ -37,7 +37,7 @@ export async function fillFreeSeatsFromWaitlist(
   const { seated, offered, expired } = computeWaitlistPromotions(plan, now, asking)
   if (expired.length > 0) await expireOffers(tx, idsOf(expired), now, post)
   if (seated.length > 0) await giveSeats(tx, event, idsOf(seated), approved, post)
-  const deadline = offerDeadline(event, now)
+  const deadline = seatOfferDeadlineOf(event, now)
   if (offered.length > 0) await sendSeatOffers(tx, idsOf(offered), deadline, post)
   const ended = [...seated, ...expired]
   const others = plan.queue.flatMap((one) => (one.offeredUntil && !ended.includes(one) ? [one.offeredUntil] : []))

@@ -56,7 +56,7 @@ function isNight(at: number, timeZone: string): boolean {
 }
 
 /** A seat offer lasts 4 hours, not counting the night in the event's time zone, or until the waitlist closes. */
-export function offerDeadline({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
+export function seatOfferDeadlineOf({ startsAt, timeZone }: { startsAt: Date; timeZone: string }, now: Date): Date {
   // Step in quarter hours to skip the night: in every time zone, it starts and ends on a UTC quarter hour.
   const quarter = hourMs / 4
   let at = now.getTime()

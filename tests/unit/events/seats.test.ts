@@ -6,9 +6,9 @@ import {
   decideSeatStatus,
   freedSeatPolicyOf,
   freeSeats,
-  offerDeadline,
   type Pool,
   type SeatPlan,
+  seatOfferDeadlineOf,
   selectPartiesToSeat,
   statusAfterUndo,
   type WaitingParty,
@@ -218,7 +218,7 @@ describe('on the last day', () => {
 
   it('offers free seats for 4 hours, or until 2 hours before the start', () => {
     const deadline = (at: string, startsAt: string, timeZone = 'UTC') =>
-      offerDeadline({ startsAt: new Date(startsAt), timeZone }, new Date(at))
+      seatOfferDeadlineOf({ startsAt: new Date(startsAt), timeZone }, new Date(at))
     expect(deadline('2027-01-13T09:07Z', '2027-01-13T18:00Z')).toEqual(new Date('2027-01-13T13:07Z'))
     expect(deadline('2027-01-13T13:00Z', '2027-01-13T18:00Z')).toEqual(new Date('2027-01-13T16:00Z'))
     // The night does not count, also when clocks change in it.
