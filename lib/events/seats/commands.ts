@@ -7,7 +7,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { computeWaitlistPromotions, seatOfferDeadlineOf, selectPartiesToSeat, type WaitingParty } from './rules.ts'
-import { markApproved } from './store-counts-and-modes.ts'
+import { markRsvpsApproved } from './store-counts-and-modes.ts'
 import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
 export type LockedSeats = store.Seats
@@ -57,7 +57,7 @@ export async function approveRsvps(
   personIds?: readonly string[],
   post: QueueMails = (mails) => enqueueMails(tx, mails),
 ): Promise<void> {
-  const approved = await markApproved(tx, eventId, personIds)
+  const approved = await markRsvpsApproved(tx, eventId, personIds)
   const seats = approved.length > 0 ? await store.lockSeats(tx, eventId) : null
   if (!seats || !checkEventAcceptsRsvps(seats.plan, seats.now).ok) return
   const { queue } = seats.plan

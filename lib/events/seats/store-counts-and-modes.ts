@@ -58,7 +58,7 @@ export async function setPlusOnes(tx: Tx, id: string, plusOnes: number): Promise
 }
 
 /** Approves these people's RSVPs, or all of the event's, and returns their ids. Declined RSVPs stay declined. */
-export async function markApproved(tx: Tx, eventId: string, personIds?: readonly string[]): Promise<string[]> {
+export async function markRsvpsApproved(tx: Tx, eventId: string, personIds?: readonly string[]): Promise<string[]> {
   const which = personIds
     ? { status: 'waitlisted' as const, personId: { in: [...personIds] } }
     : { OR: [{ status: 'waitlisted' as const }, { cancelledFrom: { not: null } }] }
