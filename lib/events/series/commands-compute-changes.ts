@@ -6,7 +6,7 @@ import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings, wrongField } from '#lib/events/rules-event-row'
 import { ok, type Result } from '#lib/result'
-import { computeSeriesTitleNumbers, datesWithoutEvent, listTitlesWithSamePrefix } from './commands-occurrences.ts'
+import { computeSeriesTitleNumbers, listTitlesWithSamePrefix, missingSeriesDatesOf } from './commands-occurrences.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-days.ts'
 import { applySeriesSettings, findChangedSettings, settingGroupsOf } from './rules-settings.ts'
@@ -123,7 +123,7 @@ export async function computeSeriesEventChanges(
   const { changes } = await computeSeriesTitleNumbers(tx, edited, now, {
     changes: plan.changes,
     removed: plan.removed.map(({ event }) => event.id),
-    days: datesWithoutEvent(edited, plan.events, now),
+    days: missingSeriesDatesOf(edited, plan.events, now),
   })
   return ok({ ...plan, changes })
 }

@@ -36,7 +36,7 @@ type Slot = Pick<store.Occurrence, 'seriesDate' | 'status' | 'skippedFrom' | 'st
  * The dates on which events must be created so that the series has `ahead` upcoming ones. Skipped, canceled and past
  * dates don't count, and get no new event.
  */
-export function datesWithoutEvent(series: Series, events: readonly Slot[], now: Date): string[] {
+export function missingSeriesDatesOf(series: Series, events: readonly Slot[], now: Date): string[] {
   const known = new Map(events.map((event) => [event.seriesDate, event]))
   const missing: string[] = []
   let aheadCount = 0
@@ -104,7 +104,7 @@ export async function computeSeriesTitleNumbers(
  * events.
  */
 export async function createMissingSeriesEvents(tx: Tx, series: Series, now: Date, copyOf?: string): Promise<string[]> {
-  const days = datesWithoutEvent(series, await store.listOccurrences(tx, series.id), now)
+  const days = missingSeriesDatesOf(series, await store.listOccurrences(tx, series.id), now)
   if (days.length === 0) return []
   const { changes, added } = await computeSeriesTitleNumbers(tx, series, now, { days })
   await applyChanges(tx, null, changes)
