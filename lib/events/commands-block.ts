@@ -4,7 +4,7 @@ import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
-import { removeRegularEverywhere } from '#lib/events/series/store-regulars'
+import { removeRegularFromAllSeries } from '#lib/events/series/store-regulars'
 import { checkRoleChange, noSuchPerson } from '#lib/people/rules'
 import { deleteSessions, lockOrganizers, lockPerson, setPersonBlocked } from '#lib/people/store'
 import { deleteSubscriptionsOf } from '#lib/people/subscriptions/store'
@@ -33,7 +33,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
     await deleteSubscriptionsOf(tx, [person.email])
     await cancelUpcomingRsvpsOfPerson(tx, personId, person.email)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
-    await removeRegularEverywhere(tx, personId)
+    await removeRegularFromAllSeries(tx, personId)
     const moderated = await store.removeModeratorEverywhere(tx, personId)
     for (const eventId of new Set([...moderated, ...(await deleteInvitationsOfAddress(tx, person.email))]))
       await recordAuditEntry(tx, actor, {

@@ -12,7 +12,7 @@ export async function removeRegular(tx: Tx, seriesId: string, personId: string):
   await tx.seriesRegular.deleteMany({ where: { seriesId, personId } })
 }
 
-export async function removeRegularEverywhere(tx: Tx, personId: string): Promise<void> {
+export async function removeRegularFromAllSeries(tx: Tx, personId: string): Promise<void> {
   await tx.seriesRegular.deleteMany({ where: { personId } })
 }
 
