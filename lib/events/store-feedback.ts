@@ -72,7 +72,7 @@ export async function saveRating(tx: Tx, rsvpId: string, rating: number): Promis
 }
 
 /** Saves a guest’s comment on the event. A blank one deletes it. */
-export async function saveComment(tx: Tx, rsvpId: string, text: string): Promise<void> {
+export async function saveFeedbackComment(tx: Tx, rsvpId: string, text: string): Promise<void> {
   await tx.rsvp.update({ where: { id: rsvpId }, data: { comment: text || null } })
 }
 

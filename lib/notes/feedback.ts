@@ -11,7 +11,7 @@ import {
   findGuestForFeedback,
   findNextPublishedEvent,
   listComments,
-  saveComment,
+  saveFeedbackComment,
   saveRating,
 } from '#lib/events/store-feedback'
 import { personBlockedError } from '#lib/people/rules'
@@ -87,7 +87,7 @@ export async function submitFeedback(
     const guestId = guestIdFromCookie(cookies, rsvp.eventId)
     if (guestId) await linkRsvpToParticipant(tx, rsvp.id, guestId)
     if (act.action === 'rate') await saveRating(tx, rsvp.id, act.value)
-    else if (act.action === 'comment') await saveComment(tx, rsvp.id, act.comment)
+    else if (act.action === 'comment') await saveFeedbackComment(tx, rsvp.id, act.comment)
     else await subscribeConfirmedEmail(tx, { email: rsvp.person.email, source: 'rsvp', askedAt: now })
     return ok(null)
   })
