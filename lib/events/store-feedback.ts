@@ -77,7 +77,7 @@ export async function saveFeedbackComment(tx: Tx, rsvpId: string, text: string):
 }
 
 /** The distinct comments on an event. Sorted by text, so that their order doesn't reveal who wrote them. */
-export async function listComments(tx: Tx, eventId: string): Promise<string[]> {
+export async function listFeedbackComments(tx: Tx, eventId: string): Promise<string[]> {
   const where = { eventId, person: { removedAt: null } }
   const rows = await tx.rsvp.groupBy({ by: ['comment'], where, orderBy: { comment: 'asc' } })
   return rows.flatMap(({ comment }) => comment ?? [])

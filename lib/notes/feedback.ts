@@ -10,7 +10,7 @@ import { type Feedback, feedbackTokenScope } from '#lib/events/schema-feedback'
 import {
   findGuestForFeedback,
   findNextPublishedEvent,
-  listComments,
+  listFeedbackComments,
   saveFeedbackComment,
   saveRating,
 } from '#lib/events/store-feedback'
@@ -67,7 +67,7 @@ export async function getEventRatings(_actor: Actor, eventId: string): Promise<R
 
 /** What guests wrote about an event, without their names. Empty for everyone but organizers. */
 export async function getFeedbackComments(actor: Actor, eventId: string): Promise<string[]> {
-  return isOrganizer(actor) ? listComments(db(), eventId) : []
+  return isOrganizer(actor) ? listFeedbackComments(db(), eventId) : []
 }
 
 /**
