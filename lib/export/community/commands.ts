@@ -7,7 +7,7 @@ import { log } from '#lib/log'
 import { ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { slugFrom } from '#lib/slugs'
-import { saveFolder } from './folder.ts'
+import { saveFilesToFolder } from './folder.ts'
 import { privateFiles } from './private-files.ts'
 import { publicFiles } from './public-files.ts'
 import { inSnapshot } from './store.ts'
@@ -29,7 +29,7 @@ export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; 
 
 /** Writes the whole community into a new or empty folder, for the command line. Returns the number of files. */
 export async function exportToFolder(folder: string, signal?: AbortSignal): Promise<Result<number>> {
-  const saved = await saveFolder(folder, writeExportFiles, signal)
+  const saved = await saveFilesToFolder(folder, writeExportFiles, signal)
   // Don't fail a finished export if the audit log can't be written. The export may be a rescue from a full disk.
   if (saved.ok)
     await recordExport(null).catch((error: unknown) => {

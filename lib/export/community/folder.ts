@@ -12,7 +12,7 @@ const ignoredFiles = [stagingFolder, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'l
 const folderUnusable = (message: string) => fail('conflict', 'folder-unusable', message)
 
 /** Writes all files or none into a new or empty folder, and counts them. Cleans up an interrupted export first. */
-export async function saveFolder(
+export async function saveFilesToFolder(
   folder: string,
   write: (save: SaveFile) => Promise<void>,
   signal?: AbortSignal,

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { ReadableStream } from 'node:stream/web'
 import { unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { saveFolder } from '#lib/export/community/folder'
+import { saveFilesToFolder } from '#lib/export/community/folder'
 import type { SaveFile } from '#lib/export/community/view'
 import { streamZip } from '#lib/export/community/zip'
 import { allowLog } from '#tests/support/strict-log'
@@ -33,7 +33,7 @@ const refusal = (words: string) => ({ ok: false, failure: { message: expect.stri
 describe('a folder', () => {
   it('is created, with a private part that other accounts cannot read', async () => {
     const folder = join(aFolder(), 'new', 'export')
-    expect(await saveFolder(folder, threeFiles())).toEqual({ ok: true, value: 3 })
+    expect(await saveFilesToFolder(folder, threeFiles())).toEqual({ ok: true, value: 3 })
     expect(readdirSync(folder)).toEqual(['private', 'public'])
     expect(readFileSync(join(folder, 'private/people.csv'), 'utf8')).toBe('Café')
     expect(statSync(join(folder, 'private')).mode & 0o777).toBe(0o700)
@@ -42,22 +42,22 @@ describe('a folder', () => {
   it('is refused if it has files, or is one', async () => {
     const folder = aFolder()
     writeFileSync(join(folder, 'mine.txt'), 'Keep me')
-    expect(await saveFolder(folder, threeFiles())).toMatchObject(refusal('is not empty'))
-    expect(await saveFolder(join(folder, 'mine.txt'), threeFiles())).toMatchObject(refusal('is not a folder'))
+    expect(await saveFilesToFolder(folder, threeFiles())).toMatchObject(refusal('is not empty'))
+    expect(await saveFilesToFolder(join(folder, 'mine.txt'), threeFiles())).toMatchObject(refusal('is not a folder'))
     expect(readdirSync(folder)).toEqual(['mine.txt'])
   })
 
   it('stays empty if the disk gets full', async () => {
     const folder = aFolder()
     const full = Object.assign(new Error('no space left on device'), { code: 'ENOSPC' })
-    expect(await saveFolder(folder, threeFiles(full))).toMatchObject(refusal('no room left'))
+    expect(await saveFilesToFolder(folder, threeFiles(full))).toMatchObject(refusal('no room left'))
     expect(readdirSync(folder)).toEqual([])
   })
 
   it('stays empty if the export is stopped', async () => {
     const [folder, stopped] = [aFolder(), new AbortController()]
     const halfway = (save: SaveFile) => threeFiles()((file) => save(file).then(() => stopped.abort()))
-    await expect(saveFolder(folder, halfway, stopped.signal)).rejects.toThrow(/aborted/)
+    await expect(saveFilesToFolder(folder, halfway, stopped.signal)).rejects.toThrow(/aborted/)
     expect(readdirSync(folder)).toEqual([])
   })
 
@@ -65,9 +65,9 @@ describe('a folder', () => {
     const folder = aFolder()
     mkdirSync(join(folder, '.unfinished-export/public'), { recursive: true })
     writeFileSync(join(folder, '.unfinished-export/public/old.html'), '')
-    const saved = await saveFolder(folder, async (save) => {
+    const saved = await saveFilesToFolder(folder, async (save) => {
       await threeFiles()(save)
-      expect(await saveFolder(folder, threeFiles())).toMatchObject(refusal('Another export'))
+      expect(await saveFilesToFolder(folder, threeFiles())).toMatchObject(refusal('Another export'))
     })
     expect(saved).toEqual({ ok: true, value: 3 })
     expect(readdirSync(join(folder, 'public'))).toEqual(['cup.webp', 'events'])
