@@ -10,7 +10,7 @@ import { slugFrom } from '#lib/slugs'
 import { saveFilesToFolder } from './folder.ts'
 import { privateFiles } from './private-files.ts'
 import { publicFiles } from './public-files.ts'
-import { inSnapshot } from './store.ts'
+import { withDatabaseSnapshot } from './store.ts'
 import { readme, type SaveFile } from './view.ts'
 import { streamZip } from './zip.ts'
 
@@ -41,7 +41,7 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
 
 /** Passes each file of an export to `save`, all from one database snapshot. The same data gives the same bytes. */
 export function writeExportFiles(save: SaveFile): Promise<void> {
-  return inSnapshot(async (tx) => {
+  return withDatabaseSnapshot(async (tx) => {
     await save({ path: 'README.txt', content: readme })
     for await (const file of publicFiles(tx)) await save({ ...file, path: `public/${file.path}` })
     for await (const file of privateFiles(tx)) await save({ ...file, path: `private/${file.path}` })

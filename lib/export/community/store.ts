@@ -5,7 +5,7 @@ import { Prisma } from '#lib/db/generated/client'
 const timeout = 60 * 60_000
 
 /** Runs `work` on a consistent snapshot of the database, without blocking other transactions. */
-export function inSnapshot<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
+export function withDatabaseSnapshot<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
   return db().$transaction(work, { isolationLevel: 'RepeatableRead', timeout })
 }
 
