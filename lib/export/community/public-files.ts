@@ -33,7 +33,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const site = (await readSite(tx)) ?? defaultSite
   const texts = await readSiteTexts(tx)
   const logo = await readLogo(tx)
-  const events = await store.listEventItems(tx)
+  const events = await store.listPublicEventSummaries(tx)
   const library = staticLibraryLists(
     await store.listPageItems(tx),
     await store.listResources(tx),

@@ -11,7 +11,7 @@ const eventColumns = Prisma.sql`e."id", e."slug", e."title", e."status", e."mode
   e."timeZone", CASE WHEN e."mode" <> 'online' THEN e."place" END AS "place"`
 
 /** The public events, latest first. */
-export function listEventItems(tx: Tx): Promise<EventItem[]> {
+export function listPublicEventSummaries(tx: Tx): Promise<EventItem[]> {
   const query = Prisma.sql`
     SELECT ${eventColumns}, e."uid", e."sequence", e."updatedAt",
            EXISTS (SELECT FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published') AS "hasNotes"
