@@ -35,7 +35,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   const logo = await readLogo(tx)
   const events = await store.listPublicEventSummaries(tx)
   const library = staticLibraryLists(
-    await store.listPageItems(tx),
+    await store.listPublishedPageSummaries(tx),
     await store.listResources(tx),
     await store.listTags(tx),
   )

@@ -41,7 +41,7 @@ export function listEvents(tx: Tx, shown: Visibility, came: Prisma.Sql): AsyncGe
 const pageColumns = Prisma.sql`"id", "slug", "kind", "title", "description", "author", "day"`
 
 /** The published pages, latest first. */
-export function listPageItems(tx: Tx): Promise<PageItem[]> {
+export function listPublishedPageSummaries(tx: Tx): Promise<PageItem[]> {
   return queryAllRows(
     tx,
     Prisma.sql`SELECT ${pageColumns} FROM "Entry" WHERE "status" = 'published' ORDER BY "day" DESC, "id"`,
