@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { getSite } from '#lib/site/queries'
 import { longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
-import { canEmailOrganizers, findProblems } from './rules.ts'
+import { canEmailOrganizers, findHealthProblems } from './rules.ts'
 import { markProblemReported, saveProblems } from './store.ts'
 
 const minute = 60_000
@@ -21,7 +21,7 @@ const recoveryMs = 15 * minute
 export async function alertOrganizers(now: Date): Promise<void> {
   const { facts } = await readHealthMeasurements(longHealthTimeoutMs, now)
   if (facts.database !== 'up') return
-  const problems = findProblems(facts)
+  const problems = findHealthProblems(facts)
   const before = (ms: number) => new Date(now.getTime() - ms)
   await transaction(async (tx) => {
     await saveProblems(tx, problems, now, before(recoveryMs))

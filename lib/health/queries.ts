@@ -6,7 +6,13 @@ import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'
 import { countOpenStreams } from '#lib/realtime/streams'
-import { type BackupFacts, findProblems, type HealthFacts, hasWorkingDailyBackups, type Problem } from './rules.ts'
+import {
+  type BackupFacts,
+  findHealthProblems,
+  type HealthFacts,
+  hasWorkingDailyBackups,
+  type Problem,
+} from './rules.ts'
 import { type QueueRow, readBackupState, readMailFailureGroups, readQueueStats } from './store.ts'
 
 /** The site's health, for monitoring. Ages are in seconds; queue counts exclude jobs scheduled for later. */
@@ -61,7 +67,7 @@ export async function readHealthMeasurements(timeoutMs: number, now: Date): Prom
 /** Runs the checks. A `degraded` site has failed a check but serves requests. A `stopping` or `down` site serves none. */
 export async function runHealthChecks(timeoutMs = 2_000, now = new Date()): Promise<Health> {
   const { facts, queue, backup } = await readHealthMeasurements(timeoutMs, now)
-  const problems = findProblems(facts)
+  const problems = findHealthProblems(facts)
   return {
     status: !queue ? 'down' : isStopping() ? 'stopping' : problems.length > 0 ? 'degraded' : 'ok',
     process: { uptime: facts.uptime, streams: countOpenStreams() },

@@ -56,7 +56,7 @@ export function lowDiskThreshold(total: number): number {
 }
 
 /** All problems, in the order of `checkNames`. */
-export function findProblems(facts: HealthFacts): Problem[] {
+export function findHealthProblems(facts: HealthFacts): Problem[] {
   return checkNames.flatMap((check) => {
     const found = checks[check](facts)
     return found ? [{ check, ...found }] : []

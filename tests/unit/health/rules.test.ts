@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import {
   type BackupFacts,
-  findProblems,
+  findHealthProblems,
   type HealthFacts,
   hasWorkingDailyBackups,
   type MailFailureGroup,
@@ -22,7 +22,7 @@ const healthy: HealthFacts = {
 }
 const disk = (free: number, total: number) => ({ disk: { folder: '/data', free, total } })
 const said = (change: Partial<HealthFacts>) =>
-  findProblems({ ...healthy, ...change }).map(({ check, title, advice }) => `${check}: ${title}. ${advice}`)
+  findHealthProblems({ ...healthy, ...change }).map(({ check, title, advice }) => `${check}: ${title}. ${advice}`)
 
 it.each<[string, Partial<HealthFacts>]>([
   ['a healthy site', {}],
