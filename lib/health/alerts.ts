@@ -9,7 +9,7 @@ import { listOrganizerEmails } from '#lib/people/store-organizers'
 import { getSite } from '#lib/site/queries'
 import { longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
 import { canEmailOrganizers, findHealthProblems } from './rules.ts'
-import { markProblemReported, saveProblems } from './store.ts'
+import { markProblemReported, saveHealthProblems } from './store.ts'
 
 const minute = 60_000
 /** How long a problem must last before the organizers get an email, in ms. */
@@ -24,7 +24,7 @@ export async function alertOrganizers(now: Date): Promise<void> {
   const problems = findHealthProblems(facts)
   const before = (ms: number) => new Date(now.getTime() - ms)
   await transaction(async (tx) => {
-    await saveProblems(tx, problems, now, before(recoveryMs))
+    await saveHealthProblems(tx, problems, now, before(recoveryMs))
     for (const { check } of canEmailOrganizers(facts) ? problems : []) {
       if (!(await markProblemReported(tx, check, now, before(alertAfterMs)))) continue
       const organizers = await listOrganizerEmails(tx)

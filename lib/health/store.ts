@@ -72,7 +72,12 @@ export async function releaseBackupLease(until: Date, data: { dueAt: Date; error
 }
 
 /** Saves the current problems, and deletes those that no server has seen since `goneSince`. */
-export async function saveProblems(tx: Tx, problems: readonly Problem[], now: Date, goneSince: Date): Promise<void> {
+export async function saveHealthProblems(
+  tx: Tx,
+  problems: readonly Problem[],
+  now: Date,
+  goneSince: Date,
+): Promise<void> {
   for (const { check, title, advice } of problems)
     await tx.$executeRaw`
       INSERT INTO "SiteProblem" ("name", "title", "advice", "foundAt", "seenAt") VALUES (${check}, ${title}, ${advice}, ${now}, ${now})
