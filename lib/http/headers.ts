@@ -41,7 +41,7 @@ const embeddablePictures =
   /^\/(?:logo$|(?:pictures|covers|covers\/tables)\/[^/]+$|(?:.*\/)?picture\.png$|[^/]+\.(?:ico|png|svg)$)/
 
 /** The Cross-Origin-Resource-Policy: other sites may embed only pictures, and `/embed`. */
-export function resourcePolicy(path: string): 'same-origin' | 'cross-origin' {
+export function crossOriginResourcePolicyOf(path: string): 'same-origin' | 'cross-origin' {
   return embeddablePictures.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
 }
 

@@ -2,7 +2,13 @@ import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
 import { type RequestContext, withRequestContext } from '#lib/http/context'
-import { allowsAnyOrigin, contentSecurityPolicy, embedPolicy, resourcePolicy, securityHeaders } from '#lib/http/headers'
+import {
+  allowsAnyOrigin,
+  contentSecurityPolicy,
+  crossOriginResourcePolicyOf,
+  embedPolicy,
+  securityHeaders,
+} from '#lib/http/headers'
 import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
 import { correctNextErrorStatuses } from '#lib/http/next-error-statuses'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
@@ -41,7 +47,7 @@ export function makeRequestHandler(
     closeIfBodyUnread(request, response)
     for (const [name, value] of headers) response.setHeader(name, value)
     watch(request)
-    response.setHeader('Cross-Origin-Resource-Policy', resourcePolicy(pathOf(url)))
+    response.setHeader('Cross-Origin-Resource-Policy', crossOriginResourcePolicyOf(pathOf(url)))
     if (isStopping()) response.setHeader('Connection', 'close')
     const internalAddress = internalClientAddress(request)
     const verdict = internalAddress === null ? checkRequest(request, url, site) : ({ go: true } as const)
