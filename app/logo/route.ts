@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { fileResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/stored-file'
 import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'
 
@@ -17,7 +17,7 @@ export async function GET(request: Request): Promise<Response> {
     const kind = copyKinds.find((name) => name === searchParams.get('as'))
     const { bytes, type } = kind ? await convertPictureToPngOrJpeg(logo.bytes, kind) : logo
     const caching = searchParams.get('v') === String(logo.version) ? 'forever' : 'revalidate'
-    return fileResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching })
+    return storedPictureResponse(request, { bytes, type, version: `${kind ?? 'logo'}-${logo.version}`, caching })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

@@ -16,7 +16,7 @@ const cacheControl: Readonly<Record<StoredFile['caching'], string>> = {
 }
 
 /** Answers with a stored picture, or 304 if the client has this version. */
-export function fileResponse(request: Request, { bytes, type, version, caching }: StoredFile): Response {
+export function storedPictureResponse(request: Request, { bytes, type, version, caching }: StoredFile): Response {
   const etag = `"${version}"`
   const headers = { 'cache-control': cacheControl[caching], etag, 'x-content-type-options': 'nosniff' }
   if (clientHasEtag(request, etag)) return new Response(null, { status: 304, headers })

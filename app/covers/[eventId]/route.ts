@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { fileResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/stored-file'
 import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ eventId: string }> }
@@ -10,7 +10,7 @@ type Context = { params: Promise<{ eventId: string }> }
 export async function GET(request: Request, { params }: Context): Promise<Response> {
   try {
     const cover = await getCoverImage(visitor, (await params).eventId)
-    return cover ? fileResponse(request, { ...cover, caching: 'revalidate' }) : pictureNotFound()
+    return cover ? storedPictureResponse(request, { ...cover, caching: 'revalidate' }) : pictureNotFound()
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

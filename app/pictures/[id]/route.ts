@@ -1,7 +1,7 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { fileResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/stored-file'
 import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ id: string }> }
@@ -14,7 +14,7 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
     if (!picture) return pictureNotFound()
     const { bytes, isPublic } = picture
     const caching = isPublic ? 'forever' : 'private'
-    return fileResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching })
+    return storedPictureResponse(request, { bytes, type: 'image/webp', version: `${id}-${size}`, caching })
   } catch (error) {
     return unexpectedErrorResponse(error)
   }

@@ -1,6 +1,6 @@
 import { getGeneratedCover } from '#lib/events/pictures/queries'
 import { parseCoverFileName } from '#lib/events/pictures/view'
-import { fileResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/stored-file'
 import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ name: string }> }
@@ -11,5 +11,5 @@ export async function GET(request: Request, { params }: Context): Promise<Respon
   const cover = parseCoverFileName(name)
   if (!cover) return pictureNotFound()
   const bytes = getGeneratedCover(cover)
-  return fileResponse(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
+  return storedPictureResponse(request, { bytes, type: 'image/svg+xml', version: name, caching: 'forever' })
 }
