@@ -14,7 +14,7 @@ const maxBytes = 4_096
  * redirects.
  * @param isAllowedHost - whether the operator has allowed this host, even if its address is private
  */
-export async function postExternal(
+export async function postToExternalUrl(
   url: string,
   headers: Record<string, string>,
   body: string,

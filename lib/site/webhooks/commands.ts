@@ -3,7 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit'
 import { webhookHeaders } from '#lib/auth/webhook-key'
 import { transaction } from '#lib/db/client'
 import { env } from '#lib/env'
-import { postExternal } from '#lib/http/post-external'
+import { postToExternalUrl } from '#lib/http/post-external'
 import { isPrivateHost } from '#lib/http/public-address'
 import { newId } from '#lib/ids'
 import type { Attempt } from '#lib/jobs/worker'
@@ -99,7 +99,7 @@ async function attemptDelivery(deliveryId: string, last: boolean): Promise<void>
     ...webhookHeaders(webhookId, { messageId, body }, new Date()),
   }
   const isOwn = isAllowedHost(url, env().webhookHosts)
-  const { outcome, error, pausedUntil } = await postExternal(url, headers, body, isOwn).then(
+  const { outcome, error, pausedUntil } = await postToExternalUrl(url, headers, body, isOwn).then(
     (answer) => ({ ...deliveryOutcomeOf(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
     (failure: unknown) => ({ outcome: 'failed' as const, error: describeDeliveryError(failure), pausedUntil: null }),
   )
