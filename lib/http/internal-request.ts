@@ -22,9 +22,9 @@ export function internalClientAddress(request: IncomingMessage): string | null {
 
 /** Adds the secret header to a request, replacing any value that the client sent. */
 export function addInternalRequestHeader(request: IncomingMessage, address: string): void {
-  Object.assign(request.headers, internalHeaders(address))
+  Object.assign(request.headers, internalRequestHeadersFor(address))
 }
 
-export function internalHeaders(address: string): Record<string, string> {
+export function internalRequestHeadersFor(address: string): Record<string, string> {
   return { [header]: `${key}${address}` }
 }
