@@ -17,7 +17,7 @@ import { renderPageForCache } from './render-for-cache.ts'
 import { type Handler, makeRequestHandler } from './request-handler.ts'
 import { makeStaticFileHandler } from './static-files.ts'
 import { markStopping } from './stopping.ts'
-import { makeServer } from './timeouts.ts'
+import { createServerWithTimeouts } from './timeouts.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */
 export type RunningServer = { url: string; close(): Promise<void> }
@@ -44,7 +44,7 @@ const portRetryMs = 5
 
 /** Starts Next behind our own server, which checks address, host, origin and size before Next sees a request. */
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
-  const server = makeServer()
+  const server = createServerWithTimeouts()
   const idleConnections = trackIdleConnections(server)
   const hostname = reachableHost(options.host)
   const origin = `http://${isIPv6(hostname) ? `[${hostname}]` : hostname}:${options.port}`

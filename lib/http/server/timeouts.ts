@@ -8,7 +8,7 @@ import { createServer, type Server } from 'node:http'
 const defaultTimeouts = { idle: 120_000, keepAlive: 125_000 }
 
 /** An HTTP server that disconnects clients that stop reading their response. Slow readers are fine. */
-export function makeServer(limits = defaultTimeouts): Server {
+export function createServerWithTimeouts(limits = defaultTimeouts): Server {
   const server = createServer({ keepAliveTimeout: limits.keepAlive })
   server.timeout = limits.idle
   return server

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
 import { heartbeatMs } from '#lib/board/live/frames'
-import { makeServer } from '#lib/http/server/timeouts'
+import { createServerWithTimeouts } from '#lib/http/server/timeouts'
 
 const cleanUp: (() => void)[] = []
 afterEach(() => {
@@ -11,8 +11,10 @@ afterEach(() => {
 })
 
 /** Requests a page from a server with these timeouts. Returns the client's socket and the server's response. */
-async function asked(limits?: Parameters<typeof makeServer>[0]): Promise<{ socket: Socket; response: ServerResponse }> {
-  const server = makeServer(limits)
+async function asked(
+  limits?: Parameters<typeof createServerWithTimeouts>[0],
+): Promise<{ socket: Socket; response: ServerResponse }> {
+  const server = createServerWithTimeouts(limits)
   server.listen(0, '127.0.0.1')
   await once(server, 'listening')
   const socket = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => undefined)
