@@ -18,7 +18,7 @@ export function registerRouteBypassingNext(route: Route): void {
 }
 
 /** Requests with a short body go straight to a registered route. All others go to `handler`. */
-export function withDirectRoutes(handler: Handler): Handler {
+export function withRoutesBypassingNext(handler: Handler): Handler {
   return (request, response) => {
     if (request.method === 'POST' && Number(request.headers['content-length']) <= defaultBodyLimit)
       for (const [route, pattern] of routes) {

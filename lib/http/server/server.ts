@@ -10,7 +10,7 @@ import { env } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { hasReceivedAllNotifications, listen, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
-import { withDirectRoutes } from './direct-routes.ts'
+import { withRoutesBypassingNext } from './direct-routes.ts'
 import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
 import { PageCache } from './page-cache.ts'
 import { renderPageForCache } from './render-for-cache.ts'
@@ -60,7 +60,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   })
   await app.prepare()
   // Bypass Next for busy routes only in production. In development, it must see every request to reload changed code.
-  const routes = options.dev ? app.getRequestHandler() : withDirectRoutes(app.getRequestHandler())
+  const routes = options.dev ? app.getRequestHandler() : withRoutesBypassingNext(app.getRequestHandler())
   const handler = withStaticFiles(routes, options.builds)
   server.on(
     'request',

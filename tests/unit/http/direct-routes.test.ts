@@ -4,9 +4,9 @@ import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { defaultBodyLimit } from '#lib/http/handler/body'
 import { operation } from '#lib/http/handler/operation'
-import { registerRouteBypassingNext, withDirectRoutes } from '#lib/http/server/direct-routes'
+import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/direct-routes'
 
-const handler = withDirectRoutes(async (request, response) => {
+const handler = withRoutesBypassingNext(async (request, response) => {
   await once(request.resume(), 'end')
   response.end('Next')
 })
