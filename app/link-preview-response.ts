@@ -4,7 +4,7 @@ import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverSpecOf } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-generated-cover'
 import type { EventView } from '#lib/events/view'
-import { linkedInPostSize, pictureSize, respondWithPicture } from '#lib/images/link-preview'
+import { linkedInPostSize, pictureSize, respondWithPreviewPng } from '#lib/images/link-preview'
 import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
@@ -33,5 +33,5 @@ export function linkPreviewResponse(
     )
   }
   const shown = { ...facts, generatedCover, upload: (photo ?? event?.cover)?.url }
-  return respondWithPicture(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
+  return respondWithPreviewPng(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
 }

@@ -65,7 +65,7 @@ export async function renderPreviewPng(element: ReactElement, size = pictureSize
  * changes. Responds with 503 when too many are requested at once, because rendering blocks the event loop.
  * @param facts - everything that the picture shows; the cache key and ETag are derived from it
  */
-export async function respondWithPicture(
+export async function respondWithPreviewPng(
   request: Request,
   facts: object,
   draw: Draw,

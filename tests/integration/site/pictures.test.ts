@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { coverColors } from '#lib/events/pictures/view-colors'
-import { respondWithPicture } from '#lib/images/link-preview'
+import { respondWithPreviewPng } from '#lib/images/link-preview'
 import { anEvent } from '#tests/support/factories'
 import { GET as pictureOfEvent } from '../../../app/(site)/events/[slug]/picture.png/route.ts'
 import { GET as pictureOfNotes } from '../../../app/(site)/notes/[slug]/picture.png/route.ts'
@@ -86,7 +86,7 @@ describe('link previews', () => {
     const gate = Promise.withResolvers<ReactElement>()
     const open = () => gate.resolve(createElement('div'))
     onTestFinished(open)
-    const held = respondWithPicture(ask(), { id: first?.id }, () => gate.promise)
+    const held = respondWithPreviewPng(ask(), { id: first?.id }, () => gate.promise)
     const asked = [...events.map(({ slug }) => pictureOfEvent(ask(), at(slug))), same()]
     let answered = 0
     for (const answer of asked) void answer.then(() => answered++)
