@@ -126,7 +126,7 @@ async function runImportOnSite(
   const eventId = event === undefined || isId(event) ? event : (await findEventBySlug(event))?.id
   if (event !== undefined && !eventId)
     throw new Refusal(`There is no event “${event}”. Use its id, or the last part of its page's address.`)
-  const { importSource } = await import('#lib/import/commands')
+  const { importOpenedFiles: importSource } = await import('#lib/import/commands')
   return importSource(null, source, { ...options, eventId }, progressPrinter())
 }
 

@@ -33,13 +33,13 @@ export async function importFile(
   if (actor && !isOrganizer(actor)) return notAnOrganizer()
   const work = async () => {
     const source = await openUpload(file.name, file.bytes)
-    return source.ok ? importSource(actor, source.value, options, onProgress) : source
+    return source.ok ? importOpenedFiles(actor, source.value, options, onProgress) : source
   }
   return options.dryRun && clientLeft ? runAbortablePreview(clientLeft, work) : work()
 }
 
 /** Imports files in one transaction. Importing them again adds nothing. `actor` is null for the command line. */
-export async function importSource(
+export async function importOpenedFiles(
   actor: Actor | null,
   source: Source,
   options: ImportOptions,
