@@ -1,7 +1,7 @@
 import { planImportOfExport } from '#lib/import/community/plan'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
-import { readContent, type SiteContext } from '#lib/import/content/read'
+import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
 import { isLinkTable } from '#lib/import/formats/link-table'
@@ -48,7 +48,7 @@ export function readFilesIntoPlan(
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
       return ok({ ...blank, people: read.value.people, problems })
     }
-    const { items, problems, questions, files, pictures, privateFiles } = await readContent(
+    const { items, problems, questions, files, pictures, privateFiles } = await readFilesIntoItems(
       source,
       options,
       site,

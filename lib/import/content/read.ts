@@ -42,7 +42,7 @@ export function isWithinPath(file: string, path: string): boolean {
   return path === '' || file === path || file.startsWith(path.endsWith('/') ? path : `${path}/`)
 }
 
-export async function readContent(
+export async function readFilesIntoItems(
   source: Source,
   options: ImportOptions,
   site: SiteContext,
