@@ -3,7 +3,7 @@ import { addressParser } from 'postal-mime'
 export type Mailbox = { name: string; address: string }
 
 /** Parses addresses as email programs write them. Other text is returned as an address, to be reported as invalid. */
-export function readAddresses(line: string): Mailbox[] {
+export function parseEmailAddressList(line: string): Mailbox[] {
   const text = line
     .replace(/mailto:/gi, '')
     .replace(/^\s*(?:[-*•]|\d+[.)])\s/, '')

@@ -1,6 +1,6 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
-import { type Mailbox, readAddresses } from '#lib/import/formats/addresses'
+import { type Mailbox, parseEmailAddressList } from '#lib/import/formats/addresses'
 import { listTooLongFailure, type Row, unreadableFileFailure } from '#lib/import/formats/rules'
 import type { ImportOptions } from '#lib/import/schema'
 import { type Columns, columnKinds, maxRows } from '#lib/import/view'
@@ -55,7 +55,7 @@ export async function peopleFromTable(all: readonly Row[], options: ListOptions)
     const statusInfo = { line, ...rowStatusOf(cells, read.value) }
     const name = first.endsWith(` ${last}`) ? first : `${first} ${last}`.trim()
     const isPlain = !/[<:;,]/.test(address) && address.split('@').length <= 2
-    const found = isPlain ? [] : readAddresses(address)
+    const found = isPlain ? [] : parseEmailAddressList(address)
     if (found.length === 0) return [{ ...statusInfo, name, address }]
     return found.map((one) => ({ ...statusInfo, name: name || one.name, address: one.address }))
   })
@@ -127,7 +127,9 @@ export async function peopleFromText(text: string, options: ListOptions): Promis
     return { name: mark === name ? '' : name, address, status, note: `Marked “${shorten(mark)}”` }
   }
   const peopleIn = (line: string) =>
-    readAddresses(line).map((one, at, all) => withStatus(one, at === all.length - 1 ? remarkAfterAddress(line) : ''))
+    parseEmailAddressList(line).map((one, at, all) =>
+      withStatus(one, at === all.length - 1 ? remarkAfterAddress(line) : ''),
+    )
   const written = text
     .split('\n')
     .flatMap((line, at) => (line ? peopleIn(line).map((one) => ({ ...one, line: at + 1 })) : []))
