@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { listTooLongFailure, looksLikeEmail, maxBy, maxRowsRead, type Row, unreadableFileFailure } from './rules.ts'
+import { looksLikeEmail, maxBy, maxRowsRead, type Row, tooManyRowsError, unreadableFileFailure } from './rules.ts'
 
 const chunkSize = 64 * 1024
 
@@ -42,7 +42,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
     if (!(error instanceof CsvError)) throw error
     if (rows.length <= maxRowsRead) return unclosedQuote(lastLine + 1)
   }
-  if (rows.length > maxRowsRead) return listTooLongFailure()
+  if (rows.length > maxRowsRead) return tooManyRowsError()
   const broken = rows.find((row) => hasMergedRows(row, delimiter))
   return broken ? unclosedQuote(broken.line) : ok(rows)
 }

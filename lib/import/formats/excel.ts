@@ -2,7 +2,7 @@ import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { listTooLongFailure, maxRowsRead, type Row, unreadableFileFailure } from './rules.ts'
+import { maxRowsRead, type Row, tooManyRowsError, unreadableFileFailure } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 
@@ -40,7 +40,7 @@ function checkWorkbookSize(bytes: Buffer): Result<null> {
     const found = new TextDecoder().decode(sheet).matchAll(/ r="([A-Z]{1,3})(\d{1,9})"([^<>]{0,80})>/g)
     for (const [, letters = '', row, rest] of found) {
       const isEmpty = rest?.endsWith('/')
-      if (!isEmpty && Number(row) > maxRowsRead) return listTooLongFailure()
+      if (!isEmpty && Number(row) > maxRowsRead) return tooManyRowsError()
       width = Math.max(
         width,
         [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0),

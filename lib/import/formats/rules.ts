@@ -9,7 +9,7 @@ export const headerSearchRows = 30
 /** The CSV and Excel parsers stop after this many rows. */
 export const maxRowsRead = maxRows + headerSearchRows
 
-export function listTooLongFailure(): ReturnType<typeof fail> {
+export function tooManyRowsError(): ReturnType<typeof fail> {
   return fail('too-large', 'list-too-large', tooManyRows)
 }
 

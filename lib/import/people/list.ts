@@ -1,7 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, parseEmailAddressList } from '#lib/import/formats/addresses'
-import { listTooLongFailure, type Row, unreadableFileFailure } from '#lib/import/formats/rules'
+import { type Row, tooManyRowsError, unreadableFileFailure } from '#lib/import/formats/rules'
 import type { ImportOptions } from '#lib/import/schema'
 import { type Columns, columnKinds, maxRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
@@ -117,7 +117,7 @@ const remarkAfterAddress = (line: string) =>
 
 export async function peopleFromText(text: string, options: ListOptions): Promise<Result<PeopleList>> {
   // Refuse an overlong list early, by counting @ signs. Allow two per person, since a name can repeat the address.
-  if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return listTooLongFailure()
+  if (text.split('@', 2 * maxRows + 2).length > 2 * maxRows + 1) return tooManyRowsError()
   // A line can carry a status, as in `ana@example.org (unsubscribed)`.
   const statusOf = (words: string) => personStatusOfCell(words, Boolean(options.eventId))
   const withStatus = ({ name, address }: Mailbox, remark: string): Mailbox & RowStatus => {
@@ -142,7 +142,7 @@ async function personEntriesOf(
   written: readonly ListedPerson[],
   { eventId }: ListOptions,
 ): Promise<Result<PersonEntry[]>> {
-  if (written.length > maxRows) return listTooLongFailure()
+  if (written.length > maxRows) return tooManyRowsError()
   const entries: PersonEntry[] = []
   const firsts = new Map<string, PersonEntry>()
   for (const one of written) {
