@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { looksLikeEmail, maxBy, maxRowsRead, type Row, tooManyRowsError, unreadableFileFailure } from './rules.ts'
+import { looksLikeEmail, maxBy, maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from './rules.ts'
 
 const chunkSize = 64 * 1024
 
@@ -48,7 +48,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
 }
 
 const unclosedQuote = (line: number) =>
-  unreadableFileFailure(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
+  unreadableFileError(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
 
 /** Detects the delimiter: the one that yields the most cells that pass `isKey`, or else the most frequent one. */
 function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {

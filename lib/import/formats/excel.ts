@@ -2,7 +2,7 @@ import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { maxRowsRead, type Row, tooManyRowsError, unreadableFileFailure } from './rules.ts'
+import { maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from './rules.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 
@@ -16,7 +16,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(toRowUnlessEmpty) })))
   } catch {
-    return unreadableFileFailure(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
+    return unreadableFileError(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
   }
 }
 

@@ -13,7 +13,7 @@ export function tooManyRowsError(): ReturnType<typeof fail> {
   return fail('too-large', 'list-too-large', tooManyRows)
 }
 
-export function unreadableFileFailure(message: string): ReturnType<typeof fail> {
+export function unreadableFileError(message: string): ReturnType<typeof fail> {
   return fail('invalid', 'unreadable-file', message)
 }
 

@@ -1,7 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, parseEmailAddressList } from '#lib/import/formats/addresses'
-import { type Row, tooManyRowsError, unreadableFileFailure } from '#lib/import/formats/rules'
+import { type Row, tooManyRowsError, unreadableFileError } from '#lib/import/formats/rules'
 import type { ImportOptions } from '#lib/import/schema'
 import { type Columns, columnKinds, maxRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
@@ -36,7 +36,7 @@ export async function peopleFromTable(all: readonly Row[], options: ListOptions)
   const below = header ? all.slice(all.indexOf(header) + 1) : all
   const width = all.reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)
   if (width > maxColumns)
-    return unreadableFileFailure(`This table has more than ${maxColumns} columns. Delete the ones you don’t need.`)
+    return unreadableFileError(`This table has more than ${maxColumns} columns. Delete the ones you don’t need.`)
   const titles = Array.from({ length: width }, (_, at) => header?.cells[at] ?? '')
   const sample = below.filter(hasAtSign).slice(0, 1000)
   const guessed = guessColumns(titles, sample, width)

@@ -1,6 +1,6 @@
 import { readCsv } from '#lib/import/formats/csv'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
-import { looksLikeEmail, maxBy, unreadableFileFailure } from '#lib/import/formats/rules'
+import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/rules'
 import { decodeText } from '#lib/import/formats/text'
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
@@ -43,10 +43,10 @@ const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|tabl
 
 async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
-    return unreadableFileFailure(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
+    return unreadableFileError(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
   const text = decodeText(bytes)
-  if (text === null) return unreadableFileFailure(`This file has bytes that aren’t text. ${saveAsAdvice}`)
-  if (otherFormatStart.test(text.trimStart())) return unreadableFileFailure(unsupportedFormatMessage)
+  if (text === null) return unreadableFileError(`This file has bytes that aren’t text. ${saveAsAdvice}`)
+  if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage)
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)
