@@ -4,7 +4,7 @@ import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/
 import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
-import { isLinkTable } from '#lib/import/formats/link-table'
+import { isCsvOfLinks } from '#lib/import/formats/link-table'
 import { findExportRootFolder } from '#lib/import/formats/quorum-export'
 import { decodeText } from '#lib/import/formats/text'
 import type { PeopleList } from '#lib/import/people/list'
@@ -81,7 +81,7 @@ async function isPeopleList(
   const isTable = /\.(?:csv|tsv|xlsx?)$/i.test(path)
   if (!isTable && (source.name !== null || as?.length)) return false
   const text = decodeText((await read()).subarray(0, 65_536)) ?? ''
-  if (/\.[ct]sv$/i.test(path) && !consent && (as?.at(-1)?.kind === 'links' || (await isLinkTable(text)))) return false
+  if (/\.[ct]sv$/i.test(path) && !consent && (as?.at(-1)?.kind === 'links' || (await isCsvOfLinks(text)))) return false
   if (formatOf('', text)) return false
   const lines = text.split('\n').filter((line) => line.trim())
   const isAddresses =

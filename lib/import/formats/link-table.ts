@@ -58,7 +58,7 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
 }
 
 /** Whether a CSV text lists links, and not people. */
-export async function isLinkTable(text: string): Promise<boolean> {
+export async function isCsvOfLinks(text: string): Promise<boolean> {
   if (!/https?:\/\/|www\./i.test(text.slice(0, sampleSize))) return false
   // Replace quotation marks, and the delimiters between them, with spaces. The sample may end inside a quoted cell or
   // have an unclosed quotation mark, and would then fail to parse.
@@ -76,7 +76,7 @@ export async function readLinkTable(
   { file, warn }: ReaderContext,
   isChosen: boolean,
 ): Promise<PlannedResource[]> {
-  if (!isChosen && !(await isLinkTable(text))) {
+  if (!isChosen && !(await isCsvOfLinks(text))) {
     warn(
       null,
       /\w@\w/.test(text)
