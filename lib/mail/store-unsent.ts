@@ -21,7 +21,7 @@ export async function readUnsentMails(
  * The payloads of the emails that the hourly limit dropped since the last email of this kind to this address, oldest
  * first. The next email has to report their content too.
  */
-export async function readRateLimitedPayloads<K extends MailKind>(
+export async function readPayloadsOfDroppedMails<K extends MailKind>(
   tx: Tx,
   { kind, to }: { kind: K; to: string },
 ): Promise<MailPayloads[K][]> {

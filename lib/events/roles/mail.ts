@@ -6,7 +6,7 @@ import { findPersonalMeetingPath } from '#lib/events/meeting-links'
 import { findEvent } from '#lib/events/store'
 import type { MailPayloads, MailTemplates } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/mail/layout'
-import { readRateLimitedPayloads } from '#lib/mail/store-unsent'
+import { readPayloadsOfDroppedMails } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { eventRoles, unfilledRoleCountsOf } from './rules.ts'
@@ -110,7 +110,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
     },
     'event-roles-changed': async (change, to) => {
       // These emails are rate-limited per organizer, so add the role changes whose own emails were not sent.
-      const changes = [change, ...(await readRateLimitedPayloads(db(), { kind: 'event-roles-changed', to }))]
+      const changes = [change, ...(await readPayloadsOfDroppedMails(db(), { kind: 'event-roles-changed', to }))]
       const found = await Promise.all([...new Set(changes.map(({ eventId }) => eventId))].map(readEventRolesSummary))
       const [first, ...more] = found.filter((news) => news !== null)
       if (!first) return null
