@@ -33,6 +33,6 @@ export const confirmNotesLink = operation({
 
 export const notesRequestWaitDays = 90
 
-export function notesRequestScope({ email }: { email: string }): TokenScope {
+export function notesRequestTokenScope({ email }: { email: string }): TokenScope {
   return { purpose: 'notes-request', subject: email, generation: 0 }
 }

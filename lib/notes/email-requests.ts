@@ -18,7 +18,7 @@ import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { notesRequestScope } from './api-requests.ts'
+import { notesRequestTokenScope } from './api-requests.ts'
 import { notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 
@@ -71,7 +71,7 @@ async function findNotesRequestByToken(tx: Tx, text: string, now: Date): Promise
   const token = readToken(text)
   const request = token && (await findNotesRequest(tx, token.id))
   if (request?.event.status !== 'published') return null
-  return token && checkToken(token, notesRequestScope(request), now) === 'good' ? request : null
+  return token && checkToken(token, notesRequestTokenScope(request), now) === 'good' ? request : null
 }
 
 export type NotesLink = {
@@ -113,7 +113,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     if (request?.event.status !== 'published') return null
     const site = await getSite(visitor)
     const title = isolateBidi(request.event.title)
-    const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), notesRequestScope(request))
+    const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), notesRequestTokenScope(request))
     const also = request.subscribe ? ', and invitations to future events' : ''
     return renderMail(
       `Confirm to get the notes: ${title}`,
