@@ -32,7 +32,7 @@ import {
   redraftNotesAfterRename,
   updateNotesDraft,
 } from '#lib/notes/commands'
-import { sendQueuedThankYouEmailsNow, thankGuests } from '#lib/notes/commands-thanks'
+import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#lib/notes/commands-thanks'
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/email-requests'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'
@@ -80,7 +80,7 @@ export const workers: Workers = {
   'redraft-notes': ({ boardId }) => redraftAfterDataDeletion(boardId),
   'announce-event': ({ eventId }) => queueAnnouncementMails(eventId),
   'send-message': ({ messageId }) => queueMessageMails(messageId),
-  'thank-guests': ({ eventId }) => thankGuests(eventId),
+  'thank-guests': ({ eventId }) => emailNotesToGuests(eventId),
   'send-requested-notes': ({ eventId }) => sendRequestedNotes(eventId),
   'seat-regulars': ({ eventId }) => seatRegulars(eventId),
   'reconcile-seats': ({ eventId }) => transaction((tx) => fillFreeSeatsFromWaitlist(tx, eventId)),

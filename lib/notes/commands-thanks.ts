@@ -5,7 +5,7 @@ import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { sendRequestedNotes } from './email-requests.ts'
 
 /** Emails the published notes once to guests and to everyone who requested them. Idempotent, even with two workers. */
-export async function thankGuests(eventId: string): Promise<void> {
+export async function emailNotesToGuests(eventId: string): Promise<void> {
   const event = await db().event.findUnique({ where: { id: eventId }, select: { overAt: true } })
   // Run again later if the event isn't over: its board may have been reopened since this job was scheduled.
   if (event && event.overAt > (await readDatabaseTime(db()))) await scheduleThankYouEmails(db(), eventId, event.overAt)

@@ -5,7 +5,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { thankGuests } from '#lib/notes/commands-thanks'
+import { emailNotesToGuests } from '#lib/notes/commands-thanks'
 import {
   confirmNotesRequest,
   getNextEventSlugAndTime,
@@ -44,7 +44,7 @@ async function anEventToAskAbout(...seated: Awaited<ReturnType<typeof aMember>>[
     async publish(): Promise<void> {
       const { revision } = await db().notes.findUniqueOrThrow({ where: { eventId: id } })
       valued(await publishNotes(olga, id, { markdown: '## Clocks\n\n- They drift.', revision }))
-      await Promise.all([thankGuests(id), thankGuests(id)])
+      await Promise.all([emailNotesToGuests(id), emailNotesToGuests(id)])
     },
     unpublish: async () => valued(await unpublishNotes(olga, id, null)),
   }
@@ -62,7 +62,7 @@ it('sends the notes and the next date once, however often someone asked, and cre
   const event = await anEventToAskAbout()
   const next = await anEvent({ title: 'Queues' })
   for (const token of [await event.ask(gus), await event.ask(gus)]) valued(await confirmNotesRequest(token))
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   expect(await sent()).toEqual([])
   await event.publish()
   await deliver()

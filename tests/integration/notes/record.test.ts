@@ -9,7 +9,7 @@ import { getBoardExportFile } from '#lib/export/queries'
 import { newId } from '#lib/ids'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { draftNotesFromBoard, publishNotes } from '#lib/notes/commands'
-import { thankGuests } from '#lib/notes/commands-thanks'
+import { emailNotesToGuests } from '#lib/notes/commands-thanks'
 import { getNotes } from '#lib/notes/queries'
 import { getFeed } from '#lib/notes/queries-feeds'
 import { aBoard, accepted, aGuest, aMember, aTopic, codeOf, run, stranger, watch } from '#tests/support/board'
@@ -82,7 +82,7 @@ async function everythingOf({
 }: Awaited<ReturnType<typeof aMeetingWith>>) {
   const { markdown, revision } = await db().notes.findUniqueOrThrow({ where: { eventId } })
   accepted(await publishNotes(organizer, eventId, { markdown, revision }))
-  await thankGuests(eventId)
+  await emailNotesToGuests(eventId)
   await deliver()
   const next = await aBoard()
   await db().event.update({ where: { id: next }, data: { startsAt: new Date('2026-02-01T18:00:00Z') } })

@@ -6,7 +6,7 @@ import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { thankGuests } from '#lib/notes/commands-thanks'
+import { emailNotesToGuests } from '#lib/notes/commands-thanks'
 import { getEventRatings, getFeedbackComments, getFeedbackPageData, submitFeedback } from '#lib/notes/feedback'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
@@ -33,15 +33,15 @@ async function aPastEvent(names: string[], over = 2 * day) {
 
 it('thanks each guest once when the notes are published', async () => {
   const { olga, event } = await aPastEvent(['Ana', 'Bo'])
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   expect(await thanked()).toEqual([])
   await publish(olga, event)
   expect(await jobs()).toContain('thank-guests')
-  await Promise.all([thankGuests(event.id), thankGuests(event.id)])
+  await Promise.all([emailNotesToGuests(event.id), emailNotesToGuests(event.id)])
   await deliver()
   valued(await unpublishNotes(olga, event.id, null))
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   expect(await thanked()).toEqual(['event-thanks ana@example.org', 'event-thanks bo@example.org'])
   const [mail] = await mailbox('ana@example.org')
   expect(mail?.subject).toBe('Thanks for coming: Clocks')
@@ -54,7 +54,7 @@ it('thanks only those for coming who were counted, if anyone was', async () => {
   const { olga, event } = await aPastEvent(['Ana', 'Bo'])
   await db().rsvp.updateMany({ where: { person: { name: 'Ana' } }, data: { cameAt: event.startsAt } })
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   await deliver()
   expect((await mailbox('ana@example.org'))[0]?.subject).toBe('Thanks for coming: Clocks')
   const [bos] = await mailbox('bo@example.org')
@@ -70,7 +70,7 @@ it('thanks people who came without a seat', async () => {
   await waited(['Cy'], {})
   expect(await getThankYouRecipientCount(olga, event.id)).toEqual({ guests: 2, asked: 0, isQueued: false })
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   await deliver()
   expect(await thanked()).toEqual(['event-thanks ana@example.org', 'event-thanks bo@example.org'])
   const [mail] = await mailbox('bo@example.org')
@@ -85,12 +85,12 @@ it('thanks people who came without a seat', async () => {
 it('waits for the next publication if the notes are unpublished before it goes out', async () => {
   const { olga, event } = await aPastEvent(['Ana'])
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   valued(await unpublishNotes(olga, event.id, null))
   await deliver()
   expect(await mailbox('ana@example.org')).toEqual([])
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   await deliver()
   expect(await mailbox('ana@example.org')).toHaveLength(1)
 })
@@ -98,20 +98,20 @@ it('waits for the next publication if the notes are unpublished before it goes o
 it('leaves out events from long ago, and those for which it is switched off', async () => {
   const { olga, event } = await aPastEvent(['Ana'], 40 * day)
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   expect(await thanked()).toEqual([])
   await db().event.update({
     where: { id: event.id },
     data: { endsAt: fromNow(-day), mutedReminders: ['thanks'] },
   })
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   expect(await thanked()).toEqual([])
 })
 
 it('takes a rating and a subscription from the buttons behind its link', async () => {
   const { olga, event } = await aPastEvent(['Ana', 'Bo', 'Cy'])
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   await deliver()
   const tokenOf = async (name: string) => tokenIn((await mailbox(`${name}@example.org`))[0], 'feedback')
   const ana = await tokenOf('ana')
@@ -134,7 +134,7 @@ it('names the next published date', async () => {
   for (const status of ['draft', 'cancelled'] as const) await anEvent({ status })
   const next = await anEvent({ startsAt: new Date('2099-07-10T01:00Z'), endsAt: new Date('2099-07-10T02:00Z') })
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   await deliver()
   expect((await mailbox('ana@example.org'))[0]?.text).toMatch(
     new RegExp(`We meet again on Thursday, July 9.*\n.*${next.slug}`),
@@ -146,7 +146,7 @@ it('names the next published date', async () => {
 it('shows a comment to organizers only, until the guest takes it back', async () => {
   const { olga, event } = await aPastEvent(['Ana', 'Bo'])
   await publish(olga, event)
-  await thankGuests(event.id)
+  await emailNotesToGuests(event.id)
   await deliver()
   const link = tokenIn((await mailbox('ana@example.org'))[0], 'feedback')
   valued(await submitFeedback(link, { action: 'comment', comment: 'Too loud.' }))
