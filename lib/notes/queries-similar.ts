@@ -38,5 +38,5 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
 
 /** The topics that were discussed at many events, not counting the event of this board. */
 export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
-  return frequentTopics(await store.listDiscussedTitles(db(), boardId, maxTopicsScanned), maxSuggested)
+  return frequentTopics(await store.listPastTopicTitles(db(), boardId, maxTopicsScanned), maxSuggested)
 }

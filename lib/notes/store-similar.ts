@@ -71,7 +71,7 @@ export async function findSimilarPastTopics(
 }
 
 /** Topics from earlier events, latest event first. */
-export async function listDiscussedTitles(tx: Tx, exceptEventId: string, limit: number): Promise<DiscussedTitle[]> {
+export async function listPastTopicTitles(tx: Tx, exceptEventId: string, limit: number): Promise<DiscussedTitle[]> {
   return tx.$queryRaw<DiscussedTitle[]>`
     SELECT title, "eventId" AS "meetingId" FROM (${discussedTopicsSql(Prisma.sql`true`)}) found
     WHERE "eventId" <> ${exceptEventId}::uuid
