@@ -9,8 +9,8 @@ import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import {
-  createIsItemInNotesCheck,
   type MissingItem,
+  makeItemInNotesTest,
   textOfMissingItem,
   withMissingItems,
 } from '#lib/notes/rules-missing-items'
@@ -45,13 +45,13 @@ export function MissingBoardItems({ items, typed }: { items: readonly MissingIte
   const containerRef = useFormData<HTMLDivElement>(typed, (data) => setMarkdown(String(data.get('markdown'))))
   const text = useDeferredValue(markdown)
   const missing = useMemo(() => {
-    const has = createIsItemInNotesCheck(text)
+    const has = makeItemInNotesTest(text)
     return new Set(items.filter((item) => !has(item)))
   }, [items, text])
   const add = (wanted: readonly MissingItem[]) => {
     const field = containerRef.current?.closest('form')?.querySelector<HTMLTextAreaElement>('[name="markdown"]')
     if (!field) return
-    const has = createIsItemInNotesCheck(field.value)
+    const has = makeItemInNotesTest(field.value)
     const fresh = wanted.filter((item) => !has(item))
     if (fresh.length > 0) setFieldValue(field, withMissingItems(field.value, fresh))
   }

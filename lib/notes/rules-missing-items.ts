@@ -25,7 +25,7 @@ const isWord = (token = '') => /[\p{L}\p{N}]/u.test(token)
  * or a line's start or end on both sides, so it is not just part of a longer phrase. A text of one or two words must
  * also start its line, since it could easily appear by chance.
  */
-export function createIsItemInNotesCheck(markdown: string): (missingItem: MissingItem) => boolean {
+export function makeItemInNotesTest(markdown: string): (missingItem: MissingItem) => boolean {
   const lines = `\n${markdown
     .split('\n')
     .flatMap((line) => [withoutMarker(line), normalizeForMatching(line)])
@@ -49,7 +49,7 @@ export function missingBoardItems(markdown: string, { topics, closing }: BoardNo
   }
   const discussed = topics.filter(({ discussedOrder }) => discussedOrder !== null)
   const left = topics.filter(({ discussedOrder }) => discussedOrder === null)
-  const has = createIsItemInNotesCheck(markdown)
+  const has = makeItemInNotesTest(markdown)
   return [
     ...discussed.toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0)).flatMap(itemsOf),
     ...closing.map((text): MissingItem => ({ topic: null, line: { kind: 'takeaway', text } })),
