@@ -18,7 +18,13 @@ import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
 import { socialMediaRecapOf } from './rules-recap.ts'
 import * as store from './store.ts'
-import { type NotesForEditor, type NotesPage, type NotesView, textsFoundInNotes, topicTitlesOf } from './view.ts'
+import {
+  filterPhrasesQuotedInNotes,
+  type NotesForEditor,
+  type NotesPage,
+  type NotesView,
+  topicTitlesOf,
+} from './view.ts'
 
 const pageSize = 30
 
@@ -82,7 +88,9 @@ export async function getNotesForEditor(actor: Actor, eventId: string): Promise<
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting
   const start = checkMayStartNotes({ startsAt: new Date(event.startsAt), status: event.status, board }, new Date())
-  const hiddenWords = notes ? textsFoundInNotes(notes.tree, await store.readModeratorHiddenTexts(db(), event.id)) : []
+  const hiddenWords = notes
+    ? filterPhrasesQuotedInNotes(notes.tree, await store.readModeratorHiddenTexts(db(), event.id))
+    : []
   const onBoard = board === 'closed' && notes && !notes.fromBoard ? await store.readBoardNotes(db(), event.id) : null
   const came = await countAttendance(db(), event.id)
   return ok({

@@ -85,7 +85,7 @@ export type NotesForEditor = {
   notYet: string | null
 }
 
-export function textsFoundInNotes(tree: Root, words: readonly string[]): string[] {
+export function filterPhrasesQuotedInNotes(tree: Root, words: readonly string[]): string[] {
   return filterTextsContainedIn(tree.children.map(textOf).join(' '), words)
 }
 

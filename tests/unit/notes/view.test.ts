@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { buildNotesDraftMarkdown } from '#lib/notes/rules'
-import { excerptOf, textsFoundInNotes, topicTitlesOf } from '#lib/notes/view'
+import { excerptOf, filterPhrasesQuotedInNotes, topicTitlesOf } from '#lib/notes/view'
 
 const tree = (markdown: string) => renderMarkdownOrThrow(markdown).tree
 
@@ -35,6 +35,6 @@ it('finds text of the board in its notes, including markup and URLs', () => {
   const lines = words.slice(1).map((text) => ({ kind: 'note' as const, text }))
   const title = words[0] ?? ''
   const notes = tree(buildNotesDraftMarkdown([{ title, votes: 1, spentMs: 1, discussedOrder: 1, lines }]))
-  expect(textsFoundInNotes(notes, [...words, 'Not there'])).toEqual(words)
-  expect(textsFoundInNotes(tree('Nothing of it.'), words)).toEqual([])
+  expect(filterPhrasesQuotedInNotes(notes, [...words, 'Not there'])).toEqual(words)
+  expect(filterPhrasesQuotedInNotes(tree('Nothing of it.'), words)).toEqual([])
 })
