@@ -13,7 +13,7 @@ export type WarmUp = {
   lastTime: Highlights | null
 }
 
-export async function getContentFromEarlierEvents(actor: Actor, eventId: string): Promise<WarmUp> {
+export async function getCarryOversAndLastHighlights(actor: Actor, eventId: string): Promise<WarmUp> {
   const [waiting, lastTime] = await Promise.all([
     getCarryOverTopicTitles(actor, eventId),
     getPreviousEventHighlights(actor, eventId),
@@ -28,7 +28,7 @@ export async function teaserMailBlocks(
 ): Promise<MailBlock[]> {
   const [board, { waiting, lastTime }] = await Promise.all([
     getPublicTopicsOfEvent(visitor, id),
-    getContentFromEarlierEvents(visitor, id),
+    getCarryOversAndLastHighlights(visitor, id),
   ])
   const shown = (topics: { title: string }[] = []) =>
     topics

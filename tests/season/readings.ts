@@ -17,7 +17,7 @@ import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getTextHistory, getTextVersion } from '#lib/notes/editor'
 import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/queries'
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
-import { getContentFromEarlierEvents } from '#lib/notes/queries-from-earlier-events'
+import { getCarryOversAndLastHighlights } from '#lib/notes/queries-from-earlier-events'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { getFrequentTopics } from '#lib/notes/queries-similar'
 import { getOwnData } from '#lib/privacy/queries'
@@ -89,7 +89,7 @@ const sources: Record<string, Source> = {
         getEvent(actor, event.slug),
         getTopicsAndGuests(actor, event.id),
         getEventRoles(actor, event.id),
-        getContentFromEarlierEvents(actor, event.id),
+        getCarryOversAndLastHighlights(actor, event.id),
         getHighlights(actor, event.id),
         getFrequentTopics(actor, event.id),
         getActionsForBoard(actor, { startsAt: event.startsAt.toISOString() }),

@@ -7,7 +7,7 @@ import { getAnnouncement } from '#lib/events/announcements/queries'
 import { createSeries } from '#lib/events/series/commands'
 import { newId } from '#lib/ids'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { getContentFromEarlierEvents, teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
+import { getCarryOversAndLastHighlights, teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { getHighlights, getNotesTeasers } from '#lib/notes/queries-highlights'
 import { aClosedMeeting } from '#tests/support/closed-meeting'
 import { aMember, anEvent, aPerson, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -32,7 +32,7 @@ async function publish(organizer: Actor, eventId: string): Promise<void> {
 it('offers the topics that an earlier board left over, but none that are hidden, dropped or of a draft', async () => {
   const { eventId } = await aClosedMeeting()
   const next = await held('2026-02-01')
-  const waiting = async () => (await getContentFromEarlierEvents(visitor, next.id)).waiting
+  const waiting = async () => (await getCarryOversAndLastHighlights(visitor, next.id)).waiting
   expect(await waiting()).toEqual([{ id: expect.any(String), title: 'Left over' }])
   for (const column of ['hidden', 'dropped']) {
     await db().topic.updateMany({ data: { [column]: true } })
@@ -50,7 +50,7 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   const photo = { url: `/pictures/${newId()}`, alt: 'Us', width: 4, height: 3 }
   await db().notes.updateMany({ data: { photos: [photo] } })
   const shown = async () => [
-    (await getContentFromEarlierEvents(olga, next.id)).lastTime,
+    (await getCarryOversAndLastHighlights(olga, next.id)).lastTime,
     await getHighlights(olga, last.id),
     (await getNotesTeasers(olga, [last])).get(last.id) ?? null,
   ]
@@ -58,7 +58,7 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   await publish(olga, last.id)
   const highlights = { slug: last.slug, takeaways: ['Add jitter.', 'Two', 'Three'], photo }
   expect(await shown()).toMatchObject([highlights, highlights, { photo, topic: 'Clocks', topics: 2 }])
-  expect(await statementsOf(() => getContentFromEarlierEvents(visitor, next.id))).toBe(2)
+  expect(await statementsOf(() => getCarryOversAndLastHighlights(visitor, next.id))).toBe(2)
   await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
   expect(await shown()).toEqual([null, null, null])
   await db().event.update({ where: { id: last.id }, data: { status: 'published' } })
@@ -76,7 +76,7 @@ it('takes as last time the latest event that was held, and prefers the same seri
   await held('2024-03-01', { status: 'cancelled' })
   await anEvent()
   const later = await held('2099-01-01')
-  const lastTime = async () => (await getContentFromEarlierEvents(visitor, later.id)).lastTime?.slug
+  const lastTime = async () => (await getCarryOversAndLastHighlights(visitor, later.id)).lastTime?.slug
   expect(await lastTime()).toBe(february.slug)
   await held('2024-04-01')
   expect(await lastTime(), 'it has no notes').toBeUndefined()

@@ -40,7 +40,7 @@ import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
 import { getDirections, getMeetingLinkAndDoorCode } from '#lib/events/venue'
 import { eventDescriptionExcerptOf, isPast, previewDraftAsPublished, withViewerAttendanceMode } from '#lib/events/view'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
-import { getContentFromEarlierEvents } from '#lib/notes/queries-from-earlier-events'
+import { getCarryOversAndLastHighlights } from '#lib/notes/queries-from-earlier-events'
 import { getHighlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
@@ -124,7 +124,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     getEventRoles(actor, event.id),
     over ? null : getMyUndoCancelPreview(actor, event),
     getPublicTalkTopics(actor, found),
-    over || event.hasNotes ? null : getContentFromEarlierEvents(actor, event.id),
+    over || event.hasNotes ? null : getCarryOversAndLastHighlights(actor, event.id),
     event.hasNotes ? getHighlights(actor, event.id) : null,
   ])
   const { board, privacy, showsAvatars } = gathering
