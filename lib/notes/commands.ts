@@ -278,7 +278,7 @@ export async function updateNotesWithHistory(
 /** Creates or replaces notes in bulk, for imports. Notes that may not be published become drafts. Emails no one. */
 export async function upsertManyNotes(tx: Tx, wanted: readonly store.NewNotes[]): Promise<void> {
   if (wanted.length === 0) return
-  const events = await store.readConfidentiality(
+  const events = await store.readEventPrivacySettings(
     tx,
     wanted.map(({ eventId }) => eventId),
   )

@@ -197,7 +197,7 @@ export async function readModeratorHiddenTexts(tx: Tx, eventId: string): Promise
  * Reads whether each event has the Chatham House Rule or private notes; the events need not exist yet. Without a board,
  * no one knows whether the Rule applied, so it is also assumed to apply if it is the site's default.
  */
-export async function readConfidentiality(
+export async function readEventPrivacySettings(
   tx: Tx,
   eventIds: readonly string[],
 ): Promise<(Confidentiality & { id: string })[]> {

@@ -14,7 +14,7 @@ import { seriesEventsAhead } from '#lib/import/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublishNotes } from '#lib/notes/rules'
-import { type NewNotes, readConfidentiality } from '#lib/notes/store'
+import { type NewNotes, readEventPrivacySettings } from '#lib/notes/store'
 import { joinWithAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './write-context.ts'
 
@@ -93,7 +93,7 @@ async function keepConfidentialNotesAsDrafts(
     const others = isThere ? [] : (byDay.get(item.date) ?? [])
     return item.notes ? { item, notes: item.notes, ids: [id, ...others.map((event) => event.id)] } : []
   })
-  const read = await readConfidentiality(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
+  const read = await readEventPrivacySettings(tx, [...new Set(noted.flatMap(({ ids }) => ids))])
   const events = Map.groupBy(read, ({ id }) => id)
   for (const { item, notes, ids } of noted) {
     const checked = checkMayPublishNotes(
