@@ -17,7 +17,7 @@ import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
-import { readEventWithNotes, wereNotesSentBefore } from './store.ts'
+import { readEventWithNotes, wereNotesEmailedBefore } from './store.ts'
 import type { NotesExtras } from './view.ts'
 
 /** The maximum length of the notes in an email, in characters. Gmail truncates emails over 102 KB. */
@@ -89,7 +89,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     // If attendance was counted without checking this guest in, the email asks whether they came: they may have.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent =
-      thankedAt !== null && (await wereNotesSentBefore(db(), { eventId: event.id, email: to }, thankedAt))
+      thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
     const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'
     return renderMail(
       `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolateBidi(event.title)}`,

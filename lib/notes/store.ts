@@ -298,7 +298,7 @@ export async function markNotesUnpublished(tx: Tx, eventId: string, now: Date): 
   return (await tx.notes.updateMany({ where: { eventId, status: 'published' }, data })).count === 1
 }
 
-export async function wereNotesSentBefore(
+export async function wereNotesEmailedBefore(
   tx: Tx,
   to: Pick<NotesRequest, 'eventId' | 'email'>,
   time: Date,
