@@ -40,10 +40,10 @@ import { setPersonTags } from '#lib/people/commands-tags'
 import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import {
   addOfferNote,
-  answerOffer,
   deleteOfferNote,
   emailTalkMatchToBothSides,
   publishTalkTopic,
+  replyToOfferByEmail,
 } from '#lib/people/offers/commands-organizers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
@@ -261,7 +261,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
   },
   answerOffer: async () => {
     const id = await anOffer()
-    const run = (actor: Actor) => answerOffer(actor, { id, text: 'Gladly.' })
+    const run = (actor: Actor) => replyToOfferByEmail(actor, { id, text: 'Gladly.' })
     return { run, act: 'offer-answered', subjectId: id, again: 'ok' }
   },
   setVolunteerOfferState: async () => {

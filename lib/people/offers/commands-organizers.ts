@@ -35,7 +35,7 @@ async function withLockedOffer(
  * Sends an organizer's email to the person who made an offer; their reply goes to the site's contact address. `seen` is
  * how many earlier emails about the offer the organizer has read. Idempotent.
  */
-export async function answerOffer(
+export async function replyToOfferByEmail(
   actor: Actor,
   { id, text, seen = 0 }: { id: string; text: string; seen?: number },
 ): Promise<Result<null>> {

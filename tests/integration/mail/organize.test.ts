@@ -7,7 +7,7 @@ import { resendFailedMails, resendMail, sendTestMail } from '#lib/mail/commands'
 import { getDeliveryStatus, getFailedMails, getMailCounts, getMailSenderSetup } from '#lib/mail/queries'
 import { requestSignIn } from '#lib/people/commands'
 import { submitOffer } from '#lib/people/offers/commands'
-import { answerOffer } from '#lib/people/offers/commands-organizers'
+import { replyToOfferByEmail } from '#lib/people/offers/commands-organizers'
 import { offerBody } from '#lib/people/offers/schema'
 import { workers } from '#lib/wire'
 import { aMember, anEvent, aRequest, codeOf, fromNow, valued } from '#tests/support/factories'
@@ -173,7 +173,7 @@ it.each([
     await db().site.create({ data: { name: 'Coffee', tagline: '', frequency: '', timeZone: 'UTC', contactEmail } })
     valued(await submitOffer(await aMember('Ana'), anOffer))
     const offer = await db().offer.findFirstOrThrow()
-    valued(await answerOffer(olga, { id: offer.id, text: 'Gladly.' }))
+    valued(await replyToOfferByEmail(olga, { id: offer.id, text: 'Gladly.' }))
     await deliver()
     const sent = smtp.messages.find((text) => /^To: ana@example.org/im.test(text)) ?? ''
     const mail = sent.replace(/=\r?\n/g, '')

@@ -3,7 +3,7 @@ import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
-import { addOfferNote, answerOffer, deleteOfferNote } from '#lib/people/offers/commands-organizers'
+import { addOfferNote, deleteOfferNote, replyToOfferByEmail } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOffers, getOffersForEvent } from '#lib/people/offers/queries'
 import { offerStates } from '#lib/people/offers/view'
 import { deleteOwnAccount } from '#lib/privacy/commands'
@@ -66,13 +66,13 @@ it('stays readable for an earlier release', async () => {
 
 it('gets several emails, which all organizers see', async () => {
   const id = await anOffer()
-  valued(await answerOffer(olga, { id, text: 'Gladly. In March?' }))
-  valued(await answerOffer(ole, { id, text: 'Or in April?', seen: 1 }))
+  valued(await replyToOfferByEmail(olga, { id, text: 'Gladly. In March?' }))
+  valued(await replyToOfferByEmail(ole, { id, text: 'Or in April?', seen: 1 }))
   // A button that was pressed twice.
-  valued(await answerOffer(ole, { id, text: 'Or in April?', seen: 1 }))
-  expect(codeOf(await answerOffer(olga, { id, text: 'Any news?', seen: 1 }))).toBe('answered-meanwhile')
+  valued(await replyToOfferByEmail(ole, { id, text: 'Or in April?', seen: 1 }))
+  expect(codeOf(await replyToOfferByEmail(olga, { id, text: 'Any news?', seen: 1 }))).toBe('answered-meanwhile')
   // The same words again, after reading the earlier ones.
-  valued(await answerOffer(olga, { id, text: 'Or in April?', seen: 2 }))
+  valued(await replyToOfferByEmail(olga, { id, text: 'Or in April?', seen: 2 }))
   expect((await seen(id)).emails).toMatchObject([
     { text: 'Gladly. In March?', by: 'Olga' },
     { text: 'Or in April?', by: 'Ole' },
@@ -91,7 +91,7 @@ it('gets several emails, which all organizers see', async () => {
 it('keeps its state when organizers write again', async () => {
   const id = await anOffer()
   valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
-  valued(await answerOffer(olga, { id, text: 'Sorry, we have enough people.' }))
+  valued(await replyToOfferByEmail(olga, { id, text: 'Sorry, we have enough people.' }))
   expect((await seen(id)).state).toBe('declined')
 })
 
@@ -122,8 +122,8 @@ it('has notes that only organizers read, and that the person finds in their own 
 
 it('keeps what a former organizer wrote, without their name', async () => {
   const id = await anOffer()
-  valued(await answerOffer(olga, { id, text: 'Gladly.' }))
-  valued(await answerOffer(olga, { id, text: 'In March?', seen: 1 }))
+  valued(await replyToOfferByEmail(olga, { id, text: 'Gladly.' }))
+  valued(await replyToOfferByEmail(olga, { id, text: 'In March?', seen: 1 }))
   valued(await addOfferNote(olga, { id, text: 'She has a key.' }))
   valued(await deleteOwnAccount(olga, { email: olga.email, words: false }))
   const { emails, notes } = valued(await getOffer(ole, id))

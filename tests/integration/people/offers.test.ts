@@ -5,7 +5,7 @@ import { db } from '#lib/db/client'
 import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
 import { confirmOffer, submitOffer } from '#lib/people/offers/commands'
-import { answerOffer } from '#lib/people/offers/commands-organizers'
+import { replyToOfferByEmail } from '#lib/people/offers/commands-organizers'
 import { getOffer, getOfferConfirmationPageData, getOffers } from '#lib/people/offers/queries'
 import { offerTokenScope } from '#lib/people/offers/rules'
 import { type OfferInput, offerBody } from '#lib/people/offers/schema'
@@ -53,7 +53,7 @@ it('sends a visitor one email to confirm, without their text, and does nothing e
   expect(valued(await getOffers(olga, newOnes))).toMatchObject({ offers: [], unconfirmed: 2, counts: { new: 0 } })
   const [row] = await db().offer.findMany()
   expect(codeOf(await getOffer(olga, row?.id ?? ''))).toBe('no-such-offer')
-  expect(codeOf(await answerOffer(olga, { id: row?.id ?? '', text: 'Hi.' }))).toBe('no-such-offer')
+  expect(codeOf(await replyToOfferByEmail(olga, { id: row?.id ?? '', text: 'Hi.' }))).toBe('no-such-offer')
   expect(codeOf(await setVolunteerOfferState(olga, { id: row?.id ?? '', state: 'done' }))).toBe('no-such-offer')
   expect(await db().person.count()).toBe(1)
 })
@@ -110,7 +110,7 @@ it('sends each organizer three emails an hour, then one delayed email about the 
   expect(due.map(({ late }) => late)).toEqual([false, false, false, true])
   // Di's is answered by then, the two after hers are not.
   const di = await db().offer.findFirstOrThrow({ where: { name: 'Di' } })
-  valued(await answerOffer(olga, { id: di.id, text: 'Gladly.' }))
+  valued(await replyToOfferByEmail(olga, { id: di.id, text: 'Gladly.' }))
   await workers['send-mail']({ mailId: due[3]?.mailId ?? '' }, { attempt: 1, last: false })
   expect((await mailbox(olga.email)).map(({ subject }) => subject)).toEqual(['2 new offers'])
 })
@@ -136,8 +136,8 @@ it('gets one of two answers that are sent at once, and shows who answered', asyn
   const { olga, id } = await aConfirmedOffer()
   const ole = await aMember('Ole', 'organizer')
   const both = await Promise.all([
-    answerOffer(olga, { id, text: 'Gladly. In March?' }),
-    answerOffer(ole, { id, text: 'Not this year.' }),
+    replyToOfferByEmail(olga, { id, text: 'Gladly. In March?' }),
+    replyToOfferByEmail(ole, { id, text: 'Not this year.' }),
   ])
   expect(both.map(codeOf).sort()).toEqual(['answered-meanwhile', 'ok'])
   await deliver()
@@ -166,7 +166,7 @@ it('returns to its earlier state when it is reopened', async () => {
     valued(await setVolunteerOfferState(olga, { id, state }))
     expect(await stateNow()).toBe(then)
   }
-  valued(await answerOffer(olga, { id, text: 'Yes.' }))
+  valued(await replyToOfferByEmail(olga, { id, text: 'Yes.' }))
   valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
   valued(await setVolunteerOfferState(olga, { id, state: 'open' }))
   expect(await stateNow()).toBe('talking')

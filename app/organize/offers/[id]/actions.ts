@@ -10,10 +10,10 @@ import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/r
 import { paths } from '#lib/paths'
 import {
   addOfferNote,
-  answerOffer,
   deleteOfferNote,
   emailTalkMatchToBothSides,
   publishTalkTopic,
+  replyToOfferByEmail,
 } from '#lib/people/offers/commands-organizers'
 import {
   offerAnswer,
@@ -48,7 +48,7 @@ async function runOfferCommand<Input extends { id: string }>(
 
 /** Emails an organizer's reply to the person who offered to help. */
 export async function answer(_before: FormState, form: FormData): Promise<FormState> {
-  return runOfferCommand(form, offerAnswer, answerOffer, () => 'answered')
+  return runOfferCommand(form, offerAnswer, replyToOfferByEmail, () => 'answered')
 }
 
 /** Moves the offer to another state. */
