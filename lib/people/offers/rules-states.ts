@@ -21,7 +21,7 @@ export function offerStateOf(offer: StoredState): OfferState {
 }
 
 /** Maps a state name from an earlier release to the current one. Bookmarks and open pages may still use old names. */
-export function upgradeOfferStateName(word: unknown): unknown {
+export function mapLegacyOfferStateName(word: unknown): unknown {
   if (word === 'answered') return 'talking'
   return word === 'closed' ? 'done' : word
 }

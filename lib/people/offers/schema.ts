@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { personName } from '#lib/people/schema'
 import { checkbox, emailAddress, id, label, linkToken, optional, optionalBoolean, pageNumber, prose } from '#lib/text'
-import { upgradeOfferStateName } from './rules-states.ts'
+import { mapLegacyOfferStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'
 
@@ -79,7 +79,7 @@ const seenState = z.enum(offerStates).optional()
 export const offerChange = z.object({
   id,
   seenState,
-  state: z.preprocess(upgradeOfferStateName, z.enum([...offerStates, 'open'], 'Choose where it stands.')),
+  state: z.preprocess(mapLegacyOfferStateName, z.enum([...offerStates, 'open'], 'Choose where it stands.')),
 })
 
 export const offerPlan = z.object({ id, eventId: optional(id), seenState, seenEvent: seen })
@@ -97,7 +97,7 @@ export const offerNoteId = z.object({ id, noteId: id })
 
 /** The query string of the list of offers. Invalid values are ignored. */
 export const offerListQuery = z.object({
-  state: z.preprocess(upgradeOfferStateName, z.enum(offerStates).catch('new')),
+  state: z.preprocess(mapLegacyOfferStateName, z.enum(offerStates).catch('new')),
   page: pageNumber,
   kind: z.enum(offerFilters).catch('all'),
   /** These filters apply only to offered rooms: the number of people, the month (YYYY-MM), and step-free access. */
