@@ -14,7 +14,7 @@ import {
   isTalkOffer,
   noSuchOffer,
   noSuchOfferEvent,
-  offerChangedFailure,
+  offerEditConflictError,
 } from '#lib/people/offers/rules'
 import { offerStateOf, storedStates } from '#lib/people/offers/rules-states'
 import { lockOffer, setOfferEvent, setOfferState } from '#lib/people/offers/store'
@@ -70,7 +70,7 @@ async function setPlannedEventOfOffer(
     const events = await lockEvents(tx, [read.eventId, plan.eventId])
     const offer = await lockOffer(tx, seen.id)
     if (!offer) return noSuchOffer()
-    if (offer.email !== read.email || !events.has(offer.eventId)) return offerChangedFailure('changed this offer')
+    if (offer.email !== read.email || !events.has(offer.eventId)) return offerEditConflictError('changed this offer')
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
     if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
@@ -102,9 +102,9 @@ async function saveOfferStateAndEvent(
 ): Promise<Result<null>> {
   const was = offerStateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)
-  if (seenState && seenState !== was) return offerChangedFailure(`moved this offer to ${offerStateNames[was]}`)
+  if (seenState && seenState !== was) return offerEditConflictError(`moved this offer to ${offerStateNames[was]}`)
   if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? ''))
-    return offerChangedFailure('changed this offer’s event')
+    return offerEditConflictError('changed this offer’s event')
   await setOfferState(tx, id, state, await readDatabaseTime(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.

@@ -12,7 +12,7 @@ import {
   eventIdOfTalk,
   isTalkRequest,
   noSuchOffer,
-  offerChangedFailure,
+  offerEditConflictError,
 } from './rules.ts'
 import * as store from './store.ts'
 import { recordTalkMatch } from './store-matches.ts'
@@ -80,7 +80,7 @@ export async function publishTalkTopic(
       )
     if (offer.publicTopic === topic) return ok(null)
     if (seen !== undefined && seen !== (offer.publicTopic ?? ''))
-      return offerChangedFailure(
+      return offerEditConflictError(
         offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`,
       )
     await setPublicTopic(tx, id, topic)

@@ -85,6 +85,6 @@ export function eventIdOfTalk(
 }
 
 /** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */
-export function offerChangedFailure(did: string): ReturnType<typeof fail> {
+export function offerEditConflictError(did: string): ReturnType<typeof fail> {
   return editConflict(did, 'Check their change, then try again.')
 }
