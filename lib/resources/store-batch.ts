@@ -41,7 +41,7 @@ async function matchExistingResources(
 }
 
 /** The existing resource for each item, matched by URL, or by kind and title if it has no URL. Null for a new item. */
-export async function findResources(tx: Tx, items: readonly NewResource[]): Promise<(ResourceRef | null)[]> {
+export async function findExistingResources(tx: Tx, items: readonly NewResource[]): Promise<(ResourceRef | null)[]> {
   return (await matchExistingResources(tx, items)).map(({ known }) => known)
 }
 

@@ -7,7 +7,7 @@ import { findImportedKeys, recordImportedKeys } from '#lib/import/store'
 import type { Progress } from '#lib/import/view'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { upsertWikiLinkTargets } from '#lib/resources/mentions/store'
-import { findResources } from '#lib/resources/store-batch'
+import { findExistingResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { countWords } from '#lib/resources/view-entry'
 import { ok, type Result } from '#lib/result'
@@ -107,7 +107,7 @@ async function writeCommunity(
 async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPlan): Promise<Set<string>> {
   const known = await findImportedKeys(tx, [peopleKey, ...rows.map(({ key }) => key)])
   const present = await store.findExistingIds(tx, lists)
-  const sameAddress = await findResources(tx, lists.resources)
+  const sameAddress = await findExistingResources(tx, lists.resources)
   const isPresent = ({ id }: { id: string }) => present.has(id)
   const found = [
     ...lists.series.filter(isPresent).map(importKeyOf.series),

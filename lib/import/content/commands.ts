@@ -15,7 +15,7 @@ import { formatFileAndLine, type Progress } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { renderArticle } from '#lib/markdown/article'
 import { upsertEntry } from '#lib/resources/commands-entries'
-import { findResources } from '#lib/resources/store-batch'
+import { findExistingResources } from '#lib/resources/store-batch'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
@@ -181,7 +181,7 @@ async function markItemsKnownToSite(tx: Tx, verdicts: readonly Verdict[], proble
   const resources = newItemsOfKind(verdicts, 'resource')
   for (let at = 0; at < resources.length; at += batchSize) {
     const batch = resources.slice(at, at + batchSize)
-    const found = await findResources(
+    const found = await findExistingResources(
       tx,
       batch.map(({ item }) => toResourceInput(item)),
     )

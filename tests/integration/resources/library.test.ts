@@ -11,7 +11,7 @@ import {
   getResourceByUrl,
 } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
-import { addManyResources, findResources, type NewResource } from '#lib/resources/store-batch'
+import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-batch'
 import type { LibraryFilters } from '#lib/resources/view-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
@@ -163,7 +163,7 @@ it('adds many resources, each once, and changes none that exist', async () => {
     { title: 'Raft', kind: 'book', url: null },
     { title: 'Raft', kind: 'book', url: null },
   ]
-  expect(await findResources(db(), items)).toEqual([known, null, null, null, null])
+  expect(await findExistingResources(db(), items)).toEqual([known, null, null, null, null])
   const first = await addMany(items)
   expect(first.map(({ slug, added }) => `${slug}${added ? '!' : ''}`).join(' ')).toBe(
     'raft raft-2! raft-2 raft-3! raft-3',
