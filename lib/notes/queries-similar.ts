@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { getSimilarInLibrary } from '#lib/resources/queries-similar'
 import { fail, ok, type Result } from '#lib/result'
-import { frequentTopics, similarityKeywordsOf } from '#lib/search/rules'
+import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules'
 import type { SimilarTopics } from './schema-similar.ts'
 import * as store from './store-similar.ts'
 
@@ -38,5 +38,5 @@ export async function getSimilarTopics(actor: Actor, boardId: string, typed: str
 
 /** The topics that were discussed at many events, not counting the event of this board. */
 export async function getFrequentTopics(_actor: Actor, boardId: string): Promise<string[]> {
-  return frequentTopics(await store.listPastTopicTitles(db(), boardId, maxTopicsScanned), maxSuggested)
+  return findRecurringTopics(await store.listPastTopicTitles(db(), boardId, maxTopicsScanned), maxSuggested)
 }

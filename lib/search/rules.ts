@@ -67,7 +67,7 @@ type Group = { title: string; trigrams: ReadonlySet<string>; meetings: Set<strin
  * Topics that a community discusses repeatedly, in at least two events, each under its latest title. Sorted by number
  * of events, then by date. Titles are indexed by trigram, so that several hundred take almost no time.
  */
-export function frequentTopics(discussed: readonly DiscussedTitle[], most: number): string[] {
+export function findRecurringTopics(discussed: readonly DiscussedTitle[], most: number): string[] {
   const groups: Group[] = []
   const groupsByTrigram = new Map<string, number[]>()
   for (const { title, meetingId } of discussed) {

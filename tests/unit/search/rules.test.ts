@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type DiscussedTitle, frequentTopics, isSameTopic, similarityKeywordsOf } from '#lib/search/rules'
+import { type DiscussedTitle, findRecurringTopics, isSameTopic, similarityKeywordsOf } from '#lib/search/rules'
 
 it('searches for the keywords in lower case, without punctuation', () => {
   expect(similarityKeywordsOf('How do we TEST our micro-services?')).toBe('test micro services')
@@ -33,20 +33,20 @@ it('suggests topics of at least two events under their latest title, most freque
     ['How about remote work', 'Pairing'],
     ['The remote work'],
   )
-  expect(frequentTopics(talked, 5)).toEqual(['Remote work', 'Hiring'])
-  expect(frequentTopics(talked, 1)).toEqual(['Remote work'])
+  expect(findRecurringTopics(talked, 5)).toEqual(['Remote work', 'Hiring'])
+  expect(findRecurringTopics(talked, 1)).toEqual(['Remote work'])
 })
 
 it('suggests no topic of a single event, whatever its titles', () => {
-  expect(frequentTopics(meetings(['Tea', 'Tea?', 'tea'], ['Coffee'], ['???'], ['???']), 5)).toEqual([])
-  expect(frequentTopics([], 5)).toEqual([])
+  expect(findRecurringTopics(meetings(['Tea', 'Tea?', 'tea'], ['Coffee'], ['???'], ['???']), 5)).toEqual([])
+  expect(findRecurringTopics([], 5)).toEqual([])
 })
 
 it('distinguishes titles that only begin alike', () => {
-  expect(frequentTopics(meetings(['Event sourcing'], ['Event flows']), 5)).toEqual([])
+  expect(findRecurringTopics(meetings(['Event sourcing'], ['Event flows']), 5)).toEqual([])
 })
 
 it('suggests topics in any script', () => {
-  expect(frequentTopics(meetings(['アジャイル開発'], ['アジャイル開発？']), 5)).toEqual(['アジャイル開発'])
-  expect(frequentTopics(meetings(['الخدمات المصغرة'], ['الخدمات المصغرة؟']), 5)).toEqual(['الخدمات المصغرة'])
+  expect(findRecurringTopics(meetings(['アジャイル開発'], ['アジャイル開発？']), 5)).toEqual(['アジャイル開発'])
+  expect(findRecurringTopics(meetings(['الخدمات المصغرة'], ['الخدمات المصغرة؟']), 5)).toEqual(['الخدمات المصغرة'])
 })
