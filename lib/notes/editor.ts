@@ -26,7 +26,7 @@ import {
   listVersions,
   markAutosavesNotToResume,
   type OwnAutosaves,
-  readBoardDrafts,
+  readGeneratedNotesDrafts,
   readLatestAutosave,
   readTextAtRevision,
   readVersion,
@@ -139,7 +139,10 @@ async function readWithdrawnBoardTextFilters({ owner, saved }: EditableText): Pr
   const eventId = owner?.notesId
   const board = eventId ? await readBoardNotes(db(), eventId) : null
   if (!eventId || !board) return { fromTyped: (markdown) => markdown, fromVersion: (markdown) => markdown }
-  const [drafts, hidden] = await Promise.all([readBoardDrafts(db(), eventId), readModeratorHiddenTexts(db(), eventId)])
+  const [drafts, hidden] = await Promise.all([
+    readGeneratedNotesDrafts(db(), eventId),
+    readModeratorHiddenTexts(db(), eventId),
+  ])
   return buildWithdrawnLineFilters(board, { drafts, hidden, saved })
 }
 

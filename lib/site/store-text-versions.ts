@@ -44,7 +44,7 @@ export function readTextAtRevision(
 }
 
 /** Reads the earlier drafts of these notes that were generated from the event's board. */
-export async function readBoardDrafts(tx: Tx, notesId: string): Promise<string[]> {
+export async function readGeneratedNotesDrafts(tx: Tx, notesId: string): Promise<string[]> {
   const rows = await tx.textVersion.findMany({ where: { notesId, fromBoard: true }, select: { markdown: true } })
   return rows.map(({ markdown }) => markdown)
 }
