@@ -24,7 +24,7 @@ import {
   deleteAutosaves,
   hasVersion,
   listVersions,
-  markAutosavesNotToResume,
+  markAutosavesSetAside,
   type OwnAutosaves,
   readGeneratedNotesDrafts,
   readLatestAutosave,
@@ -79,7 +79,7 @@ export async function clearAutosaves(actor: Actor, ref: TextRef, own: OwnAutosav
     if (!text.ok) return text
     const { owner, editorId } = text.value
     await deleteAutosaves(tx, editorId, own)
-    if (owner) await markAutosavesNotToResume(tx, owner, editorId)
+    if (owner) await markAutosavesSetAside(tx, owner, editorId)
     return ok(null)
   })
 }

@@ -81,7 +81,7 @@ export async function deleteAutosaves(tx: Tx, authorId: string, { formId, resume
 }
 
 /** Marks a person's autosaves of a text as set aside, so that the editor opens with the saved text instead. */
-export async function markAutosavesNotToResume(tx: Tx, owner: VersionOwner, authorId: string): Promise<void> {
+export async function markAutosavesSetAside(tx: Tx, owner: VersionOwner, authorId: string): Promise<void> {
   await tx.textVersion.updateMany({ where: { ...owner, authorId, formId: { not: null } }, data: { setAside: true } })
 }
 
@@ -133,7 +133,7 @@ export async function readVersion(
   return row && { version: toVersionListItem(row), markdown: row.markdown }
 }
 
-/** Reads a person's latest autosave of a text, ignoring those that `markAutosavesNotToResume` has set aside. */
+/** Reads a person's latest autosave of a text, ignoring those that `markAutosavesSetAside` has set aside. */
 export async function readLatestAutosave(
   tx: Tx,
   owner: VersionOwner,
