@@ -11,7 +11,7 @@ import { getVenue } from '#lib/events/venue'
 import { paths } from '#lib/paths'
 import { editConflict, ok, type Result } from '#lib/result'
 import { coverVersion, type PictureView } from '#lib/site/pictures/rules'
-import { hasPicture } from '#lib/site/pictures/store'
+import { isPictureStored } from '#lib/site/pictures/store'
 import type { CoverAndVenue } from './schema.ts'
 
 export type SavedCoverAndVenue = {
@@ -57,7 +57,7 @@ export async function saveCoverAndVenue(
   if (!extras) return ok(null)
   for (const name of ['cover', 'photo'] as const) {
     const id = extras[`${name}Id`]
-    if (id && !extras[`${name}Removed`] && !(await hasPicture(tx, id)))
+    if (id && !extras[`${name}Removed`] && !(await isPictureStored(tx, id)))
       return wrongField(name, 'We no longer have that upload. Choose the picture again.')
   }
   const { coverSeed } = extras

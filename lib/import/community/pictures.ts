@@ -4,7 +4,7 @@ import type { SourceFile } from '#lib/import/model'
 import { ok, type Result } from '#lib/result'
 import { type Bytes, convertPicture } from '#lib/site/pictures/queries'
 import { type PictureType, pictureTypeOf } from '#lib/site/pictures/rules'
-import { createPicture, hasPicture } from '#lib/site/pictures/store'
+import { createPicture, isPictureStored } from '#lib/site/pictures/store'
 import type { CommunityPlan } from './view.ts'
 
 type Picture = { bytes: Bytes; type: PictureType }
@@ -34,7 +34,7 @@ export async function writePictures(
 ): Promise<Result<null>> {
   for (const { id, width, height, ...files } of pictures) {
     advance(1)
-    if (await hasPicture(tx, id)) continue
+    if (await isPictureStored(tx, id)) continue
     const large = await readExportedPicture(files.large, 'image/webp')
     if (!large.ok) return large
     const small = await readExportedPicture(files.small, 'image/webp')

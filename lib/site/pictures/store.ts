@@ -67,7 +67,7 @@ export async function deleteUnusedPictures(tx: Tx): Promise<void> {
     DELETE FROM "Picture" p WHERE p."createdAt" < ${new Date(Date.now() - 86_400_000)} AND NOT EXISTS (${uses})`
 }
 
-export async function hasPicture(tx: Tx, id: string): Promise<boolean> {
+export async function isPictureStored(tx: Tx, id: string): Promise<boolean> {
   return (await tx.picture.count({ where: { id } })) > 0
 }
 
