@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens'
-import { addWebhook, removeWebhook, resendWebhook, testWebhook } from '#lib/site/webhooks/commands'
+import { addWebhook, removeWebhook, resendWebhookMessage, testWebhook } from '#lib/site/webhooks/commands'
 import { aPerson } from './factories.ts'
 import type { Case } from './organize-commands.ts'
 
@@ -40,6 +40,11 @@ export const integrationCommands: Record<string, () => Promise<Case>> = {
     const [id, webhookId] = [newId(), await aWebhook()]
     const message = { messageId: 'msg_1', kind: 'event.published', body: '{}' }
     await db().webhookDelivery.create({ data: { id, webhookId, ...message, failedAt: new Date() } })
-    return { run: (actor) => resendWebhook(actor, id), act: 'webhook-sent-again', subjectId: null, again: 'not-failed' }
+    return {
+      run: (actor) => resendWebhookMessage(actor, id),
+      act: 'webhook-sent-again',
+      subjectId: null,
+      again: 'not-failed',
+    }
   },
 }

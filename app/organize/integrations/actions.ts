@@ -13,7 +13,7 @@ import { paths } from '#lib/paths'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens'
 import { tokenBody, tokenIdBody } from '#lib/people/schema-access-tokens'
 import type { Result } from '#lib/result'
-import { addWebhook, removeWebhook, resendWebhook, testWebhook } from '#lib/site/webhooks/commands'
+import { addWebhook, removeWebhook, resendWebhookMessage, testWebhook } from '#lib/site/webhooks/commands'
 import { webhookBody, webhookChoice } from '#lib/site/webhooks/schema'
 
 /** Creates an access token. The page shows it only once. */
@@ -62,5 +62,5 @@ export async function testHook(_before: FormState, form: FormData): Promise<Form
 }
 
 export async function resendMessage(_before: FormState, form: FormData): Promise<FormState> {
-  return runWebhookCommand(form, resendWebhook, 'webhook-resent')
+  return runWebhookCommand(form, resendWebhookMessage, 'webhook-resent')
 }

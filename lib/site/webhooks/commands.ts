@@ -70,7 +70,7 @@ export async function testWebhook(actor: Actor, id: string): Promise<Result<null
 }
 
 /** Queues a failed message again. */
-export async function resendWebhook(actor: Actor, deliveryId: string): Promise<Result<null>> {
+export async function resendWebhookMessage(actor: Actor, deliveryId: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
   return transaction(async (tx) => {
     if (!(await store.retryDelivery(tx, deliveryId)))

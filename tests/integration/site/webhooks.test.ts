@@ -13,7 +13,7 @@ import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { newId } from '#lib/ids'
 import { startWorker } from '#lib/jobs/worker'
 import { publishNotes, startNotes } from '#lib/notes/commands'
-import { addWebhook, removeWebhook, resendWebhook, sendWebhook, testWebhook } from '#lib/site/webhooks/commands'
+import { addWebhook, removeWebhook, resendWebhookMessage, sendWebhook, testWebhook } from '#lib/site/webhooks/commands'
 import { getWebhooks } from '#lib/site/webhooks/queries'
 import { webhookBody } from '#lib/site/webhooks/schema'
 import type { WebhookKind } from '#lib/site/webhooks/view'
@@ -149,8 +149,8 @@ it('gives up after the last attempt, until an organizer sends the message again'
   const olga = await aMember('Olga', 'organizer')
   const [failed] = valued(await getWebhooks(olga)).deliveries
   expect(failed).toMatchObject({ state: 'failed', lastError: 'The server answered 404: heard' })
-  valued(await resendWebhook(olga, failed?.id ?? ''))
-  expect(codeOf(await resendWebhook(olga, failed?.id ?? ''))).toBe('not-failed')
+  valued(await resendWebhookMessage(olga, failed?.id ?? ''))
+  expect(codeOf(await resendWebhookMessage(olga, failed?.id ?? ''))).toBe('not-failed')
   await sendWebhook(failed?.id ?? '', { attempt: 1, last: true })
   expect(got).toHaveLength(2)
 })
