@@ -44,7 +44,7 @@ import { offerMails } from '#lib/people/offers/mail'
 import { subscriptionMails } from '#lib/people/subscriptions/mail'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { checkLinks } from '#lib/resources/link-check'
-import { sendWebhook } from '#lib/site/webhooks/commands'
+import { deliverWebhookMessage } from '#lib/site/webhooks/commands'
 
 export const mailTemplates: MailTemplates = {
   ...peopleMails,
@@ -89,7 +89,7 @@ export const workers: Workers = {
   'extend-series': () => createMissingEventsOfAllSeries(),
   'remind-guests': () => sendDueInvitationsAndReminders(),
   'tell-webhooks': (fact) => queueWebhookDeliveries(fact),
-  'send-webhook': ({ deliveryId }, attempt) => sendWebhook(deliveryId, attempt),
+  'send-webhook': ({ deliveryId }, attempt) => deliverWebhookMessage(deliveryId, attempt),
   'render-texts': () => rerenderAllStoredMarkdown(),
   'check-links': () => checkLinks(),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),

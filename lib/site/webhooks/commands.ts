@@ -81,7 +81,7 @@ export async function resendWebhookMessage(actor: Actor, deliveryId: string): Pr
 }
 
 /** The job `send-webhook`: one delivery attempt. A failure throws, so that the job is retried with backoff. */
-export async function sendWebhook(deliveryId: string, { last }: Attempt): Promise<void> {
+export async function deliverWebhookMessage(deliveryId: string, { last }: Attempt): Promise<void> {
   if (!(await store.postponeDelivery(deliveryId))) await attemptDelivery(deliveryId, last)
 }
 

@@ -13,7 +13,13 @@ import { eventBody, type RsvpAction } from '#lib/events/schema'
 import { newId } from '#lib/ids'
 import { startWorker } from '#lib/jobs/worker'
 import { publishNotes, startNotes } from '#lib/notes/commands'
-import { addWebhook, removeWebhook, resendWebhookMessage, sendWebhook, testWebhook } from '#lib/site/webhooks/commands'
+import {
+  addWebhook,
+  deliverWebhookMessage,
+  removeWebhook,
+  resendWebhookMessage,
+  testWebhook,
+} from '#lib/site/webhooks/commands'
 import { getWebhooks } from '#lib/site/webhooks/queries'
 import { webhookBody } from '#lib/site/webhooks/schema'
 import type { WebhookKind } from '#lib/site/webhooks/view'
@@ -64,7 +70,7 @@ async function tell(last = true): Promise<void> {
      WHERE t.identifier = 'tell-webhooks' ORDER BY j.id`
   for (const { payload } of facts) await queueWebhookDeliveries(payload)
   const waiting = await db().webhookDelivery.findMany({ where: { sentAt: null }, orderBy: { createdAt: 'asc' } })
-  for (const { id } of waiting) await sendWebhook(id, { attempt: 1, last }).catch(() => undefined)
+  for (const { id } of waiting) await deliverWebhookMessage(id, { attempt: 1, last }).catch(() => undefined)
 }
 
 it('tells a program when an event is published, an RSVP changes, and notes are published', async () => {
@@ -132,9 +138,9 @@ it('tries again with the same message until it arrives', async () => {
   valued(await rsvpAsMember(await aMember('Ana'), (await anEvent()).id))
   await tell(false)
   const [{ id } = { id: '' }] = await db().webhookDelivery.findMany()
-  await expect(sendWebhook(id, { attempt: 2, last: false })).rejects.toThrow('not accepted')
-  await sendWebhook(id, { attempt: 3, last: false })
-  await sendWebhook(id, { attempt: 4, last: false })
+  await expect(deliverWebhookMessage(id, { attempt: 2, last: false })).rejects.toThrow('not accepted')
+  await deliverWebhookMessage(id, { attempt: 3, last: false })
+  await deliverWebhookMessage(id, { attempt: 4, last: false })
   expect(got).toHaveLength(3)
   expect(new Set(got.map(({ headers, body }) => `${headers['webhook-id']} ${body}`)).size).toBe(1)
   const { deliveries } = valued(await getWebhooks(await aMember('Olga', 'organizer')))
@@ -151,7 +157,7 @@ it('gives up after the last attempt, until an organizer sends the message again'
   expect(failed).toMatchObject({ state: 'failed', lastError: 'The server answered 404: heard' })
   valued(await resendWebhookMessage(olga, failed?.id ?? ''))
   expect(codeOf(await resendWebhookMessage(olga, failed?.id ?? ''))).toBe('not-failed')
-  await sendWebhook(failed?.id ?? '', { attempt: 1, last: true })
+  await deliverWebhookMessage(failed?.id ?? '', { attempt: 1, last: true })
   expect(got).toHaveLength(2)
 })
 
