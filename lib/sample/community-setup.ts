@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit'
-import { backupService } from '#lib/db/backup/service'
+import { processBackupSaver } from '#lib/db/backup/service'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { log } from '#lib/log'
@@ -36,7 +36,7 @@ export type Welcome = {
  */
 export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
   const { stage = 'empty', name = '' } = (await readSite(tx)) ?? {}
-  if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: backupService().folder, name: '' })
+  if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: processBackupSaver().folder, name: '' })
   if (stage !== 'empty')
     return fail('conflict', 'already-started', 'This community is already set up. You can change it in Site settings.')
   const organizer = isOrganizer(actor) ? actor : null
@@ -102,7 +102,7 @@ export async function setUpCommunity(
 
 async function backUpSample(): Promise<Result<null>> {
   try {
-    await backupService().save('own-community')
+    await processBackupSaver().save('own-community')
     return ok(null)
   } catch (error) {
     log().warn({ err: error }, 'could not back up the sample')

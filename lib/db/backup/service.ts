@@ -15,7 +15,7 @@ export function setBackupSaver(backupService: BackupService): void {
 }
 
 /** Returns the backup service. Throws if the process was not started with `npm start` or `npm run dev`. */
-export function backupService(): BackupService {
+export function processBackupSaver(): BackupService {
   if (!shared.__quorumBackups) throw new Error('There is no folder for backups; start with npm start or npm run dev.')
   return shared.__quorumBackups
 }
