@@ -12,7 +12,7 @@ export default async function manifest(): Promise<MetadataRoute.Manifest> {
   return {
     id: '/',
     name: siteNameWithSampleSuffix(site),
-    short_name: homeScreenName(name),
+    short_name: shortenNameForHomeScreen(name),
     ...(tagline && { description: tagline }),
     start_url: '/',
     display: 'minimal-ui',
@@ -34,7 +34,7 @@ export default async function manifest(): Promise<MetadataRoute.Manifest> {
 }
 
 /** The name below the icon: as many words as fit into twelve characters, but at least one. */
-function homeScreenName(name: string): string {
+function shortenNameForHomeScreen(name: string): string {
   const words = name.split(' ')
   const fitting = words.findLastIndex((_, at) => words.slice(0, at + 1).join(' ').length <= 12)
   return words

@@ -40,7 +40,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
           <OfferForm
             kind={kind}
             side={side}
-            topic={topicFromQuery(asked.topic)}
+            topic={talkTopicFromSearchParam(asked.topic)}
             draft={draft}
             own={actor.kind === 'member' ? { name: actor.name, email: actor.email } : null}
           />
@@ -53,6 +53,6 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   )
 }
 
-function topicFromQuery(given: string | string[] | undefined): string | undefined {
+function talkTopicFromSearchParam(given: string | string[] | undefined): string | undefined {
   return typeof given === 'string' ? given.slice(0, 140) : undefined
 }

@@ -8,13 +8,13 @@ type Context = { params: Promise<{ slug: string }> }
 /** The event as a calendar file. Guests with a seat get their own invitation. */
 export async function GET(request: Request, context: Context): Promise<Response> {
   try {
-    return await calendarResponse(request, context)
+    return await respondWithEventCalendarFile(request, context)
   } catch (error) {
     return outageResponse(error)
   }
 }
 
-async function calendarResponse(request: Request, { params }: Context): Promise<Response> {
+async function respondWithEventCalendarFile(request: Request, { params }: Context): Promise<Response> {
   const parsed = slugParams.safeParse(await params)
   const actor = await actorOfCookieHeader(request.headers.get('cookie'))
   const token = new URL(request.url).searchParams.get('rsvp') ?? undefined

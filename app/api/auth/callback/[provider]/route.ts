@@ -50,7 +50,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   // The browser got an id cookie when sign-in started. If it needs a new one (`browser.cookie`), it has not kept it.
   if (browser.cookie) return redirectWithFailure(cookiesNeededError().failure)
   const limited = await limitProviderSignIns(address)
-  const answered = limited.ok ? await readProviderProfile(provider, query, pending) : limited
+  const answered = limited.ok ? await readProfileFromSignInProvider(provider, query, pending) : limited
   if (!answered.ok) return redirectWithFailure(answered.failure)
   const checked = checkProviderProfile(answered.value, provider.name)
   if (!checked.ok) {
@@ -80,7 +80,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   )
 })
 
-async function readProviderProfile(
+async function readProfileFromSignInProvider(
   provider: SignInProvider,
   query: Record<string, string | undefined>,
   pending: PendingSignIn | null,

@@ -14,7 +14,7 @@ export const GET = handle(readRoles, async ({ actor, params }) => {
   return event ? ok({ roles: await getEventRoles(actor, event.id) }) : noSuchEvent()
 })
 
-function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Promise<Result<null>> {
+function changeOwnEventRole(actor: Actor, eventId: string, input: OwnRoleAction): Promise<Result<null>> {
   if (input.action === 'name') return setOwnNameShownOnEvent(actor, eventId, input.role, input.named)
   return (input.action === 'claim' ? volunteerForRole : giveUpRole)(actor, eventId, input.role)
 }
@@ -22,5 +22,5 @@ function runRoleAction(actor: Actor, eventId: string, input: OwnRoleAction): Pro
 /** Lets the signed-in member claim a role, give it up, or choose whether the event's page shows their name. */
 export const POST = handle(changeOwnRole, async ({ actor, params, body }) => {
   const event = await getEvent(actor, params.slug)
-  return event ? runActionAs(actor, (member) => runRoleAction(member, event.id, body)) : noSuchEvent()
+  return event ? runActionAs(actor, (member) => changeOwnEventRole(member, event.id, body)) : noSuchEvent()
 })

@@ -75,7 +75,7 @@ export default async function GuestsPage({
         </Section>
       ) : null}
       {guests.counts.all === 0 ? (
-        <EmptyState>{noGuestsText(event.status, past)}</EmptyState>
+        <EmptyState>{emptyGuestListText(event.status, past)}</EmptyState>
       ) : (
         <>
           <GuestFilter eventId={id} listQuery={listQuery} found={guests} past={past} addresses={addresses} />
@@ -136,7 +136,7 @@ export default async function GuestsPage({
   )
 }
 
-function noGuestsText(status: string, past: boolean): string {
+function emptyGuestListText(status: string, past: boolean): string {
   if (past || status === 'cancelled') return 'No one RSVP’d.'
   return status === 'draft' ? 'Publish the event, and people can RSVP.' : 'No RSVPs yet. Share the event’s page.'
 }

@@ -11,7 +11,7 @@ import type { Result } from '#lib/result'
 /** Who does what at an event, for organizers and its moderators. */
 export const GET = handle(listEventRoles, ({ actor, params }) => getRoleHoldersAndOpenRoles(actor, params.eventId))
 
-function runRoleAction(actor: Actor, eventId: string, input: RoleAction): Promise<Result<null>> {
+function changeEventRoleAssignment(actor: Actor, eventId: string, input: RoleAction): Promise<Result<null>> {
   if (input.action === 'assign') return assignRole(actor, eventId, input)
   return input.action === 'remove'
     ? removeRole(actor, eventId, input)
@@ -19,5 +19,5 @@ function runRoleAction(actor: Actor, eventId: string, input: RoleAction): Promis
 }
 
 export const POST = handle(changeEventRoles, ({ actor, params, body }) =>
-  runActionAs(actor, (organizer) => runRoleAction(organizer, params.eventId, body)),
+  runActionAs(actor, (organizer) => changeEventRoleAssignment(organizer, params.eventId, body)),
 )

@@ -6,7 +6,7 @@ import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 import { ok, type Result } from '#lib/result'
 
-function runStatusAction(actor: Actor, eventId: string, input: EventStatusAction): Promise<Result<unknown>> {
+function applyEventStatusChange(actor: Actor, eventId: string, input: EventStatusAction): Promise<Result<unknown>> {
   if (input.action === 'publish') return publishEvent(actor, eventId)
   if (input.action === 'unpublish') return unpublishEvent(actor, eventId)
   if (input.action === 'delete') return deleteDraft(actor, eventId)
@@ -16,6 +16,6 @@ function runStatusAction(actor: Actor, eventId: string, input: EventStatusAction
 }
 
 export const POST = handle(changeEventStatus, async ({ actor, params, body }) => {
-  const done = await runActionAs(actor, (organizer) => runStatusAction(organizer, params.eventId, body))
+  const done = await runActionAs(actor, (organizer) => applyEventStatusChange(organizer, params.eventId, body))
   return done.ok ? ok(null) : done
 })

@@ -11,13 +11,13 @@ export const GET = handle(exportGuests, async ({ actor, params: { eventId }, que
   if (!limited.ok) return limited
   if (format === 'xlsx') {
     const file = await getGuestsWorkbook(actor, eventId, columns)
-    return file.ok ? attachmentResponse(file.value.name, excelType, new Uint8Array(file.value.bytes)) : file
+    return file.ok ? fileDownloadResponse(file.value.name, excelType, new Uint8Array(file.value.bytes)) : file
   }
   const file = await getGuestListCsv(actor, eventId, columns)
-  return file.ok ? attachmentResponse(file.value.name, 'text/csv; charset=utf-8', file.value.text) : file
+  return file.ok ? fileDownloadResponse(file.value.name, 'text/csv; charset=utf-8', file.value.text) : file
 })
 
-function attachmentResponse(name: string, type: string, body: BodyInit): Response {
+function fileDownloadResponse(name: string, type: string, body: BodyInit): Response {
   const headers = {
     'content-type': type,
     'content-disposition': `attachment; filename="${name}"`,
