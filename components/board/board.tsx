@@ -219,7 +219,7 @@ function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayo
         grid
         empty={
           <>
-            <p>{noTopicsText(isCancelled, others)}</p>
+            <p>{emptyTopicListText(isCancelled, others)}</p>
             {proposing ? (
               <Button className="propose-first needs-script mt-4" onClick={() => openDialog({ kind: 'propose' })}>
                 {others ? 'Propose a topic' : 'Propose the first topic'}
@@ -237,7 +237,7 @@ function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayo
 }
 
 /** The text for an empty topic list. `others` is true if other people's topics are hidden until voting starts. */
-function noTopicsText(isCancelled: boolean, others: boolean): string {
+function emptyTopicListText(isCancelled: boolean, others: boolean): string {
   if (others)
     return isCancelled ? 'You didn’t propose a topic.' : 'You haven’t proposed a topic yet. What should we talk about?'
   return isCancelled ? 'No topics were proposed.' : 'No topics yet. What should we talk about?'

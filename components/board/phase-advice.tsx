@@ -8,7 +8,7 @@ import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
 /** What to do now. Empty for moderators (the phase bar advises them) and visitors (they see the join form). */
-function participantAdviceOf({ view, me }: BoardState): string {
+function participantInstructionsOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')
     return `Give your ${formatCount(view.settings.votesEach, 'vote')} to what you most want to talk about.`
@@ -20,7 +20,7 @@ function participantAdviceOf({ view, me }: BoardState): string {
 /** Says what to do while proposing and voting. On phones it also shows the phase, to save space in the header. */
 export function PhaseInstructions({ event }: { event: BoardEvent }): ReactNode {
   const choosing = useBoard(({ view }) => (view.phase === 'collecting' || view.phase === 'voting') && !view.cancelled)
-  const advice = useBoard(participantAdviceOf)
+  const advice = useBoard(participantInstructionsOf)
   if (!choosing) return null
   return (
     <div className="guide">
