@@ -120,7 +120,7 @@ let audio: AudioContext | null = null
 function playChime(moment: AlertPoint): void {
   audio ??= new AudioContext()
   const { currentTime } = audio
-  overrideSilentMode()
+  overrideIphoneSilentMode()
   void audio.resume()
   for (const at of moment === 'minute' ? [0] : [0, 0.35]) playDing(audio, currentTime + at)
 }
@@ -131,7 +131,7 @@ let audioSessionTimer: ReturnType<typeof setTimeout> | undefined
  * Lets the chime sound on an iPhone in silent mode, by switching the audio session to `playback`. That pauses other
  * audio, so the session is switched back after two seconds.
  */
-function overrideSilentMode(): void {
+function overrideIphoneSilentMode(): void {
   const { audioSession } = navigator as { audioSession?: { type: string } }
   if (!audioSession) return
   audioSession.type = 'playback'

@@ -15,7 +15,7 @@ export async function sendCommand(boardId: Id, command: BoardCommand): Promise<S
   try {
     const response = await postJson(paths.api.boardCommands(boardId), command)
     if (retryableStatuses.has(response.status)) return { kind: 'again', afterMs: retryAfterMs(response) }
-    if (!response.ok) return { kind: 'refused', refusal: await refusalOf(response) }
+    if (!response.ok) return { kind: 'refused', refusal: await readRefusalFromResponse(response) }
     const { version }: { version: number } = await response.json()
     return { kind: 'saved', version }
   } catch {
@@ -39,7 +39,7 @@ export function leaveBoard(boardId: Id): Promise<Outcome> {
 async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome> {
   try {
     const response = await request
-    return response.ok ? { ok: true } : { ok: false, refusal: await refusalOf(response) }
+    return response.ok ? { ok: true } : { ok: false, refusal: await readRefusalFromResponse(response) }
   } catch {
     const message = 'We couldn’t reach the board. Check your connection and try again.'
     return { ok: false, refusal: { code: 'unreachable', message } }
@@ -84,7 +84,7 @@ function retryAfterMs(response: Response): number | null {
   return Number.isFinite(seconds) ? Math.min(60, Math.max(0.5, seconds)) * 1000 : null
 }
 
-async function refusalOf(response: Response): Promise<Refusal> {
+async function readRefusalFromResponse(response: Response): Promise<Refusal> {
   const problem: { code?: string; title?: string; fields?: Record<string, string[]> } = await response
     .json()
     .catch(() => ({}))

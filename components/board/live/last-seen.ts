@@ -24,7 +24,7 @@ export function createLastSeenBoardStore(gap: DisconnectionTracker, { boardId, w
   return {
     /** Restores the state of an earlier page load, and saves whenever the tab is hidden. Returns a stop function. */
     start(): () => void {
-      gap.resume(parseLastSeen(readTabDraft(name())))
+      gap.resume(parseLastSeenBoard(readTabDraft(name())))
       document.addEventListener('visibilitychange', saveIfHidden)
       window.addEventListener('pagehide', save)
       return () => {
@@ -48,7 +48,7 @@ function idsAndStatusesOf({ phase, cancelled, topics, lines, acts = [] }: SeenVi
 }
 
 /** Parses the stored last-seen state. Null if there is none, or if another release stored it in a different shape. */
-function parseLastSeen(stored: string | null): LastSeen | null {
+function parseLastSeenBoard(stored: string | null): LastSeen | null {
   try {
     const { at, view } = JSON.parse(stored ?? '')
     return typeof at === 'number' && Array.isArray(view.topics) && Array.isArray(view.lines) ? { at, view } : null

@@ -104,7 +104,7 @@ function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null
   const plain = `${formatCount(added.length, 'note')} ${added.length === 1 ? 'was' : 'were'} added.`
   return {
     text: agreed.length > 0 ? `New in the notes: ${agreed.join(', ')}.` : plain,
-    isStillTrue: ({ lines }) => isVisibilityUnchanged(added, lines),
+    isStillTrue: ({ lines }) => isItemVisibilityUnchanged(added, lines),
   }
 }
 
@@ -114,7 +114,7 @@ function describeNewTopics(before: SeenView, after: BoardView): MissedLine | nul
   return added.length > 0
     ? {
         text: `${summarizeTopicTitles(added)} proposed.`,
-        isStillTrue: ({ topics }) => isVisibilityUnchanged(added, topics),
+        isStillTrue: ({ topics }) => isItemVisibilityUnchanged(added, topics),
       }
     : null
 }
@@ -122,7 +122,7 @@ function describeNewTopics(before: SeenView, after: BoardView): MissedLine | nul
 type Item = { id: Id; hidden?: true }
 
 /** Whether none of the `mentioned` topics or notes has since been removed, hidden or unhidden. */
-function isVisibilityUnchanged(mentioned: readonly Item[], now: readonly Item[]): boolean {
+function isItemVisibilityUnchanged(mentioned: readonly Item[], now: readonly Item[]): boolean {
   const hiddenNow = new Map(now.map(({ id, hidden }) => [id, hidden === true]))
   return mentioned.every(({ id, hidden = false }) => hiddenNow.get(id) === hidden)
 }
