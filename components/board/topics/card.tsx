@@ -48,7 +48,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
   const moderation = useModeratorControls()
   if (!topic) return null
   const { title, status, carried, merged, voters, hidden } = topic
-  const facts = metadataTextOf(topic, { author, intro }, phase)
+  const facts = topicCardMetadataText(topic, { author, intro }, phase)
   const content = (
     <>
       <div className="topic-head">
@@ -95,7 +95,11 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
 })
 
 /** The metadata line of a card, such as table, time spent and author. Non-breaking spaces keep short items together. */
-function metadataTextOf(topic: TopicView, { author, intro }: { author: string; intro: string }, phase: Phase): string {
+function topicCardMetadataText(
+  topic: TopicView,
+  { author, intro }: { author: string; intro: string },
+  phase: Phase,
+): string {
   const { status, spentMs, continued, interest, paperVotes, guestVotes, dropped, pending } = topic
   const table = topic.table ?? topic.elsewhere
   const facts = [

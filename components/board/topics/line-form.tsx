@@ -48,7 +48,7 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
 
   async function send(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
-    const { text: typed, kind, ...assignment } = readLineForm(event.currentTarget)
+    const { text: typed, kind, ...assignment } = readBoardNoteForm(event.currentTarget)
     const content = normalizeNoteInput(kind, typed)
     const { text } = content
     if (!text) return
@@ -86,7 +86,7 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
     <form
       className="line-form needs-script"
       noValidate
-      onInput={(event) => saveLineDraft(readLineForm(event.currentTarget))}
+      onInput={(event) => saveLineDraft(readBoardNoteForm(event.currentTarget))}
       onSubmit={(event) => void send(event)}
     >
       <input
@@ -140,7 +140,7 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
   )
 }
 
-function readLineForm(form: HTMLFormElement): LineDraft {
+function readBoardNoteForm(form: HTMLFormElement): LineDraft {
   const data = new FormData(form)
   return { kind: data.get('kind') as LineKind, text: String(data.get('text')), ...readActionOwnerAndDueDate(data) }
 }
