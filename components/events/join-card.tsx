@@ -31,7 +31,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
     return (
       <Card as="section" className="grid gap-5">
         <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages[barrier]} />
-        <CannotJoinActions token={token} link={link} now={now} />
+        <LinksWhenUnableToJoin token={token} link={link} now={now} />
       </Card>
     )
   return (
@@ -54,7 +54,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
   )
 }
 
-function CannotJoinActions({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
+function LinksWhenUnableToJoin({ token, link, now }: { token: string; link: JoinView; now: Date }): ReactNode {
   const { barrier, slug, opensAt, timeZone, readerZone, hasAddress, hasNotes } = link
   if (barrier === 'early')
     return (
