@@ -15,7 +15,7 @@ import { NameAndTopicFields, RsvpActionForm, SignInToEdit } from './rsvp-link-fi
 import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
-function explainConfirmButton(event: EventPageView, mode: string | null, plusOnes: number): string {
+function confirmButtonHintOf(event: EventPageView, mode: string | null, plusOnes: number): string {
   if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
   if (isFull(event))
     return 'This event is full. Confirm to join the waitlist, and we’ll email you if a seat opens up for you.'
@@ -109,7 +109,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
       <TimeZoneField />
       <p>
         {isNew
-          ? explainConfirmButton(
+          ? confirmButtonHintOf(
               link.event,
               draft?.values.mode ?? link.mode,
               Number(draft?.values.plusOnes ?? link.plusOnes),
