@@ -49,7 +49,7 @@ export function storeFailedForm(): TypedField[] {
   return lastSubmitted.fields.filter(({ value }) => value.trim() !== '')
 }
 
-function controlsOf(form: HTMLFormElement): FormControl[] {
+function formControlsOf(form: HTMLFormElement): FormControl[] {
   return [...form.elements].filter(
     (element): element is FormControl =>
       (element instanceof HTMLInputElement ||
@@ -62,7 +62,7 @@ function controlsOf(form: HTMLFormElement): FormControl[] {
 }
 
 function readTypedFields(form: HTMLFormElement): TypedField[] {
-  return controlsOf(form)
+  return formControlsOf(form)
     .filter((control) => !isCheckable(control))
     .map((control) => ({
       name: control.name,
@@ -76,14 +76,14 @@ function restoreFields(fields: readonly TypedField[]): void {
   const began = Date.now()
   const timer = setInterval(() => {
     const form = [...document.forms].find((one) =>
-      fields.every(({ name }) => controlsOf(one).some((control) => control.name === name)),
+      fields.every(({ name }) => formControlsOf(one).some((control) => control.name === name)),
     )
     const late = Date.now() - began > pollTimeoutMs
     if (!late && (!form || !Object.keys(form).some((name) => name.startsWith('__react')))) return
     clearInterval(timer)
     if (!form) return
     for (const { name, value } of fields) {
-      const control = controlsOf(form).find((one) => one.name === name)
+      const control = formControlsOf(form).find((one) => one.name === name)
       if (control) setControlValue(control, value)
     }
     storeTabDraft(storageKey, '')
