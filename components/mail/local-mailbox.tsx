@@ -17,7 +17,7 @@ export type LocalMailView = {
 const urlPattern = /(https?:\/\/\S+)/
 
 /** An email's text with its URLs as links. Splitting by a capturing group puts the URLs at the odd indexes. */
-function LinkedText({ text }: { text: string }): ReactNode {
+function MailTextWithLinks({ text }: { text: string }): ReactNode {
   return text.split(urlPattern).map((part, at) =>
     at % 2 === 1 ? (
       // biome-ignore lint/suspicious/noArrayIndexKey: a part is its place in the text
@@ -77,7 +77,7 @@ function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
       <details className="fold">
         <summary>Plain text</summary>
         <p className="whitespace-pre-wrap wrap-anywhere">
-          <LinkedText text={mail.text} />
+          <MailTextWithLinks text={mail.text} />
         </p>
       </details>
       {mail.attachments.map(({ filename, contentType, content }) => (
