@@ -33,7 +33,7 @@ export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryIte
   const author = item.author && `\u2068${item.author}\u2069`
   return (
     <>
-      {[itemKindName(item), author, item.year, length, mentionsText(item)].filter(Boolean).join(' · ')}
+      {[itemKindName(item), author, item.year, length, mentionCountText(item)].filter(Boolean).join(' · ')}
       {url ? (
         <>
           {' · '}
@@ -47,7 +47,7 @@ export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryIte
   )
 }
 
-function mentionsText({ mentionCount, lastMentionDay }: LibraryItem): string | null {
+function mentionCountText({ mentionCount, lastMentionDay }: LibraryItem): string | null {
   if (mentionCount > 1) return `Mentioned ${mentionCount === 2 ? 'twice' : `${mentionCount} times`}`
   return lastMentionDay && `Mentioned in ${formatMonth(new Date(lastMentionDay), 'UTC')}`
 }
