@@ -6,16 +6,16 @@ export function draftKey(who: string, key: string): string {
 }
 
 export function readTabDraft(name: string): string | null {
-  return tryStorage(() => sessionStorage.getItem(name))
+  return runIgnoringStorageErrors(() => sessionStorage.getItem(name))
 }
 
 export function storeTabDraft(name: string, text: string): void {
-  tryStorage(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
+  runIgnoringStorageErrors(() => (text === '' ? sessionStorage.removeItem(name) : sessionStorage.setItem(name, text)))
 }
 
 /** Deletes all drafts of this tab. Called on sign-out. */
 export function deleteAllDrafts(): void {
-  tryStorage(() => {
+  runIgnoringStorageErrors(() => {
     for (const name of Object.keys(sessionStorage)) if (name.startsWith(draftKeyPrefix)) sessionStorage.removeItem(name)
   })
 }
@@ -36,7 +36,7 @@ export function deleteSubmittedDraft(): void {
 }
 
 /** Runs a storage call and returns null if it throws. Storage can be full or blocked, which only loses the draft. */
-function tryStorage<T>(work: () => T): T | null {
+function runIgnoringStorageErrors<T>(work: () => T): T | null {
   try {
     return work()
   } catch {

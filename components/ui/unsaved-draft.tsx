@@ -20,7 +20,7 @@ type Values = Record<string, string>
 const baseVersionFields = ['revision', 'seen', 'opened']
 
 /** A form's editable controls and its base version fields, each with the key under which its value is stored. */
-function controlsOf(form: HTMLFormElement): [string, FormControl][] {
+function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] {
   return [...form.elements].flatMap((element): [string, FormControl][] => {
     if (!('value' in element) || !/^(?:input|textarea|select)$/i.test(element.tagName)) return []
     const control = element as FormControl
@@ -34,8 +34,8 @@ function controlsOf(form: HTMLFormElement): [string, FormControl][] {
 
 const currentValue = (control: FormControl): string => (isCheckable(control) ? String(control.checked) : control.value)
 
-function valuesOf(form: HTMLFormElement, read = currentValue): Values {
-  return Object.fromEntries(controlsOf(form).map(([name, control]) => [name, read(control)]))
+function readFormControlValues(form: HTMLFormElement, read = currentValue): Values {
+  return Object.fromEntries(formControlsWithKeysOf(form).map(([name, control]) => [name, read(control)]))
 }
 
 /** The value that the server rendered. It differs from the current value if the user typed before hydration. */
@@ -106,11 +106,11 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
   useEffect(() => {
     const form = place.current?.closest('form')
     if (!form) return
-    const before = valuesOf(form, serverRenderedValueOf)
+    const before = readFormControlValues(form, serverRenderedValueOf)
     deleteDraftIfDiscarded(key)
     const stored = changedFormValuesOf(readStoredChanges(key, pageId()), before)
     if (stored) {
-      for (const [id, control] of controlsOf(form)) {
+      for (const [id, control] of formControlsWithKeysOf(form)) {
         const value = stored[id]
         if (value === undefined) continue
         if (baseVersionFields.includes(id)) restoredBaseVersion.current[id] = value
@@ -121,9 +121,9 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
     let autosavedText: string | null = null
     const storeChanges = (event?: Event): void => {
       if (event instanceof CustomEvent) autosavedText = event.detail
-      const now = changedFormValuesOf({ ...valuesOf(form), ...restoredBaseVersion.current }, before)
+      const now = changedFormValuesOf({ ...readFormControlValues(form), ...restoredBaseVersion.current }, before)
       const [field] =
-        controlsOf(form).find(([, { name, value }]) => name === 'markdown' && value === autosavedText) ?? []
+        formControlsWithKeysOf(form).find(([, { name, value }]) => name === 'markdown' && value === autosavedText) ?? []
       const mark = field && { autosavedField: field, autosavedOn: pageId() }
       storeTabDraft(key, now ? JSON.stringify({ ...now, ...mark }) : '')
     }
