@@ -62,7 +62,7 @@ export async function finishOAuth(
 ): Promise<Profile | null> {
   if (query.error) {
     const error = new Error([query.error, query.error_description].filter(Boolean).join(': '))
-    logFailure('PROVIDER_ERROR', { error, providerId: provider.id })
+    logOAuthFailure('PROVIDER_ERROR', { error, providerId: provider.id })
     return null
   }
   const found: { profile?: Profile } = {}
@@ -110,7 +110,7 @@ async function callNextAuth(
     secret: env().secret,
     useSecureCookies: false,
     callbacks,
-    logger: { error: logFailure, warn: () => undefined, debug: () => undefined },
+    logger: { error: logOAuthFailure, warn: () => undefined, debug: () => undefined },
   })
   const lines = (headers.get('Set-Cookie') ?? []) as string[]
   return {
@@ -120,7 +120,7 @@ async function callNextAuth(
 }
 
 /** Logs the error's message without email addresses. The other details from next-auth may identify a person. */
-function logFailure(code: string, about: Error | { error?: unknown; providerId?: unknown }): void {
+function logOAuthFailure(code: string, about: Error | { error?: unknown; providerId?: unknown }): void {
   const { error, providerId } = about instanceof Error ? { error: about } : about
   const reason = error instanceof Error ? error.message.replace(/(?<!\S)[^\s@]*@\S+/g, '[address]') : 'unknown'
   log().warn({ provider: providerId, code, reason }, 'a sign-in provider failed')
