@@ -88,7 +88,7 @@ export function decide(
   const hidden =
     checkConflictWithVotes(board, command) ??
     checkUndoConflict(board, command) ??
-    checkRulesNeedingStoredData(board, command, by, at)
+    checkServerOnlyRules(board, command, by, at)
   if (hidden) return refuse(hidden)
   const events = eventsOfAcceptedCommand(board, command, by, at)
   const exceedsRole =
@@ -121,7 +121,7 @@ function checkActingModeratorLimits(
   return (before.locked && !after.locked) || [...before.participants.values()].some(isBack) ? 'stays-private' : null
 }
 
-function checkRulesNeedingStoredData(
+function checkServerOnlyRules(
   board: Board,
   command: BoardCommand,
   { id, standIn, sources = new Map(), office }: ParticipantActor,

@@ -17,7 +17,7 @@ export function evolveWithHiddenVotes(board: Board, event: BoardEvent): Board {
       // Entering hidden paper votes can be undone, and `sealed` can't. So they set `sealed` only now, at a phase
       // change.
       const sealed = !votingHasEnded(event.phase) && (board.sealed || (votesAreHidden(board) && hasPaperVotes(board)))
-      return { ...next, sealed, topics: sealed ? next.topics : revealEarlierVotes(next.topics) }
+      return { ...next, sealed, topics: sealed ? next.topics : revealVotesFromBeforeReset(next.topics) }
     }
     case 'topic-proposed':
       return { ...next, topics: withFields(next.topics, event.topicId, { sealedInterest: 0 }) }
@@ -40,7 +40,7 @@ const hasPaperVotes = ({ topics }: Board) => [...topics.values()].some(({ paperV
 const hasVotes = (board: Board) => board.ballots.size > 0 || hasPaperVotes(board)
 
 /** Makes each topic's hidden votes from before a reset (`sealedInterest`) visible. Call it once voting has ended. */
-function revealEarlierVotes(topics: Board['topics']): Board['topics'] {
+function revealVotesFromBeforeReset(topics: Board['topics']): Board['topics'] {
   if (![...topics.values()].some(({ sealedInterest }) => sealedInterest)) return topics
   return new Map([...topics].map(([id, row]) => [id, row.sealedInterest ? { ...row, sealedInterest: 0 } : row]))
 }
