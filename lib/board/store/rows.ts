@@ -83,13 +83,13 @@ export function boardFromRows({ own, settings, parts, ...rows }: StoredBoardRow)
     deputy: actingModeratorFromColumns(parts),
     current: currentTopicFromColumns(parts),
     otherTables: otherTablesFromColumns(parts),
-    topics: byId(topics),
+    topics: indexRowsById(topics),
     ballots: toNestedMap(votes ?? []),
     merged: mergedVotes,
-    rounds: byId((rounds ?? []).map((round) => ({ ...round, thumbs: raised.get(round.id) ?? new Map() }))),
-    lines: byId(lines),
-    participants: byId(participants),
-    acts: byId(acts),
+    rounds: indexRowsById((rounds ?? []).map((round) => ({ ...round, thumbs: raised.get(round.id) ?? new Map() }))),
+    lines: indexRowsById(lines),
+    participants: indexRowsById(participants),
+    acts: indexRowsById(acts),
   }
 }
 
@@ -160,6 +160,6 @@ function toNestedMap<V>(rows: readonly [Id, Id, V][]): Map<Id, Map<Id, V>> {
   return maps
 }
 
-function byId<T extends { id: Id }>(rows: readonly T[] | null): Map<Id, T> {
+function indexRowsById<T extends { id: Id }>(rows: readonly T[] | null): Map<Id, T> {
   return new Map((rows ?? []).map((row) => [row.id, row]))
 }
