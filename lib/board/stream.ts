@@ -63,7 +63,7 @@ async function tryOpenStream(
   if (who && (changedPeople.has(null) || changedPeople.has(who.personId))) return null
   const viewer = { sessionId: claim.sessionId, who, guest: claim.guest }
   const counted = boardHub.streamLimits.take(viewer, address)
-  return counted.ok ? ok(streamOf(room, viewer, opening, counted.value)) : counted
+  return counted.ok ? ok(createViewerStream(room, viewer, opening, counted.value)) : counted
 }
 
 async function createAndLoadBoard(room: Room, byOrganizer: boolean): Promise<Board | null> {
@@ -71,7 +71,7 @@ async function createAndLoadBoard(room: Room, byOrganizer: boolean): Promise<Boa
   return room.live.ready()
 }
 
-function streamOf(
+function createViewerStream(
   room: Room,
   viewer: Viewer,
   { place, signal, connection }: StreamRequest,
