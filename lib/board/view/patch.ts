@@ -35,7 +35,7 @@ export type ViewPatch = {
 /** The patch between two views of the same kind: `applyPatch(before, diffViews(before, after))` equals `after`. */
 export function diffViews(before: BoardView, after: BoardView): ViewPatch {
   const patch: ViewPatch = { from: before.version, to: after.version }
-  const set = changedFields(withoutLists(before), withoutLists(after))
+  const set = changedFields(viewWithoutListFields(before), viewWithoutListFields(after))
   if (set) patch.set = set
   const topics = diffList(before.topics, after.topics)
   const lines = diffList(before.lines, after.lines)
@@ -79,7 +79,7 @@ export function withClosingRound({ closing: _before, ...view }: BoardView, closi
   return closing.length > 0 ? { ...view, closing } : view
 }
 
-function withoutLists(view: BoardView) {
+function viewWithoutListFields(view: BoardView) {
   const {
     version: _version,
     topics: _t,

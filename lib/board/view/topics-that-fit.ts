@@ -31,12 +31,12 @@ export function estimateTopicsFittingInTime(queue: Queue, now: Instant, until: I
   if (until === null || Math.abs(until - now) > MAX_DISTANCE_MS) return null
   const perTopicMs = expectedMsPerTopic(queue)
   const waiting = queue.topics.filter(({ status, hidden, elsewhere }) => status === 'open' && !hidden && !elsewhere)
-  const leftMs = until - now - currentTopicLeftMs(queue, perTopicMs, now)
+  const leftMs = until - now - remainingMsOfCurrentTopic(queue, perTopicMs, now)
   const count = Math.max(0, Math.floor(leftMs / perTopicMs))
   return { fits: waiting.slice(0, count).map(({ id }) => id), waiting: waiting.length, perTopicMs }
 }
 
-function currentTopicLeftMs({ topics, current }: Queue, perTopicMs: number, now: Instant): number {
+function remainingMsOfCurrentTopic({ topics, current }: Queue, perTopicMs: number, now: Instant): number {
   if (!current) return 0
   const { topicId, timebox, clockStartedAt } = current
   const before = topics.find(({ id }) => id === topicId)?.spentMs ?? 0

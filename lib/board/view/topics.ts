@@ -48,7 +48,10 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged,
   if (topic.anonymous) shown.anonymous = true
   else if (named && !unnamed) shown.authorId = topic.authorId
   const others = merged.get(id) ?? []
-  const interest = [topic, ...others].reduce((sum, other) => sum + visibleEarlierVotes(other, votes !== null), 0)
+  const interest = [topic, ...others].reduce(
+    (sum, other) => sum + visibleVoteCountBeforeReset(other, votes !== null),
+    0,
+  )
   if (interest > 0) shown.interest = interest
   if (topic.rank !== null) shown.placed = true
   if (topic.dropped) shown.dropped = true
@@ -82,7 +85,7 @@ function visibleTitleAndDetailsOf({ title, details }: Topic, secret: boolean): P
 }
 
 /** How many votes the topic had before the votes were reset. Hidden votes count only if `votesShown` is true. */
-function visibleEarlierVotes({ interest, sealedInterest = 0 }: Topic, votesShown: boolean): number {
+function visibleVoteCountBeforeReset({ interest, sealedInterest = 0 }: Topic, votesShown: boolean): number {
   return votesShown ? interest : interest - sealedInterest
 }
 
