@@ -57,7 +57,7 @@ export async function runCommandBatch(
     const sessionId = request.type === 'due' ? null : request.claim.sessionId
     return batch.decideRequest(request, sessionId === null ? null : (people.get(sessionId) ?? null))
   })
-  await saveBatch(tx, boardId, batch)
+  await saveCommandBatch(tx, boardId, batch)
   return { answers, board: batch.board }
 }
 
@@ -75,7 +75,7 @@ export async function runCommandsOnLockedBoard<T>(
   if (!found) return null
   const batch = new CommandBatch(boardId, found, found.known)
   const done = await work(batch)
-  await saveBatch(tx, boardId, batch)
+  await saveCommandBatch(tx, boardId, batch)
   return done
 }
 
@@ -100,7 +100,11 @@ async function lockAndReadBoard(
   return found && { ...found, known: await readAcceptedCommands(tx, boardId, ids) }
 }
 
-async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEntries }: CommandBatch): Promise<void> {
+async function saveCommandBatch(
+  tx: Tx,
+  boardId: Id,
+  { before, board, entries, auditEntries }: CommandBatch,
+): Promise<void> {
   if (entries.length === 0) return
   await saveBoard(tx, boardId, before, board, entries)
   for (const { personId, act, what } of auditEntries)
@@ -109,12 +113,12 @@ async function saveBatch(tx: Tx, boardId: Id, { before, board, entries, auditEnt
       { kind: 'member', id: personId },
       { act, subject: 'event', subjectId: boardId, detail: { what } },
     )
-  const task = draftNotesJobOf(before, board)
+  const task = notesDraftUpdateJobOf(before, board)
   if (task) await enqueueJob(tx, task, { boardId }, { key: `${task}:${boardId}` })
 }
 
 /** The job that updates the draft notes, if needed. An open board has no draft notes, and ratings don't affect them. */
-function draftNotesJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
+function notesDraftUpdateJobOf(before: Board, after: Board): 'board-closed' | 'board-changed' | null {
   if (before.stage !== 'closed') return after.stage === 'closed' ? 'board-closed' : null
   const parts = ['stage', 'settings', 'topics', 'lines', 'ballots'] as const
   const isRenamed = ([id, { name, hidden }]: [Id, Participant]) => {
