@@ -33,7 +33,7 @@ export type CalendarMessage =
   | { method: 'REQUEST' | 'CANCEL'; attendee: CalendarPerson; replies?: boolean }
 
 /** The event's STATUS. Null for a CANCEL that removes only one attendee, which must omit it (RFC 5546, 3.2.5). */
-function statusOf({ method }: CalendarMessage, { cancelled }: CalendarEvent): ICalEventStatus | null {
+function iCalendarStatusOf({ method }: CalendarMessage, { cancelled }: CalendarEvent): ICalEventStatus | null {
   if (cancelled) return ICalEventStatus.CANCELLED
   return method === 'CANCEL' ? null : ICalEventStatus.CONFIRMED
 }
@@ -63,7 +63,11 @@ function commonICalendarFieldsOf(event: Omit<FeedEvent, 'tentative'>): ICalEvent
 /** An event as iCalendar text (RFC 5545, RFC 5546). */
 export function toICalendar(message: CalendarMessage, event: CalendarEvent, organizer: CalendarPerson): string {
   const calendar = ical({ prodId, method: ICalCalendarMethod[message.method] })
-  const entry = calendar.createEvent({ ...commonICalendarFieldsOf(event), status: statusOf(message, event), organizer })
+  const entry = calendar.createEvent({
+    ...commonICalendarFieldsOf(event),
+    status: iCalendarStatusOf(message, event),
+    organizer,
+  })
   if (message.method !== 'PUBLISH')
     entry.createAttendee({
       ...message.attendee,
