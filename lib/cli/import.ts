@@ -36,7 +36,7 @@ await runCommand(async (lifecycle) => {
   if (!path || positionals.length > 1)
     throw new Refusal(`Name one file or folder: ${formatCliCommand('import', 'notes --dry-run')}`)
   try {
-    const options = optionsOf(values)
+    const options = importOptionsFromArguments(values)
     // npm runs scripts in the repository's root. INIT_CWD is the folder in which the user typed the command.
     const source = valueOrThrow(await openPath(resolve((home === root && process.env.INIT_CWD) || home, path)))
     const usesSite =
@@ -74,7 +74,7 @@ await runCommand(async (lifecycle) => {
   }
 })
 
-function optionsOf(values: ReturnType<typeof readArguments>['values']): ImportOptions {
+function importOptionsFromArguments(values: ReturnType<typeof readArguments>['values']): ImportOptions {
   const { agreed, ask: message, source, mode, draft, skip, dates } = values
   const consent = agreed ? 'agreed' : message ? 'ask' : undefined
   if (agreed && message) throw new Refusal('Use --agreed or --ask, not both.')
