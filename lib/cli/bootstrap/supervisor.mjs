@@ -16,7 +16,7 @@ const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP']
  * full.
  * @type {(signal: NodeJS.Signals, pid: number | undefined) => string}
  */
-function killedMessage(signal, pid) {
+function describeKilledChildProcess(signal, pid) {
   const cause = ['SIGKILL', 'SIGABRT'].includes(signal)
     ? ' The likely cause is lack of memory: look for "Out of memory" in this log and in `journalctl -k`.'
     : ''
@@ -50,7 +50,8 @@ export function supervise(node, args, options) {
     writeStatus()
     child.on('error', (error) => exitWithError(`Node could not be started (${node}): ${error.message}`))
     child.on('exit', (code, signal) => {
-      if (signal && !stopSignals.includes(signal)) process.stderr.write(`${killedMessage(signal, child.pid)}\n`)
+      if (signal && !stopSignals.includes(signal))
+        process.stderr.write(`${describeKilledChildProcess(signal, child.pid)}\n`)
       children.splice(children.indexOf(child), 1)
       writeStatus()
       if (children.length === 0) process.exit(code ?? 128 + ((signal && constants.signals[signal]) ?? 1))
