@@ -32,7 +32,7 @@ const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await findBinariesForDataFolder(dataDir)
-  const home = databaseHomeOf(dataDir)
+  const home = clusterParentFolderOf(dataDir)
   const byPgCtl = process.platform === 'win32'
   const direct = { binaries, prefix: [], files: undefined, runAs: undefined, home, byPgCtl }
   if (process.getuid?.() !== 0) return direct
@@ -48,7 +48,7 @@ export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): 
 
 /** The programs that can open this data folder's database, or create it. */
 export async function findBinariesForDataFolder(dataDir: string): Promise<Binaries> {
-  const version = join(databaseHomeOf(dataDir), 'postgres', 'PG_VERSION')
+  const version = join(clusterParentFolderOf(dataDir), 'postgres', 'PG_VERSION')
   return findBinaries(existsSync(version) ? Number(readFileSync(version, 'utf8')) : undefined)
 }
 
@@ -56,7 +56,7 @@ export async function findBinariesForDataFolder(dataDir: string): Promise<Binari
  * The folder that contains PostgreSQL's data folder, normally `dataDir`. If only root could enter `dataDir`, releases
  * up to 0.2.0 put the database elsewhere, and left its path in a file.
  */
-function databaseHomeOf(dataDir: string): string {
+function clusterParentFolderOf(dataDir: string): string {
   const note = join(dataDir, 'postgres-elsewhere')
   if (!existsSync(note)) return dataDir
   const home = readFileSync(note, 'utf8').trim()
