@@ -41,8 +41,8 @@ export async function lockAndComputeEventChanges(
   if (!seats) return noSuchEvent()
   const change =
     request.action === 'edit'
-      ? changeForEdit(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
-      : changeForStatusRequest(seats, request, series, series ? await listTitlesWithSamePrefix(tx, series.title) : [])
+      ? editRequestToChange(seats, request, hasGuests(seats.plan) || (await hasSentInvitations(tx, id)))
+      : statusRequestToChange(seats, request, series, series ? await listTitlesWithSamePrefix(tx, series.title) : [])
   if (!change.ok) return change
   if (!change.value) return ok([])
   const { event, row } = change.value
@@ -54,7 +54,11 @@ async function hasSentInvitations(tx: Tx, id: string): Promise<boolean> {
   return (await readDependentRecordKinds(tx, [id])).get(id)?.includes('invitations') ?? false
 }
 
-function changeForEdit({ event, now }: LockedSeats, { revision, input }: Edit, hasAudience: boolean): Result<Change> {
+function editRequestToChange(
+  { event, now }: LockedSeats,
+  { revision, input }: Edit,
+  hasAudience: boolean,
+): Result<Change> {
   const row = eventRowFromInput(input)
   if (!row.ok) return row
   if (event.revision !== revision) return editConflict('saved this event')
@@ -70,7 +74,7 @@ function changeForEdit({ event, now }: LockedSeats, { revision, input }: Edit, h
   return possible.ok ? ok({ event, row: { ...row.value, ...mergeSettings(input, event) } }) : possible
 }
 
-function changeForStatusRequest(
+function statusRequestToChange(
   { event, now }: LockedSeats,
   request: Exclude<ChangeRequest, Edit>,
   series: Series | null,
