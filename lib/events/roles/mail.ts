@@ -33,7 +33,7 @@ async function readEventRolesSummary(eventId: string) {
   return { event, who, hostWaits, url: env().siteUrl + paths.organizeModerators(eventId) }
 }
 
-function roleChangeTexts(
+function roleChangeMailTexts(
   { roles, change }: Change,
   hostWaits: boolean,
 ): { news: string; text: string; button: string } {
@@ -131,7 +131,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const { event, who, url } = first
       const { news, text, button } =
         changes.length === 1
-          ? roleChangeTexts(change, first.hostWaits)
+          ? roleChangeMailTexts(change, first.hostWaits)
           : { news: 'Roles changed', text: 'Members claimed roles or gave them back.', button: 'See who does what' }
       return renderMail(
         eventMailSubjectOf(news, event),

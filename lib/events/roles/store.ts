@@ -49,11 +49,11 @@ export async function readRoleHoldersAndCounts(
 ): Promise<{ holders: RoleHolderRow[]; taken: Record<EventRole, number> }> {
   const holders = await listRoleHolders(tx, eventId)
   const invited = await tx.moderatorInvitation.count({ where: { eventId } })
-  return { holders, taken: countRoles(holders, invited) }
+  return { holders, taken: countPeoplePerRole(holders, invited) }
 }
 
 /** Counts the people in each role. `moderators` is the number of further moderators, who aren't in `held`. */
-function countRoles(held: readonly { role: string }[], moderators: number): Record<EventRole, number> {
+function countPeoplePerRole(held: readonly { role: string }[], moderators: number): Record<EventRole, number> {
   const count = (role: EventRole) => held.filter((one) => one.role === role).length
   return {
     moderator: moderators + count('moderator'),
@@ -210,6 +210,6 @@ export async function listEventsWithWantedRoles(limit: number): Promise<EventWit
   })
   return rows.map(({ roles, _count, ...event }) => ({
     ...event,
-    taken: countRoles(roles, _count.moderators + _count.invited),
+    taken: countPeoplePerRole(roles, _count.moderators + _count.invited),
   }))
 }

@@ -77,7 +77,7 @@ async function setPlannedEventOfOffer(
     const saved = await saveOfferStateAndEvent(tx, actor, offer, plan, seen)
     if (!saved.ok || !person) return saved
     const from = events.get(eventIdOfTalk(offer))
-    if (from && !(await listTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
+    if (from && !(await listPlannedTalks(tx, from.event.id)).some(({ speaker }) => speaker.id === person.id))
       await revokeRoleAndNotify(tx, actor, from, person, 'speaker')
     if (speaks && to) {
       await assignRoleAndNotify(tx, actor, to, person, 'speaker')
@@ -133,18 +133,18 @@ async function seatSpeaker(tx: Tx, { event, now }: LockedSeats, { id: personId, 
 
 /** Gives seats to speakers whose talks were planned while the event was a draft or canceled. */
 export async function seatSpeakers(tx: Tx, eventId: string): Promise<void> {
-  const talks = await listTalks(tx, eventId)
+  const talks = await listPlannedTalks(tx, eventId)
   const seats = talks.length > 0 && (await lockSeats(tx, eventId))
   if (seats) for (const { speaker } of talks) await seatSpeaker(tx, seats, speaker)
 }
 
 export async function listPublicTalks(eventId: string): Promise<string[]> {
-  const talks = await listTalks(db(), eventId)
+  const talks = await listPlannedTalks(db(), eventId)
   return talks.flatMap(({ text, speaker }) => (text === null || speaker.nameHidden ? [] : text))
 }
 
 /** The talks planned for an event whose speakers still have the role. `text` is null unless the talk is published. */
-async function listTalks(tx: Tx, eventId: string): Promise<{ text: string | null; speaker: Person }[]> {
+async function listPlannedTalks(tx: Tx, eventId: string): Promise<{ text: string | null; speaker: Person }[]> {
   const offers = await tx.offer.findMany({ where: { eventId }, orderBy: [{ confirmedAt: 'asc' }, { id: 'asc' }] })
   const talks = offers.filter((offer) => eventIdOfTalk(offer) !== null)
   if (talks.length === 0) return []
