@@ -36,10 +36,10 @@ export function runRsvpLinkAction(
   visit: LinkContext,
 ): Promise<Result<RsvpActionResult>> {
   if (input.action === 'confirm') return confirmRsvp(actor, token, input, visit)
-  return limitConcurrentTransactions(() => runUnbatchedAction(actor, token, input, visit))
+  return limitConcurrentTransactions(() => runNonConfirmLinkAction(actor, token, input, visit))
 }
 
-async function runUnbatchedAction(
+async function runNonConfirmLinkAction(
   actor: Actor,
   token: string,
   input: Exclude<RsvpAction, { action: 'confirm' }>,

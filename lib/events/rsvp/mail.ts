@@ -51,7 +51,10 @@ const lostSeatTexts = {
 }
 
 /** The sentence that tells a guest why they are waitlisted. Seats may be free, but too few for their plus-ones. */
-function waitlistReason({ separateSeats, mode }: { separateSeats: boolean; mode: string }, plusOnes: number): string {
+function waitlistReasonText(
+  { separateSeats, mode }: { separateSeats: boolean; mode: string },
+  plusOnes: number,
+): string {
   if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
   return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
 }
@@ -126,7 +129,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
         ? `This event is back on. ${stateText}`
         : awaitsApproval
           ? 'An organizer approves each RSVP to this event. We’ll email you once yours is approved.'
-          : `${waitlistReason(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
+          : `${waitlistReasonText(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
     const mail = renderMail(
       eventMailSubjectOf(
         changed && lost !== 'seat'
