@@ -35,8 +35,8 @@ export async function fillFreeSeatsFromWaitlist(
   if (!seats || !checkEventAcceptsRsvps(seats.plan, seats.now).ok) return
   const { event, plan, now } = seats
   const { seated, offered, expired } = computeWaitlistPromotions(plan, now, asking)
-  if (expired.length > 0) await expireOffers(tx, idsOf(expired), now, post)
-  if (seated.length > 0) await giveSeats(tx, event, idsOf(seated), approved, post)
+  if (expired.length > 0) await expireSeatOffers(tx, idsOf(expired), now, post)
+  if (seated.length > 0) await seatGuestsAndNotify(tx, event, idsOf(seated), approved, post)
   const deadline = seatOfferDeadlineOf(event, now)
   if (offered.length > 0) await sendSeatOffers(tx, idsOf(offered), deadline, post)
   const ended = [...seated, ...expired]
@@ -75,7 +75,7 @@ export async function approveRsvps(
 
 const idsOf = (waiting: readonly WaitingParty[]) => waiting.map(({ id }) => id)
 
-async function giveSeats(
+async function seatGuestsAndNotify(
   tx: Tx,
   event: Event,
   ids: readonly string[],
@@ -118,7 +118,7 @@ export async function sendSeatOffers(tx: Tx, ids: readonly string[], until: Date
  * Ends expired seat offers: the guests leave the waitlist and get an email. Guests who only waited to switch between in
  * person and online keep their seat, and get no email.
  */
-async function expireOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
+async function expireSeatOffers(tx: Tx, ids: readonly string[], now: Date, post: QueueMails): Promise<void> {
   const waiting = (await readRsvpsWithEmail(tx, ids)).filter(({ status }) => status === 'waitlisted')
   await endUnacceptedSeatOffers(tx, ids, now)
   await post(
