@@ -39,7 +39,7 @@ export async function saveVenue(
   return transaction(async (tx) => {
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await readDatabaseTime(tx), input.revision)))
       return editConflict('saved this place')
-    if (photo.value) await changePhoto(tx, place, photo.value)
+    if (photo.value) await applyVenuePhotoChange(tx, place, photo.value)
     await recordAuditEntry(tx, actor, {
       act: 'event-edited',
       subject: 'event',
@@ -78,7 +78,7 @@ async function preparePhotoChange(
     : wrongField('alt', 'Say what the photo shows, for people who can’t see it.')
 }
 
-async function changePhoto(tx: Tx, place: string, { picture, alt }: PhotoChange): Promise<void> {
+async function applyVenuePhotoChange(tx: Tx, place: string, { picture, alt }: PhotoChange): Promise<void> {
   const photoAlt = alt
   if (picture === 'same') return savePhotoColumns(tx, place, { photoAlt })
   const photoId = picture === 'none' ? null : await createPicture(tx, picture)
