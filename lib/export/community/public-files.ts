@@ -61,7 +61,7 @@ export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
   for await (const batch of store.listEvents(tx, 'published', attendanceCount))
     yield* filesOf(batch.map((event) => staticEventPage(event, site.hourCycle)))
   for await (const batch of store.listPages(tx, 'published')) yield* filesOf(batch.map(staticLibraryPage))
-  yield { path: 'calendar.ics', content: calendarOf(site.name, events) }
+  yield { path: 'calendar.ics', content: streamCalendarFile(site.name, events) }
   yield { path: 'style.css', content: staticStylesheetOf(site.accent) }
   if (logo) yield { path: logoFileNameOf(logo.type), content: logo.bytes }
   for (const id of pictures) {
@@ -130,18 +130,18 @@ function pictureIdsOf(staticPage: StaticPage): string[] {
 }
 
 /** Yields the iCalendar file. Events keep their UIDs. Omits the site's URL, since the export may outlive the site. */
-function calendarOf(name: string, events: readonly EventItem[]): AsyncGenerator<string> {
+function streamCalendarFile(name: string, events: readonly EventItem[]): AsyncGenerator<string> {
   async function* batches() {
     for (let at = 0; at < events.length; at += 100) yield nextTurn(events.slice(at, at + 100))
   }
   return streamFileFromBatches(
     batches(),
-    (some) => toCalendarFeed(name, some.map(feedEventOf), null),
+    (some) => toCalendarFeed(name, some.map(toCalendarFeedEvent), null),
     'END:VCALENDAR\r\n',
   )
 }
 
-function feedEventOf(event: EventItem): FeedEvent {
+function toCalendarFeedEvent(event: EventItem): FeedEvent {
   return {
     uid: calendarUidOf(event),
     sequence: event.sequence,

@@ -88,7 +88,7 @@ function renderSection(section: Section, context: Context): ElementContent[] {
   if ('pictures' in section) return section.pictures.map((picture) => renderPicture(picture, context.up))
   const { tree } = section.text
   const shift = (section.heading ? 3 : 2) - topHeadingLevelOf(tree)
-  return tree.children.flatMap((node) => toStaticNode(node, shift, context))
+  return tree.children.flatMap((node) => adaptNodeForStaticSite(node, shift, context))
 }
 
 function renderPicture({ id, alt }: Picture, up: string): Element {
@@ -109,9 +109,9 @@ const headingLevelOf = (node: RootContent) =>
 const topHeadingLevelOf = ({ children }: Root) => Math.min(6, ...children.flatMap((node) => headingLevelOf(node) ?? []))
 
 /** Adapts a node for the static site: demotes its headings, and points its links and pictures at exported files. */
-function toStaticNode(node: RootContent, shift: number, context: Context): ElementContent[] {
+function adaptNodeForStaticSite(node: RootContent, shift: number, context: Context): ElementContent[] {
   if (node.type !== 'element') return node.type === 'text' ? [node] : []
-  const children = node.children.flatMap((child) => toStaticNode(child, shift, context))
+  const children = node.children.flatMap((child) => adaptNodeForStaticSite(child, shift, context))
   const level = headingLevelOf(node)
   if (level !== null) return [{ ...node, tagName: `h${Math.max(2, Math.min(6, level + shift))}`, children }]
   if (node.tagName === 'img') return picturesOf(node).map((picture) => renderPicture(picture, context.up))
