@@ -42,7 +42,7 @@ async function updateHealthJobAndMailMetrics(all: Meters): Promise<void> {
   const { database, writes, problems, freeBytes, lastBackup, worker, jobs, oldestJob, emails } = all
   const health = await runHealthChecks()
   const { queue } = health
-  const counts = queue ? await countEmails().catch(() => ({})) : {}
+  const counts = queue ? await countRecentEmailsByState().catch(() => ({})) : {}
   database.set(queue ? 1 : 0)
   writes.set(health.database === 'up' ? 1 : 0)
   for (const check of checkNames) problems.set({ check }, health.problems.some((one) => one.check === check) ? 1 : 0)
@@ -57,7 +57,7 @@ async function updateHealthJobAndMailMetrics(all: Meters): Promise<void> {
 }
 
 /** How many emails of the last 24 hours are in each state. States without emails count 0. */
-async function countEmails(): Promise<Record<string, number>> {
+async function countRecentEmailsByState(): Promise<Record<string, number>> {
   const [counts = {}] = await db().$queryRaw<Record<string, number>[]>`
     SELECT count(*) FILTER (WHERE num_nonnulls("sentAt", "failedAt", "droppedAt") = 0)::int AS "waiting",
            count("sentAt")::int AS "sent", count("failedAt")::int AS "failed", count("droppedAt")::int AS "dropped"
