@@ -61,7 +61,7 @@ async function checkBody<B extends Schema>(
 }
 
 /** Identifies the caller by their access token, or else by their session. */
-async function callerOf({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: Request) {
+async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' | 'byToken'>, request: Request) {
   const token = byToken ? bearerToken(request.headers.get('authorization')) : null
   if (token === null) return ok(identify === false ? visitor : await actorOfCookieHeader(request.headers.get('cookie')))
   const actor = await actorOfToken(token)
@@ -86,7 +86,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   if (!query.ok) return problemResponse(query.failure)
   const body = await checkBody(request, spec.body as B, spec.maxBytes)
   if (!body.ok) return problemResponse(body.failure)
-  const caller = await callerOf(spec, request)
+  const caller = await identifyCaller(spec, request)
   if (!caller.ok) return problemResponse(caller.failure)
   const { address } = requireRequestContext()
   const done = await work({
