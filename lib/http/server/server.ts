@@ -64,7 +64,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const handler = withStaticFiles(routes, options.builds)
   server.on(
     'request',
-    makeRequestHandler(options.dev, publicFiles(), handler, options.dev ? undefined : createPageCache(origin)),
+    makeRequestHandler(options.dev, listPublicFilePaths(), handler, options.dev ? undefined : createPageCache(origin)),
   )
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
@@ -134,7 +134,7 @@ function reachableHost(host: string): string {
   return host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host
 }
 
-function publicFiles(): Set<string> {
+function listPublicFilePaths(): Set<string> {
   const entries = readdirSync(join(process.cwd(), 'public'), { withFileTypes: true })
   return new Set(entries.filter((entry) => entry.isFile()).map((entry) => `/${entry.name}`))
 }
