@@ -50,11 +50,11 @@ export async function importOpenedFiles(
   const read = await readFilesIntoPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
-  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkQuestionsAnswered(plan)
+  const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)
   if (!ready.ok) return ready
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)
-    const compared = await applyPlan(tx, plan, { ...options, siteZone: site.timeZone }, onProgress)
+    const compared = await applyImportPlan(tx, plan, { ...options, siteZone: site.timeZone }, onProgress)
     if (!compared.ok) return compared
     const report = reportOf(plan, compared.value)
     if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
@@ -63,7 +63,7 @@ export async function importOpenedFiles(
   return catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))
 }
 
-function checkQuestionsAnswered({ questions }: Plan): Result<null> {
+function checkNoOpenImportQuestions({ questions }: Plan): Result<null> {
   if (questions.length === 0) return ok(null)
   const fields = Object.fromEntries(
     questions.map((question) => [question.name, [`${formatFileAndLine(question)}: ${question.message}`]]),
@@ -71,7 +71,7 @@ function checkQuestionsAnswered({ questions }: Plan): Result<null> {
   return fail('invalid', 'answer-needed', Object.values(fields).flat().join(' '), { fields })
 }
 
-async function applyPlan(
+async function applyImportPlan(
   tx: Tx,
   plan: Plan,
   options: ImportOptions & { siteZone: string },
