@@ -45,7 +45,7 @@ export async function importCommunity(
   const isNew = (key: string) => !unwanted.has(key)
   const added = [...community.rows.map(({ key }) => key), community.peopleKey].filter(isNew)
   if (dryRun || added.length === 0) return ok({ verdicts, problems })
-  const written = await writeCommunity(tx, community, isNew, onProgress)
+  const written = await insertCommunityRecords(tx, community, isNew, onProgress)
   if (!written.ok) return written
   await recordImportedKeys(tx, added)
   return ok({ verdicts, problems })
@@ -61,7 +61,7 @@ async function findDeletedOrChangedEmails(tx: Tx, lists: Lists): Promise<Set<str
   return new Set(retired.filter(({ hash, retiredAt }) => retiredAt > (before.get(hash) ?? 0)).map(({ email }) => email))
 }
 
-async function writeCommunity(
+async function insertCommunityRecords(
   tx: Tx,
   community: CommunityPlan,
   isNew: (key: string) => boolean,
