@@ -58,8 +58,8 @@ export async function importItems(
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
-  const eventTargets = await markItemsKnownToSite(tx, verdicts, problems)
-  const withdrawn = obsoleteCallWarnings(plan, eventTargets)
+  const eventTargets = await markAlreadyExistingItems(tx, verdicts, problems)
+  const withdrawn = findObsoleteVideoCallWarnings(plan, eventTargets)
   const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoardsAcceptingTopics(tx, eventId) : []
   const [board] = boards
   if (newItemsOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
@@ -140,7 +140,7 @@ const noBoard = 'Topics need the board of an upcoming event. Create the event fi
 /**
  * Finds "only guests see the call" warnings to withdraw: the site has those events, so only their notes are imported.
  */
-function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
+function findObsoleteVideoCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
   const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
   const origins = new Set(verdicts.flatMap(({ item }) => (keys.has(item.key) ? formatFileAndLine(item) : [])))
   return new Set(
@@ -149,7 +149,11 @@ function obsoleteCallWarnings({ verdicts, problems }: Plan, eventTargets: EventT
 }
 
 /** Marks items as `known` if they were imported before or the site has them. Returns where each event is saved. */
-async function markItemsKnownToSite(tx: Tx, verdicts: readonly Verdict[], problems: Problem[]): Promise<EventTargets> {
+async function markAlreadyExistingItems(
+  tx: Tx,
+  verdicts: readonly Verdict[],
+  problems: Problem[],
+): Promise<EventTargets> {
   const imported = await store.findImportedKeys(
     tx,
     verdicts.map(({ item }) => importedKeyOf(item)),
