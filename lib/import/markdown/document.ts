@@ -53,7 +53,7 @@ export async function parseDocument(
     ? withoutTemplateTags(written, 1, reading)
     : extractLinkDefinitions(toStandardMarkdown(written, reading), urls)
   const blocks = isHtml ? parseHtmlPage(body, reading) : []
-  const isNeeded = makeFullParseCheck(partOf)
+  const isNeeded = makeNeedsFullParseTest(partOf)
   for (const piece of isHtml ? [] : splitIntoChunks(body)) {
     await yieldIfBusy()
     const isWhole = isNeeded(piece)
@@ -120,7 +120,7 @@ function parseHtmlPage(html: string, reading: ReaderContext): RootContent[] {
  * it will be refused, so only the links in its remaining chunks are needed. Full parsing resumes when a heading or date
  * starts another text in the file.
  */
-function makeFullParseCheck(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
+function makeNeedsFullParseTest(partOf: (title: string) => string | undefined): (piece: TextChunk) => boolean {
   let [length, inList] = [0, false]
   return ({ text }) => {
     const wasInList = inList
