@@ -15,7 +15,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
   const meeting = await readEventWithNotes(db(), { id: eventId })
   if (!meeting || !mayEditNotes(actor, meeting)) return null
   const line = await db().line.findFirst({ where: { boardId: eventId, removed: false }, select: { id: true } })
-  const names = [...(await listSeatedGuestNames(db(), actor, eventId)), ...(await listOtherAttendeeNames(eventId))]
+  const names = [...(await listSeatedGuestNames(db(), actor, eventId)), ...(await listNonGuestAttendeeNames(eventId))]
   return {
     ...(await readPrivacy(db(), eventId)),
     hasNotes: line !== null,
@@ -30,7 +30,7 @@ export async function getBoardPrivacyInfo(actor: Actor, eventId: string): Promis
  * Under the Chatham House Rule, it omits participants who never opened the board. They are only there because they
  * proposed a topic, which listing them would reveal.
  */
-async function listOtherAttendeeNames(eventId: string): Promise<string[]> {
+async function listNonGuestAttendeeNames(eventId: string): Promise<string[]> {
   const found = await db().$queryRaw<{ name: string }[]>`
     WITH known AS (
       SELECT a."personId", a."name" FROM "Participant" a JOIN "Event" e ON e."id" = a."boardId"

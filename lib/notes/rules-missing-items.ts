@@ -88,7 +88,7 @@ const findTopLevelSection = (lines: readonly string[], title: string) =>
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
   sectionsIn(lines).find((one) => one.title === normalizeForMatching(title))
 
-function findInNotReachedList(lines: readonly string[], { title }: DraftTopic): number {
+function findUndiscussedTopicLine(lines: readonly string[], { title }: DraftTopic): number {
   const { from = 0, to = 0 } = findTopLevelSection(lines, notReachedHeading) ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
   const isItem = (line: string) =>
@@ -97,7 +97,7 @@ function findInNotReachedList(lines: readonly string[], { title }: DraftTopic): 
 }
 
 function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
-  if (sectionOf(lines, topic) || findInNotReachedList(lines, topic) >= 0) return lines
+  if (sectionOf(lines, topic) || findUndiscussedTopicLine(lines, topic) >= 0) return lines
   const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
     return insertBlock(lines, (findTopLevelSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
@@ -105,7 +105,7 @@ function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
 }
 
 function withBoardLineUnderTopic(lines: string[], topic: DraftTopic, line: DraftLine): string[] {
-  const [own, item] = [sectionOf(lines, topic), findInNotReachedList(lines, topic)]
+  const [own, item] = [sectionOf(lines, topic), findUndiscussedTopicLine(lines, topic)]
   if (!own) {
     const end = lines.findIndex((text, at) => at > item && !text.startsWith('  '))
     return insertBlock(lines, item < 0 || end < 0 ? lines.length : end, lineMarkdown(line, item < 0 ? '' : '  '))
