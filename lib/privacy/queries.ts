@@ -15,7 +15,7 @@ export type OwnData = Record<string, unknown> & { about: string; profile: object
 type Payload = { reason?: string; note?: string; message?: string; source?: string; parts?: { payload: Payload }[] }
 
 /** Reads an email's payload. An email about a series repeats its note for each date, so only the first note is used. */
-function organizerTextsIn({ reason, note, message, source, parts = [] }: Payload) {
+function organizerNotesInMailPayload({ reason, note, message, source, parts = [] }: Payload) {
   return { reason, message, source, note: note ?? parts.find(({ payload }) => payload.note)?.payload.note }
 }
 
@@ -73,7 +73,10 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       invitationsToModerate: invitations,
       formsSentUnderYourAddress: requests,
       signInMailsAskedFor: signIns,
-      mailsToYou: mails.map(({ payload, ...mail }) => ({ ...mail, ...organizerTextsIn(payload as Payload) })),
+      mailsToYou: mails.map(({ payload, ...mail }) => ({
+        ...mail,
+        ...organizerNotesInMailPayload(payload as Payload),
+      })),
       messagesToConnectedPrograms: await store.readWebhookMessages(tx, actor.id),
       addressesThatDidNotWork: undeliverable,
       boards: boards.map(({ boardId, board, votes, thumbs, lines, topics, hidden, ...mine }) => ({
