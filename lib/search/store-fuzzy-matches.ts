@@ -51,7 +51,7 @@ async function countItemsPerSearchTerm(
   return terms.map((term, at) => ({ ...term, count: row?.counts[at] ?? 0, isGuess: false }))
 }
 
-async function keepTokensInSearchIndex(tx: Tx, words: readonly string[]): Promise<string[]> {
+async function filterIndexedWords(tx: Tx, words: readonly string[]): Promise<string[]> {
   if (words.length === 0) return []
   const rows = await tx.$queryRaw<{ word: string }[]>`
     SELECT word FROM unnest(${words}::text[]) word
@@ -63,7 +63,7 @@ async function keepTokensInSearchIndex(tx: Tx, words: readonly string[]): Promis
 async function findTypoCorrections(tx: Tx, word: string): Promise<string[]> {
   // Words of up to three letters are not corrected, since too many others are similar to them.
   if (word.length < 4) return []
-  const near = await keepTokensInSearchIndex(tx, typoCandidates(word))
+  const near = await filterIndexedWords(tx, typoCandidates(word))
   if (near.length > 0) return near
   const similar = await tx.$queryRaw<{ word: string }[]>`
     SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, string_to_table("names", ' ') word
@@ -83,7 +83,7 @@ async function correctUnmatchedTerms(
   await forceTrigramIndex(tx)
   for (const term of unknown) {
     const words = await findTypoCorrections(tx, term.plain ?? '')
-    const marks = await keepTokensInSearchIndex(tx, acronymTokensOf(term))
+    const marks = await filterIndexedWords(tx, acronymTokensOf(term))
     if (words.length + marks.length > 0)
       guesses.set(term, withAcronymTokens(words.length > 0 ? withTypoCorrections(term, words) : term, marks))
   }
