@@ -15,7 +15,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
 import type { BoardEvent } from './board-header.tsx'
-import { ModeratorToolButtons } from './board-tools.tsx'
+import { ModeratorToolButtons } from './moderator-tool-buttons.tsx'
 
 const switchablePhases: Phase[] = ['collecting', 'voting', 'discussing']
 
