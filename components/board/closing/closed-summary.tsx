@@ -13,10 +13,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { minutesOnTheClock } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
+import { BoardOutcomeList } from './board-outcome-list.tsx'
 import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
 import { EventRatingCard } from './event-rating-card.tsx'
-import { BoardOutcomeList } from './outcomes.tsx'
 import { ClosedEarlyNotice, ReopenBoardButton } from './reopen-board.tsx'
 
 /** The closed board: takeaways, rating, next date and topics to carry over. `children` offers the notes by email. */
