@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { LinksFromBoardNotesTable } from '#components/board/dialogs/pasted-links.tsx'
+import { LinksFromBoardNotesTable } from '#components/board/dialogs/links-from-board-notes.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
