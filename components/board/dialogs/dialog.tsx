@@ -15,7 +15,7 @@ import { GuestNameForm } from './guest-name-form.tsx'
 import { InviteDialogContent } from './invite.tsx'
 import { JoinPrompt } from './join-prompt.tsx'
 import { ModeratorLog } from './moderator-log.tsx'
-import { ParticipantList } from './people-list.tsx'
+import { ParticipantList } from './participant-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { ShortcutList } from './shortcut-list.tsx'
 

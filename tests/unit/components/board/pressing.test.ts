@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement, type FunctionComponent, type ReactNode } from 'react'
 import { afterAll, expect, it, vi } from 'vitest'
 import { InviteDialogContent } from '#components/board/dialogs/invite.tsx'
-import { ParticipantList } from '#components/board/dialogs/people-list.tsx'
+import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
 import { useBoardLive } from '#components/board/live/context.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
