@@ -15,13 +15,13 @@ import {
 import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
-import type { AnnouncementKind } from './announcer.ts'
 import { type BoardIndex, buildBoardLookupMaps } from './board-index.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './connection.ts'
 import { isMeetingUnderway } from './meeting-time.ts'
 import type { MissedLine } from './missed-changes.ts'
 import { boardChangeAnnouncement, ownRoleChangeAnnouncement } from './screen-reader-announcements.ts'
+import type { AnnouncementKind } from './screen-reader-announcer.ts'
 
 /** Who is looking at the board. Members join on their first command or keystroke; visitors must join as guests. */
 export type Viewer = {

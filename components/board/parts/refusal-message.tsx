@@ -3,8 +3,8 @@
 import { TriangleAlert } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { createScreenReaderAnnouncer } from '#components/board/live/announcer.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { createScreenReaderAnnouncer } from '#components/board/live/screen-reader-announcer.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useLiveRegionHost } from './dialog-context.ts'
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { announcementIntervalMs, createScreenReaderAnnouncer } from '#components/board/live/announcer.ts'
 import { boardChangeAnnouncement } from '#components/board/live/screen-reader-announcements.ts'
+import { announcementIntervalMs, createScreenReaderAnnouncer } from '#components/board/live/screen-reader-announcer.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
