@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { leaveBoard } from '#components/board/live/api.ts'
+import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'

@@ -2,7 +2,7 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { paths } from '#lib/paths'
-import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './api.ts'
+import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './board-http-requests.ts'
 import type { Outcome, SendResult } from './command-outbox.ts'
 import type { EventStream } from './connection.ts'
 

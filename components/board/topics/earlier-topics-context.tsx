@@ -1,7 +1,7 @@
 'use client'
 
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
-import { fetchEarlierTopics } from '#components/board/live/api.ts'
+import { fetchEarlierTopics } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
