@@ -1,6 +1,6 @@
 import type { Me } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
-import type { BoardServer } from './board-backend.ts'
+import type { BoardServer } from './board-api-client.ts'
 import type { Refusal } from './command-outbox.ts'
 import { isEventInProgress } from './meeting-time.ts'
 import type { BoardStore } from './store.ts'

@@ -10,7 +10,7 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react'
-import type { BoardServer } from './board-backend.ts'
+import type { BoardServer } from './board-api-client.ts'
 import { type BoardLive, createBoardLive, type InitialBoardState } from './live-board.ts'
 import type { BoardState } from './store.ts'
 

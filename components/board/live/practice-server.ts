@@ -10,7 +10,7 @@ import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/bo
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
-import type { BoardServer } from './board-backend.ts'
+import type { BoardServer } from './board-api-client.ts'
 import type { EventStream, FrameName } from './connection.ts'
 
 /** The range of the random delay between two actions of the simulated participants. */
