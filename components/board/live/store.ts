@@ -15,7 +15,7 @@ import {
 import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import type { BoardView, Me } from '#lib/board/view/view'
-import { type BoardIndex, buildBoardLookupMaps } from './board-index.ts'
+import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
 import type { ConnectionState } from './connection.ts'
 import { isMeetingUnderway } from './meeting-time.ts'

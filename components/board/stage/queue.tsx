@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { haveSameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { useTableComponents } from '#components/board/tables/use-table-components.ts'
 import { TopicList } from '#components/board/topics/list.tsx'

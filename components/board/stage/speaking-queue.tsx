@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { haveSameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'

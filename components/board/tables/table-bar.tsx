@@ -4,7 +4,7 @@
 
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
-import { haveSameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useId, useState } from 'react'
-import { haveSameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { Fragment, type ReactNode, use, useRef } from 'react'
-import { haveSameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/context.tsx'
 import { manualOrderSuffix } from '#components/board/live/texts.ts'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { haveSameItems } from '#components/board/live/board-index.ts'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
 import { Button } from '#components/ui/button.tsx'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { buildBoardLookupMaps } from '#components/board/live/board-index.ts'
+import { buildBoardLookupMaps } from '#components/board/live/board-lookup-maps.ts'
 import { hasLogTemplate, logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { viewBoard } from '#lib/board/view/view'
