@@ -1,4 +1,8 @@
-import { type Connection, createEventStreamConnection, type FrameName } from '#components/board/live/connection.ts'
+import {
+  type Connection,
+  createEventStreamConnection,
+  type FrameName,
+} from '#components/board/live/event-stream-connection.ts'
 import { type BoardStore, createBoardStore } from '#components/board/live/store.ts'
 import type { Frames } from '#lib/board/live/frames'
 import type { Id } from '#lib/board/model/state'

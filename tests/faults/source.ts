@@ -1,5 +1,5 @@
 import { type IncomingMessage, request } from 'node:http'
-import type { EventStream } from '#components/board/live/connection.ts'
+import type { EventStream } from '#components/board/live/event-stream-connection.ts'
 import { noteFailure } from '#tests/faults/broken'
 
 /** A Server-Sent Events stream with the interface of EventSource, which can stop reading for a while. */

@@ -4,7 +4,7 @@ import type { BoardPage } from '#lib/board/queries'
 import { paths } from '#lib/paths'
 import { fetchBoard, fetchServerTime, joinBoard, sendCommand } from './board-http-requests.ts'
 import type { Outcome, SendResult } from './command-outbox.ts'
-import type { EventStream } from './connection.ts'
+import type { EventStream } from './event-stream-connection.ts'
 
 /** The backend of a live board. Implemented by the site's API, and in the browser for a practice board. */
 export type BoardServer = {

@@ -11,7 +11,7 @@ import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
 import type { BoardServer } from './board-api-client.ts'
-import type { EventStream, FrameName } from './connection.ts'
+import type { EventStream, FrameName } from './event-stream-connection.ts'
 
 /** The range of the random delay between two actions of the simulated participants. */
 const simulationDelayMs = { fewest: 250, most: 900 }

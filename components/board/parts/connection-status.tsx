@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import type { ConnectionState } from '#components/board/live/connection.ts'
 import { useBoard } from '#components/board/live/context.tsx'
+import type { ConnectionState } from '#components/board/live/event-stream-connection.ts'
 import { formatCount } from '#lib/wording'
 
 const names: Record<ConnectionState, string> = {

@@ -4,7 +4,7 @@ import {
   createEventStreamConnection,
   type EventStream,
   silenceTimeoutMs,
-} from '#components/board/live/connection.ts'
+} from '#components/board/live/event-stream-connection.ts'
 
 type Heard = Parameters<EventStream['addEventListener']>[1]
 
