@@ -3,7 +3,7 @@
 import { QrCode, Users, Video } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'

@@ -5,7 +5,7 @@ import { useCallBar, useMeetingAlerts } from '#components/board/call/lazy-call-m
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
 import type { BoardServer } from '#components/board/live/board-api-client.ts'
-import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
+import { BoardProvider, useBoard } from '#components/board/live/board-provider.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { voteVisibilityText } from '#components/board/live/texts.ts'
 import { AllTopicsContext } from '#components/board/parts/all-topics-context.ts'

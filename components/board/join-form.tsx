@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, durationText } from '#components/board/live/texts.ts'
 import { NameAndJoinCodeForm } from '#components/board/topics/name-and-join-code-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'

@@ -2,7 +2,7 @@
 
 import { LayoutGrid, Settings } from 'lucide'
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { PhaseTimerMenu } from '#components/board/stage/phase-timer-menu.tsx'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { formatCount } from '#lib/wording'

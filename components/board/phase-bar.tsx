@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { phaseAfterPendingCommands } from '#components/board/live/pending-phase.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/texts.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 
 /** Says whether the Chatham House Rule applies, and who reads the notes. */

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect } from 'react'
 import { playAlerts, unlockAudio } from '#components/board/live/alerts.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
 import { isTabHidden } from '#components/board/live/tab-visibility.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'

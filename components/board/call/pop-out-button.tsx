@@ -2,7 +2,7 @@
 
 import { PictureInPicture2 } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { PopOut } from './pop-out.tsx'

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useLayoutEffect } from 'react'
 import { createPortal } from 'react-dom'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { phaseNames } from '#components/board/live/texts.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'

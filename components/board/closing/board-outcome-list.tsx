@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'

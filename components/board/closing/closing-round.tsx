@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useRef, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { ratingText } from '#components/board/live/rating-text.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Card } from '#components/ui/card.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useEffect, useId, useRef } from 'react'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { useDraft } from '#components/board/parts/use-draft.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type MouseEvent, type ReactNode, type Ref, useEffect, useId, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { DialogKind } from '#components/board/parts/dialog-context.ts'
 import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'

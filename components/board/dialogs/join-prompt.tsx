@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect } from 'react'
 import { JoinForm } from '#components/board/join-form.tsx'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { PrivacyNote } from '#components/board/privacy-note.tsx'
 import { Button } from '#components/ui/button.tsx'
 

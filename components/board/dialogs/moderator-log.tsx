@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { logEntryText, undoneByText } from '#components/board/live/moderator-log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'

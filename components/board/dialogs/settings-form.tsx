@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BoardSettingsFields } from '#components/site/board-settings-fields.tsx'
 import { boardSettingsFormValuesOf } from '#components/site/board-settings-form-values.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import { areShortcutsEnabled, keyLabelsOf, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'

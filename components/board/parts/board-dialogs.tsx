@@ -2,7 +2,7 @@
 
 import { type ReactNode, useCallback, useRef, useState } from 'react'
 import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { type DialogKind, LiveRegionHostContext, OpenDialogContext } from './dialog-context.ts'
 

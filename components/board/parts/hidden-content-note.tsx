@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** The notice under content that a moderator hid. It tells moderators so, and shows the author their own text. */

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
 import { CommandButton } from './command-button.tsx'
 

@@ -1,7 +1,7 @@
 'use client'
 
 import { use, useEffect, useSyncExternalStore } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 
 const loadFailedRefusal = {

@@ -3,7 +3,7 @@
 import { TriangleAlert } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { createScreenReaderAnnouncer } from '#components/board/live/screen-reader-announcer.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useLiveRegionHost } from './dialog-context.ts'

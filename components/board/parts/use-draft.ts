@@ -1,7 +1,7 @@
 'use client'
 
 import { type RefObject, useEffect } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 

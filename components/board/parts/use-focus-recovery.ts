@@ -1,7 +1,7 @@
 'use client'
 
 import { type RefObject, useEffect } from 'react'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 
 /**
  * Moves the focus elsewhere when the focused element is removed. An ancestor can name the target's id in its

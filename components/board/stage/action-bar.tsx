@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 
 /** A ring chart of the time spent on each discussed topic. */

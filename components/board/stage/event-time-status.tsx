@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { phaseNames } from '#components/board/live/texts.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'

@@ -2,7 +2,7 @@
 
 import { Hand } from 'lucide'
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
 import { BoardNoteForm } from '#components/board/topics/line-form.tsx'
 import { TopicNoteList } from '#components/board/topics/lines.tsx'

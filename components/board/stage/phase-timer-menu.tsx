@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useTableComponents } from '#components/board/tables/use-table-components.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'

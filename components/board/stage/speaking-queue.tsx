@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { setAlertEnabled } from '#components/board/live/alerts.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#components/board/live/texts.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'

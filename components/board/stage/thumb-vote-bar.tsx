@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { thumbChoices } from '#components/board/live/texts.ts'
 import { mayGiveThumb } from '#components/board/live/thumb-vote-state.ts'
 import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thumb-vote-texts.ts'

@@ -2,7 +2,7 @@
 
 import { Pause } from 'lucide'
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { useSecondsLeft } from './use-countdown.ts'

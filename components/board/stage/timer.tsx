@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/texts.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'

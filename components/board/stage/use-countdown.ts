@@ -1,7 +1,7 @@
 'use client'
 
 import { useCallback, useSyncExternalStore } from 'react'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Instant, Timebox } from '#lib/board/model/state'
 
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */

@@ -1,7 +1,7 @@
 'use client'
 
 import { useCallback, useRef, useSyncExternalStore } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
 import { estimateTopicsFittingInTime, type TopicsThatFit } from '#lib/board/view/topics-that-fit'
 

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, type SyntheticEvent, useId, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'

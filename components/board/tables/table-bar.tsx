@@ -5,7 +5,7 @@
 import { ChevronDown } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'

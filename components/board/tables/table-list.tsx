@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'

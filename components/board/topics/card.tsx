@@ -1,7 +1,7 @@
 'use client'
 
 import { memo, type ReactNode, useState } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, capitalizeFirst, detailsExcerptOf, formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'

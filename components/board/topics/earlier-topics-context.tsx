@@ -2,7 +2,7 @@
 
 import { createContext, type ReactNode, use, useCallback, useEffect, useMemo, useState } from 'react'
 import { fetchEarlierTopics } from '#components/board/live/board-http-requests.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { Earlier, EarlierTopic, Origin } from '#lib/board/view/topic-origin'

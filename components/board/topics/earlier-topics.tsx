@@ -2,7 +2,7 @@
 
 import { type ReactNode, useId, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

@@ -1,8 +1,8 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useRef, useState } from 'react'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Refusal } from '#components/board/live/command-outbox.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useMemo } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { isSameTopic } from '#lib/search/rules'
 import { useFrequentTopics } from './frequent-topics-context.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { noteKindLabels } from '#components/board/live/texts.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { TextWithLinks } from '#components/board/parts/linked-text.tsx'

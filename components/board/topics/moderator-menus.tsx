@@ -3,7 +3,7 @@
 // A moderator's buttons on topics and notes. This module is loaded on demand by `useModeratorControls`.
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
 import { type Drag, startDraggingTopicCard } from './drag-topic-card.ts'
 import type { Move } from './reorder-topics.ts'

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
 
 /** The "My votes" and "My topics" filters are offered only for lists with more topics than this. */

@@ -1,7 +1,7 @@
 'use client'
 
 import { type FormEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Settings } from '#lib/board/model/state'
 
 export function NoteVisibilityHint({ id }: { id: string }): ReactNode {

@@ -2,7 +2,7 @@
 
 import { CircleCheck } from 'lucide'
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 

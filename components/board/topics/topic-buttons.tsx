@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'

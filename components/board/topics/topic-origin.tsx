@@ -1,7 +1,7 @@
 'use client'
 
 import { Fragment, type ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'

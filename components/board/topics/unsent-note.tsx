@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { Button } from '#components/ui/button.tsx'

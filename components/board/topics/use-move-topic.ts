@@ -1,6 +1,6 @@
 'use client'
 
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import type { Id } from '#lib/board/model/state'
 import { type Move, moveTopicCommandOf, openTopicIds } from './reorder-topics.ts'

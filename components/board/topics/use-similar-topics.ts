@@ -1,7 +1,7 @@
 'use client'
 
 import { useEffect, useRef, useState } from 'react'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar'
 import { paths } from '#lib/paths'
 import { similarityKeywordsOf } from '#lib/search/rules'

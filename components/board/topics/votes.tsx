@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/texts.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { CountDots } from '#components/ui/dots.tsx'

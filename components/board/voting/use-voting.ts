@@ -1,7 +1,7 @@
 'use client'
 
 import { useEffect } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardLive } from '#components/board/live/live-board.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useId, useRef } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'

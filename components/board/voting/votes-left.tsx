@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CountDots } from '#components/ui/dots.tsx'
 import { formatCount } from '#lib/wording'
 import { DoneVotingButton } from './voting-progress.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'

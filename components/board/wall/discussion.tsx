@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type CSSProperties, Fragment, type ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { withoutUrlScheme } from '#components/board/live/texts.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'

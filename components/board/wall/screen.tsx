@@ -1,7 +1,7 @@
 'use client'
 
 import { lazy, type ReactNode, useEffect } from 'react'
-import { BoardProvider, useBoard } from '#components/board/live/context.tsx'
+import { BoardProvider, useBoard } from '#components/board/live/board-provider.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { keepScreenOn } from '#components/board/live/screen-wake-lock.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'

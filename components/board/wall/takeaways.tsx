@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react'
 import { fetchBoard } from '#components/board/live/board-http-requests.ts'
-import { useBoard, useBoardLive } from '#components/board/live/context.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 

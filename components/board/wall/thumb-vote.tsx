@@ -2,7 +2,7 @@
 
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import {
   inSeconds,

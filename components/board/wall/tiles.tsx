@@ -1,7 +1,7 @@
 'use client'
 
 import type { CSSProperties, ReactNode } from 'react'
-import { useBoard } from '#components/board/live/context.tsx'
+import { useBoard } from '#components/board/live/board-provider.tsx'
 import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
 import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'

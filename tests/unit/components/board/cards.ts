@@ -1,6 +1,6 @@
 import { createElement, type FunctionComponent, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { BoardProvider } from '#components/board/live/context.tsx'
+import { BoardProvider } from '#components/board/live/board-provider.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Board } from '#lib/board/model/state'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'

@@ -1,6 +1,6 @@
 import { type ComponentProps, createElement, type ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { BoardProvider } from '#components/board/live/context.tsx'
+import { BoardProvider } from '#components/board/live/board-provider.tsx'
 import { BoardDialogs } from '#components/board/parts/board-dialogs.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Board, Instant } from '#lib/board/model/state'

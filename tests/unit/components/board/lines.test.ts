@@ -1,7 +1,7 @@
 import { createElement, type ReactElement, type ReactNode } from 'react'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Outcome } from '#components/board/live/command-outbox.ts'
-import { useBoardLive } from '#components/board/live/context.tsx'
 import { BoardNoteForm } from '#components/board/topics/line-form.tsx'
 import { TopicNoteList } from '#components/board/topics/lines.tsx'
 import { readActionOwnerAndDueDate } from '#components/board/topics/read-action-owner-and-due.ts'

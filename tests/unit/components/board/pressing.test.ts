@@ -2,7 +2,7 @@ import { type ComponentProps, createElement, type FunctionComponent, type ReactN
 import { afterAll, expect, it, vi } from 'vitest'
 import { InviteDialogContent } from '#components/board/dialogs/invite.tsx'
 import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
-import { useBoardLive } from '#components/board/live/context.tsx'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardLive, CommandDraft } from '#components/board/live/live-board.ts'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
