@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createLastSeenBoardStore } from '#components/board/live/last-seen.ts'
+import { createLastSeenBoardStore } from '#components/board/live/last-seen-board.ts'
 import { createDisconnectionTracker } from '#components/board/live/missed-changes.ts'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
