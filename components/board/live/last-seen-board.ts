@@ -1,7 +1,7 @@
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
-import type { DisconnectionTracker, LastSeen, SeenView } from './missed-changes.ts'
+import type { DisconnectionTracker, LastSeen, SeenView } from './changes-while-away.ts'
 
 export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): BoardView }
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { createDisconnectionTracker } from '#components/board/live/changes-while-away.ts'
 import { createLastSeenBoardStore } from '#components/board/live/last-seen-board.ts'
-import { createDisconnectionTracker } from '#components/board/live/missed-changes.ts'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, noon, seconds, withTopics } from '#tests/unit/board/boards'
 

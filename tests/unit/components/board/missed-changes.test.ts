@@ -3,7 +3,7 @@ import {
   createDisconnectionTracker,
   type MissedLine,
   summarizeMissedChanges,
-} from '#components/board/live/missed-changes.ts'
+} from '#components/board/live/changes-while-away.ts'
 import { createBoardStore } from '#components/board/live/store.ts'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board } from '#lib/board/model/state'
