@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { phaseAfterPendingCommands } from '#components/board/live/pending-phase.ts'
+import { phaseAfterPendingCommands } from '#components/board/live/phase-after-pending-commands.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { bidiIsolate, phaseNames } from '#components/board/live/texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
