@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate, durationText } from '#components/board/live/texts.ts'
+import { bidiIsolate, durationText } from '#components/board/live/labels-and-formatting.ts'
 import { NameAndJoinCodeForm } from '#components/board/topics/name-and-join-code-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'

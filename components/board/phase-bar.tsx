@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate, phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { phaseAfterPendingCommands } from '#components/board/live/phase-after-pending-commands.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate, phaseNames } from '#components/board/live/texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { CommandButton, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'

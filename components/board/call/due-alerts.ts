@@ -1,7 +1,7 @@
 import { type AlertPoint, findTimerAlertDueBetween } from '#components/board/live/alerts.ts'
+import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { isThumbMissing, mayGiveThumb, needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import type { Instant } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'

@@ -3,7 +3,7 @@
 import { type ReactNode, useLayoutEffect } from 'react'
 import { createPortal } from 'react-dom'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { phaseNames } from '#components/board/live/texts.ts'
+import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { ConnectionStatus } from '#components/board/parts/connection-status.tsx'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { GuestNameButton } from '#components/board/board-footer.tsx'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/texts.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'

@@ -2,7 +2,7 @@ import type { Id } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
-import { bidiIsolate } from './texts.ts'
+import { bidiIsolate } from './labels-and-formatting.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
 const minAbsenceMs = 20_000

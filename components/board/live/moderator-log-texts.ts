@@ -1,7 +1,7 @@
 import type { ActKind } from '#lib/board/decide/moderator-log'
 import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardIndex } from './board-lookup-maps.ts'
-import { bidiIsolate } from './texts.ts'
+import { bidiIsolate } from './labels-and-formatting.ts'
 
 /** The text for each kind of log entry. The person's name goes before it, and `…` stands for a topic or person. */
 const logTemplates = {

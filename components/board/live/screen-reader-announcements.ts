@@ -2,7 +2,7 @@ import { OVERRULE_MS } from '#lib/board/rules/thumb-vote'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { votesWereReset } from './changes-while-away.ts'
-import { bidiIsolate, durationText, thumbChoices } from './texts.ts'
+import { bidiIsolate, durationText, thumbChoices } from './labels-and-formatting.ts'
 import { inSeconds, thumbVoteDeciderLabel, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
 
 const phaseTexts = {

@@ -1,7 +1,7 @@
 import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
-import { durationText } from './texts.ts'
+import { durationText } from './labels-and-formatting.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
 export function votesNeededForQuorum({ thumbs, headCount }: Pick<RoundView, 'thumbs' | 'headCount'>): number {

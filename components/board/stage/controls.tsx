@@ -5,7 +5,7 @@
 import { X } from 'lucide'
 import { type ReactNode, useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { durationText } from '#components/board/live/texts.ts'
+import { durationText } from '#components/board/live/labels-and-formatting.ts'
 import { endTopicButtonLabel, nextExtensionSeconds } from '#components/board/live/thumb-vote-texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { phaseNames } from '#components/board/live/texts.ts'
+import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
 import { useCurrentMinute } from './use-countdown.ts'

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/labels-and-formatting.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'

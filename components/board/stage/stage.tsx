@@ -3,8 +3,12 @@
 import type { ReactNode } from 'react'
 import { setAlertEnabled } from '#components/board/live/alerts.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import {
+  capitalizeFirst,
+  formatMinutesSeconds,
+  manualOrderSuffix,
+} from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { capitalizeFirst, formatMinutesSeconds, manualOrderSuffix } from '#components/board/live/texts.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'

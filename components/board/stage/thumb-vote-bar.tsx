@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { thumbChoices } from '#components/board/live/texts.ts'
+import { thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayGiveThumb } from '#components/board/live/thumb-vote-state.ts'
 import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thumb-vote-texts.ts'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { thumbChoices } from '#components/board/live/texts.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import {
   inSeconds,

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { withoutUrlScheme } from '#components/board/live/texts.ts'
+import { withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 
 type Props = {

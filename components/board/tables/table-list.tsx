@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
 import { needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'

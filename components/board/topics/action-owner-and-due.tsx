@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { ownerAndDueText } from '#components/board/live/texts.ts'
+import { ownerAndDueText } from '#components/board/live/labels-and-formatting.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'

@@ -2,8 +2,13 @@
 
 import { memo, type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import {
+  bidiIsolate,
+  capitalizeFirst,
+  detailsExcerptOf,
+  formatMinutesSeconds,
+} from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate, capitalizeFirst, detailsExcerptOf, formatMinutesSeconds } from '#components/board/live/texts.ts'
 import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'

@@ -3,7 +3,7 @@
 import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { normalizeNoteInput, noteKindLabels } from '#components/board/live/texts.ts'
+import { normalizeNoteInput, noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'

@@ -2,7 +2,7 @@
 
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { noteKindLabels } from '#components/board/live/texts.ts'
+import { noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'

@@ -3,7 +3,7 @@
 import { Fragment, type ReactNode, use, useRef } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { manualOrderSuffix } from '#components/board/live/texts.ts'
+import { manualOrderSuffix } from '#components/board/live/labels-and-formatting.ts'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
 import { AllTopicsContext, allTopicsQuery } from '#components/board/parts/all-topics-context.ts'
 import { cx } from '#components/ui/cx.ts'

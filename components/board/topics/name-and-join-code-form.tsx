@@ -2,7 +2,7 @@
 
 import { type FormEvent, type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/texts.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/texts.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { bidiIsolate } from '#components/board/live/texts.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type Id, isHiddenUntilVoting } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'

@@ -2,7 +2,7 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/texts.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import { disambiguateGuestName } from '#lib/board/view/duplicate-names'

@@ -2,8 +2,8 @@
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { bidiIsolate } from '#components/board/live/texts.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { noteKindLabels } from '#components/board/live/texts.ts'
+import { noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
 import { readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { LineKind } from '#lib/board/model/state'

@@ -1,7 +1,7 @@
 'use client'
 
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/texts.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { Id } from '#lib/board/model/state'
 import { type Move, moveTopicCommandOf, openTopicIds } from './reorder-topics.ts'
 

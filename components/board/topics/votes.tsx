@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/texts.ts'
+import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { CountDots } from '#components/ui/dots.tsx'
 import type { Id } from '#lib/board/model/state'

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { manualOrderSuffix } from '#components/board/live/texts.ts'
+import { manualOrderSuffix } from '#components/board/live/labels-and-formatting.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
 import { CountDots } from '#components/ui/dots.tsx'

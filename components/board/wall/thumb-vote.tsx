@@ -3,7 +3,7 @@
 import { ThumbsUp } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
+import { spokenDurationText, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import {
   inSeconds,
   thumbVotePrompt,

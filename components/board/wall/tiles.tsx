@@ -2,7 +2,7 @@
 
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/texts.ts'
+import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { useSecondsLeft, useSecondsUntil } from '#components/board/stage/use-countdown.ts'
