@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
-import { AllTopicsContext } from '#components/board/parts/all-topics-context.ts'
+import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { aBoard, act, by } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
