@@ -9,7 +9,7 @@ const markdownSyntax = /[*_`~#>|[\]\\]|^[ \t]*(?:[-+]|\d+[.)])[ \t]/m
 
 type Props = { details: string; plain: ReactNode }
 const plainTextFallback = { default: ({ plain }: Props): ReactNode => plain }
-const LazyMarkdown = lazy(() => import('./details-markdown.tsx').catch(() => plainTextFallback))
+const LazyMarkdown = lazy(() => import('./topic-details-markdown.tsx').catch(() => plainTextFallback))
 
 /** Shows plain text at first, and Markdown once the parser has loaded, unless the details are `folded`. */
 export function TopicDetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
