@@ -9,11 +9,11 @@ import {
   formatMinutesSeconds,
 } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'

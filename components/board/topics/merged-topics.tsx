@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
+import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'

@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { TopicDetailsText } from '#components/board/parts/details-text.tsx'
 import TopicDetailsMarkdown from '#components/board/parts/topic-details-markdown.tsx'
+import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 
 const drawn = (details: string) =>
   renderToStaticMarkup(createElement(TopicDetailsMarkdown, { details, plain: createElement('p', null, 'as typed') }))
