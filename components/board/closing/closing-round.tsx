@@ -3,7 +3,7 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
-import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

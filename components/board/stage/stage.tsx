@@ -11,7 +11,7 @@ import {
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
-import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { useDiscussionControls, useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { AuthorAvatar, bylineOf } from '#components/board/topics/card.tsx'

@@ -9,7 +9,7 @@ import {
   formatMinutesSeconds,
 } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
-import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'

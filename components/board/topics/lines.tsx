@@ -3,7 +3,7 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
-import { HiddenByModeratorNotice } from '#components/board/parts/hidden-content-note.tsx'
+import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
