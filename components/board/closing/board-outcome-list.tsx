@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { TextWithLinks } from '#components/board/parts/linked-text.tsx'
+import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { takeawaysOf } from '#lib/board/view/takeaways'
