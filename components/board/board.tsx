@@ -45,7 +45,7 @@ import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { JoinForm } from './join-form.tsx'
 import { MissedChangesNotice } from './missed-changes-notice.tsx'
-import { PhaseInstructions } from './phase-advice.tsx'
+import { PhaseInstructions } from './phase-instructions.tsx'
 import { PrivacyNote } from './privacy-note.tsx'
 
 const useClosedSummaryModule = createLazyModuleHook(

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 import { JoinForm } from '#components/board/join-form.tsx'
-import { PhaseInstructions } from '#components/board/phase-advice.tsx'
+import { PhaseInstructions } from '#components/board/phase-instructions.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, withTopics } from '#tests/unit/board/boards'
