@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { DiscussionActionBar } from '#components/board/stage/action-bar.tsx'
+import { DiscussionActionBar } from '#components/board/stage/discussion-action-bar.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
