@@ -5,7 +5,7 @@ import { createLazyModuleHook } from './lazy-module-hook.ts'
 
 /** Lazily loads the timer and speaker buttons for the discussion. Returns null for a viewer who may not use them. */
 export const useDiscussionControls = createLazyModuleHook(
-  () => import('#components/board/stage/controls.tsx'),
+  () => import('#components/board/stage/discussion-buttons.tsx'),
   mayRunDiscussion,
 )
 
