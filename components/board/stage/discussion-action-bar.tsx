@@ -7,8 +7,8 @@ import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
-import { ownParticipantId, RaiseHandButton } from './hand-button.tsx'
 import { WriteOrSendNoteButton } from './notes.tsx'
+import { ownParticipantId, RaiseHandButton } from './raise-hand-button.tsx'
 import { ThumbVoteBar } from './thumb-vote-bar.tsx'
 
 /** The button bar during a topic. New buttons appear above its bottom row, so that no one taps them by accident. */

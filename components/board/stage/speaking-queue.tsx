@@ -7,7 +7,7 @@ import { useDiscussionControls } from '#components/board/parts/on-demand-control
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
-import { raisedHandsOf } from './hand-button.tsx'
+import { raisedHandsOf } from './raise-hand-button.tsx'
 
 export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
