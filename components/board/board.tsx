@@ -18,7 +18,7 @@ import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-sta
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
 import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
-import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
+import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
 import { TopicQueue } from '#components/board/stage/queue.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'

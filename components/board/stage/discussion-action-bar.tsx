@@ -7,7 +7,7 @@ import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
-import { WriteOrSendNoteButton } from './notes.tsx'
+import { WriteOrSendNoteButton } from './current-topic-notes.tsx'
 import { ownParticipantId, RaiseHandButton } from './raise-hand-button.tsx'
 import { ThumbVoteBar } from './thumb-vote-bar.tsx'
 

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { ParticipantList } from '#components/board/dialogs/participant-list.tsx'
-import { CurrentTopicNotes } from '#components/board/stage/notes.tsx'
+import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import { paleColorStyle } from '#components/ui/pale-color.ts'
