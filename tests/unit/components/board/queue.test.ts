@@ -1,7 +1,7 @@
 import { createElement, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 import { BoardHeader } from '#components/board/board-header.tsx'
-import { TopicQueue } from '#components/board/stage/queue.tsx'
+import { TopicQueue } from '#components/board/stage/topic-queue.tsx'
 import { useEventEnd } from '#components/board/stage/use-event-end.ts'
 import { act, by, discussingTea, minutes, noon, withTopics } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'
