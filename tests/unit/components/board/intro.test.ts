@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import { TopicCard } from '#components/board/topics/card.tsx'
 import type { Board } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'

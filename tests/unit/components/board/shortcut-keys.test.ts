@@ -5,7 +5,7 @@ import { findShortcut, keyLabelsOf, type ShortcutKeyPress, shortcuts } from '#co
 import { ShortcutList } from '#components/board/dialogs/shortcut-list.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
-import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import type { Board, Instant } from '#lib/board/model/state'
 import { aBoard, act, by, discussingTea, minutes, noon, votingOnTea, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'

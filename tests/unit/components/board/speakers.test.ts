@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
-import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import type { Board } from '#lib/board/model/state'
 import { act, by, discussingTea, noon, seconds } from '#tests/unit/board/boards'
 import { drawn, wordsOf } from '#tests/unit/components/board/drawn'

@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
+import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import { DiscussionActionBar } from '#components/board/stage/discussion-action-bar.tsx'
-import { CurrentTopicPanel } from '#components/board/stage/stage.tsx'
 import { presenceText } from '#components/board/stage/timer.tsx'
 import type { Board, Instant, ThumbValue } from '#lib/board/model/state'
 import {
