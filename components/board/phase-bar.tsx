@@ -9,7 +9,7 @@ import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-dis
 import { CommandButton, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { LastActionWithUndo } from '#components/board/stage/undo-last.tsx'
+import { LastActionWithUndo } from '#components/board/stage/last-action-with-undo.tsx'
 import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'

@@ -13,9 +13,9 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
+import { LastActionWithUndo } from './last-action-with-undo.tsx'
 import { RaiseHandButton, raisedHandsOf } from './raise-hand-button.tsx'
 import { RaiseHandOnBehalfControl } from './raise-hand-for-other.tsx'
-import { LastActionWithUndo } from './undo-last.tsx'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
 function useTimeIsUp({ timebox }: Current): boolean {
