@@ -23,7 +23,7 @@ import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.t
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
 import { TopicQueue } from '#components/board/stage/topic-queue.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-event-end.ts'
-import { useTableComponents } from '#components/board/tables/use-table-components.ts'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'

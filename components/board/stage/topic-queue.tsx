@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { useTableComponents } from '#components/board/tables/use-table-components.ts'
+import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
