@@ -9,7 +9,7 @@ import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.t
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
-import { PopularTopicSuggestions } from './frequent-topics.tsx'
+import { PopularTopicSuggestions } from './popular-topic-suggestions.tsx'
 import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
 

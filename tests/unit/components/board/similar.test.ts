@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement } from 'react'
 import { expect, it } from 'vitest'
-import { PopularTopicSuggestions } from '#components/board/topics/frequent-topics.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
+import { PopularTopicSuggestions } from '#components/board/topics/popular-topic-suggestions.tsx'
 import { SimilarTopics } from '#components/board/topics/similar-topics.tsx'
 import type { Board, Settings } from '#lib/board/model/state'
 import { aBoard, act, by, withTopics } from '#tests/unit/board/boards'
