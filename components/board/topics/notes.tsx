@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
-import { TopicNoteList } from './lines.tsx'
+import { TopicNoteList } from './topic-note-list.tsx'
 
 /** A topic's notes, in a collapsed section of its card. An open topic without notes gets no section and no form. */
 export function CollapsibleTopicNotes({
