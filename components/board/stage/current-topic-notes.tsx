@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isThumbMissing } from '#components/board/live/thumb-vote-state.ts'
-import { BoardNoteForm } from '#components/board/topics/line-form.tsx'
+import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'

@@ -14,7 +14,7 @@ import { urlsOfLine } from '#lib/board/view/links'
 import type { LineView } from '#lib/board/view/view'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
-import { BoardNoteForm } from './line-form.tsx'
+import { BoardNoteForm } from './board-note-form.tsx'
 import { RemoveNoteButton } from './remove-line.tsx'
 
 const noLines: readonly LineView[] = []

@@ -7,7 +7,7 @@ import { viewerIdsOf } from '#components/board/live/store.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
-import { BoardNoteForm } from './line-form.tsx'
+import { BoardNoteForm } from './board-note-form.tsx'
 import { parseNoteDraft } from './use-line-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
