@@ -15,7 +15,7 @@ import type { LineView } from '#lib/board/view/view'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
 import { BoardNoteForm } from './board-note-form.tsx'
-import { RemoveNoteButton } from './remove-line.tsx'
+import { RemoveNoteButton } from './remove-note-button.tsx'
 
 const noLines: readonly LineView[] = []
 
