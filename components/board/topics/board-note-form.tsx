@@ -13,7 +13,7 @@ import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
 import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
-import { type LineDraft, useNoteDraft } from './use-line-draft.ts'
+import { type LineDraft, useNoteDraft } from './use-note-draft.ts'
 
 const kinds = Object.keys(noteKindLabels) as LineKind[]
 

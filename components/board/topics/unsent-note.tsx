@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
 import type { Id } from '#lib/board/model/state'
 import { BoardNoteForm } from './board-note-form.tsx'
-import { parseNoteDraft } from './use-line-draft.ts'
+import { parseNoteDraft } from './use-note-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
 export function UnsentNote(): ReactNode {
