@@ -10,9 +10,9 @@ import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
-import { TopicDragHandle } from './move-handle.tsx'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import type { Move } from './reorder-topics.ts'
+import { TopicDragHandle } from './topic-drag-handle.tsx'
 import { useMoveTopic } from './use-move-topic.ts'
 
 const moves: { move: Move; words: string; name: (title: string) => string }[] = [
