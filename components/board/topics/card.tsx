@@ -19,12 +19,12 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
+import { CarriedOverTopicOrigin } from './carried-over-topic-origin.tsx'
 import { CollapsibleTopicNotes } from './collapsible-topic-notes.tsx'
 import { MergedTopics } from './merged-topics.tsx'
 import { OwnTopicButtons } from './own-topic-buttons.tsx'
 import { TopicButtons } from './topic-buttons.tsx'
 import { IntroduceTopicButton, introducerTextOf } from './topic-introducer.tsx'
-import { CarriedOverTopicOrigin } from './topic-origin.tsx'
 import { TopicVoters, TopicVotes } from './votes.tsx'
 
 /** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */

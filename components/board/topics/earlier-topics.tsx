@@ -10,8 +10,8 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { EarlierTopic } from '#lib/board/view/topic-origin'
+import { TopicHistoryText } from './carried-over-topic-origin.tsx'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
-import { TopicHistoryText } from './topic-origin.tsx'
 
 /** How many topics are shown before "Show more". The viewer's own come first, then those with the most votes. */
 const initialCount = 4
