@@ -12,7 +12,7 @@ import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-event
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { ClosedBoardWall } from './closed.tsx'
+import { ClosedBoardWall } from './closed-board-wall.tsx'
 import { DiscussionWall } from './discussion.tsx'
 import { ProposeAndVoteWall } from './propose-and-vote.tsx'
 
