@@ -7,7 +7,7 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
 import { AutoFitPages } from './auto-fit-pages.tsx'
-import { HowToJoin } from './join.tsx'
+import { HowToJoin } from './how-to-join.tsx'
 import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 
 /** One topic's takeaways, or one closing-round takeaway, which has no title or table. */

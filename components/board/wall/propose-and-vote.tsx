@@ -12,7 +12,7 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
-import { HowToJoin } from './join.tsx'
+import { HowToJoin } from './how-to-join.tsx'
 
 /** The wall (projector view) while people propose and vote. It shows every topic as a sticky note. */
 export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {

@@ -14,7 +14,7 @@ import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
-import { HowToJoin } from './join.tsx'
+import { HowToJoin } from './how-to-join.tsx'
 
 /** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
 const maxTilesInOneRow = 3
