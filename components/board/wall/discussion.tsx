@@ -8,10 +8,10 @@ import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { formatCount } from '#lib/wording'
 import { HowToJoin } from './how-to-join.tsx'
-import { WallTopicQueue } from './queue.tsx'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
+import { WallTopicQueue } from './wall-topic-queue.tsx'
 
 type Props = { event: MeetingEnd; address: string; table: number | undefined }
 
