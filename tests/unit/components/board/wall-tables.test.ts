@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { prerender } from 'react-dom/static'
 import { expect, it } from 'vitest'
-import { WallScreen } from '#components/board/wall/screen.tsx'
+import { WallScreen } from '#components/board/wall/projector-screen.tsx'
 import type { Board } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
 import { roomTopics } from '#tests/support/full-room'

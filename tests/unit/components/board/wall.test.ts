@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { splitUrlForWrapping } from '#components/board/wall/how-to-join.tsx'
-import { type WallEvent, WallScreen } from '#components/board/wall/screen.tsx'
+import { type WallEvent, WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { findBestTextSize } from '#components/board/wall/text-size.ts'
 import { fontShrinkStepsOf } from '#components/board/wall/title.tsx'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
