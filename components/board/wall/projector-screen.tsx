@@ -23,7 +23,7 @@ const tilesFallback = {
   default: (_: { address: string }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
 }
 // This lazy component has no Suspense boundary on purpose, so that the server renders the tiles inline.
-const Tiles = lazy(() => import('./tiles.tsx').catch(() => tilesFallback))
+const Tiles = lazy(() => import('./split-room-table-tiles.tsx').catch(() => tilesFallback))
 
 type Props = { event: WallEvent; address: string; table?: number | undefined }
 
