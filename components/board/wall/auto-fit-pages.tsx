@@ -2,7 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { cx } from '#components/ui/cx.ts'
-import { findBestTextSize } from './text-size.ts'
+import { findBestTextSize } from './find-best-text-size.ts'
 
 /** How long each page shows, in ms. */
 const pageMs = 12_000

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
+import { findBestTextSize } from '#components/board/wall/find-best-text-size.ts'
 import { splitUrlForWrapping } from '#components/board/wall/how-to-join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/projector-screen.tsx'
-import { findBestTextSize } from '#components/board/wall/text-size.ts'
 import { fontShrinkStepsOf } from '#components/board/wall/title.tsx'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, ThumbValue } from '#lib/board/model/state'
