@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Editor } from './code-mirror.ts'
 import type { LinkCompletion } from './editor-actions.tsx'
-import { setFieldValue, watchField } from './field-value.ts'
+import { setFieldValue, watchField } from './set-and-watch-field.ts'
 
 type CodeMirror = {
   /** The ref for the textarea that the form submits. It is kept in sync with the editor in both directions. */

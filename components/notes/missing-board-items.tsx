@@ -2,7 +2,7 @@
 
 import { Check, Plus } from 'lucide'
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react'
-import { setFieldValue } from '#components/editor/field-value.ts'
+import { setFieldValue } from '#components/editor/set-and-watch-field.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'

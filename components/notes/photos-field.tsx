@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { setFieldValue, watchField } from '#components/editor/field-value.ts'
+import { setFieldValue, watchField } from '#components/editor/set-and-watch-field.ts'
 import { pictureTypes, usePictureUpload } from '#components/editor/use-picture-upload.ts'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { setFieldValue, watchField } from '#components/editor/field-value.ts'
+import { setFieldValue, watchField } from '#components/editor/set-and-watch-field.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { CountDots } from '#components/ui/dots.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
