@@ -9,8 +9,8 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { TextHistory } from '#lib/site/rules-text-versions'
 import type { TextFormState } from './editor-form-state.ts'
+import { VersionLabel } from './saved-version-list.tsx'
 import { TextDiff } from './text-diff.tsx'
-import { VersionLabel } from './versions.tsx'
 
 const mergeOutcomeTexts = {
   merged: 'We added their changes to your text below.',
