@@ -10,7 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { paths } from '#lib/paths'
-import { ConfirmChange } from './confirm-change.tsx'
+import { ConfirmChange } from './confirm-event-change.tsx'
 
 type Props = {
   /** The signed-in person's id, under which the unsaved draft is stored. */

@@ -6,7 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
-import { ConfirmChange } from './confirm-change.tsx'
+import { ConfirmChange } from './confirm-event-change.tsx'
 
 type Props = { action: FormAction; eventId: string; confirmation: Confirmation }
 

@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ConfirmChange, PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
+import { ConfirmChange, PreviewBeforeSave } from '#components/events/edit/confirm-event-change.tsx'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'

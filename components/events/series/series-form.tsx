@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { ConfirmChange } from '#components/events/edit/confirm-change.tsx'
+import { ConfirmChange } from '#components/events/edit/confirm-event-change.tsx'
 import { EventFormLayout } from '#components/events/edit/event-form-layout.tsx'
 import { EventTimeFields } from '#components/events/edit/event-time-fields.tsx'
 import { withSubmittedValues } from '#components/events/edit/form-fields.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { PreviewBeforeSave } from '#components/events/edit/confirm-change.tsx'
+import { PreviewBeforeSave } from '#components/events/edit/confirm-event-change.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { formatSettingNames } from '#lib/events/series/rules-settings'
