@@ -21,8 +21,8 @@ import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-event-change.tsx'
 import { EventFormLayout } from './event-form-layout.tsx'
+import { withSubmittedValues } from './event-form-state.ts'
 import { EventTimeFields } from './event-time-fields.tsx'
-import { withSubmittedValues } from './form-fields.ts'
 import { SelectField } from './select-field.tsx'
 
 type Props = {

@@ -5,7 +5,7 @@ import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
-import type { EventFormFields } from './form-fields.ts'
+import type { EventFormFields } from './event-form-state.ts'
 
 type Props = {
   fields: EventFormFields

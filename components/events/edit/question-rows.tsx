@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-questions'
-import type { EventFormFields } from './form-fields.ts'
+import type { EventFormFields } from './event-form-state.ts'
 import { SelectField } from './select-field.tsx'
 
 /** The RSVP questions from number `slot` on. Blank rows are nested `<details>`, so adding one needs no JavaScript. */

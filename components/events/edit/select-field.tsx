@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
-import type { EventFormFields } from './form-fields.ts'
+import type { EventFormFields } from './event-form-state.ts'
 
 type Props = ReturnType<EventFormFields['field']> & {
   label: string

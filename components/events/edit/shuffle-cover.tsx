@@ -5,7 +5,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
-import type { EventFormFields } from './form-fields.ts'
+import type { EventFormFields } from './event-form-state.ts'
 
 type Props = { cover: CoverSpec; fields: EventFormFields }
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { EventFormFields } from '#components/events/edit/form-fields.ts'
+import type { EventFormFields } from '#components/events/edit/event-form-state.ts'
 import { SelectField } from '#components/events/edit/select-field.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
