@@ -9,7 +9,7 @@ import type { PictureView } from '#lib/site/pictures/rules'
 import { formatCount } from '#lib/wording'
 import type { EventFormFields } from './event-form-state.ts'
 import { PictureFields } from './picture-fields.tsx'
-import { RsvpQuestionRows } from './question-rows.tsx'
+import { RsvpQuestionRows } from './rsvp-question-rows.tsx'
 import { SelectField } from './select-field.tsx'
 
 function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {
