@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, requireMember } from '#app/guard'
-import { EmbedSnippetsSection } from '#components/events/embed-section.tsx'
+import { EmbedSnippetsSection } from '#components/events/embed-snippets-section.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
 import { ExportSection } from '#components/export/export-section.tsx'
 import { BackupSection } from '#components/health/backup-section.tsx'
