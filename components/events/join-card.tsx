@@ -9,8 +9,8 @@ import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { AutoRefresh } from './auto-refresh.tsx'
 import { EventDateTime } from './event-date-time.tsx'
-import { OnlineJoinDetails } from './getting-there.tsx'
 import { JoinCallForm } from './join-call.tsx'
+import { OnlineJoinDetails } from './location-and-directions.tsx'
 
 type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined; children: ReactNode }
 

@@ -10,7 +10,7 @@ import { type EventView, formatShortPlace } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { EventCover } from './event-cover.tsx'
 import { DateTimeRow } from './event-date-time.tsx'
-import { LocationRow } from './getting-there.tsx'
+import { LocationRow } from './location-and-directions.tsx'
 
 /** The card at the top of the home and Events pages. `children` are its buttons. */
 export function NextEvent({
