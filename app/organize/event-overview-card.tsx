@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
-import { InviteSubscribersPrompt } from '#components/events/messages/announce-prompt.tsx'
+import { InviteSubscribersPrompt } from '#components/events/messages/invite-subscribers-prompt.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
 import { OrganizerNextStep } from '#components/events/overview/next-step.tsx'
