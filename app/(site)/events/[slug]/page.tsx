@@ -9,7 +9,7 @@ import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.t
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/location-and-directions.tsx'
-import { DraftEventPreviewNotice } from '#components/events/overview/preview-notice.tsx'
+import { DraftEventPreviewNotice } from '#components/events/overview/draft-event-preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { RsvpCard, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
