@@ -7,7 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { openRolesPhrase, type RoleHolderView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
-import { AssignRoleForm } from './role-form.tsx'
+import { AssignRoleForm } from './assign-role-form.tsx'
 
 type EventRolesProps = {
   eventId: string
