@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { WantedRoleCountFields } from '#components/events/roles/role-fields.tsx'
+import { WantedRoleCountFields } from '#components/events/roles/wanted-role-count-fields.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
