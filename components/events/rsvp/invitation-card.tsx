@@ -11,8 +11,8 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
-import { ExtraRsvpFields, rsvpButtonLabel } from './seat-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 /** Says whom an invitation is for, and shows its RSVP form or status. Works without JavaScript. */

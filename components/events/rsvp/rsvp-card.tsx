@@ -19,11 +19,11 @@ import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
+import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { ResendRsvpLink } from './resend-rsvp-link.tsx'
 import { RsvpForm } from './rsvp-form.tsx'
-import { ExtraRsvpFields, rsvpButtonLabel } from './seat-fields.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 export type MemberRsvpActions = Readonly<Record<'rsvp' | 'cancel' | 'undo', (form: FormData) => Promise<void>>>

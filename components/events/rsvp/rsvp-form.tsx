@@ -6,7 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
-import { ExtraRsvpFields, rsvpButtonLabel } from './seat-fields.tsx'
+import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 
 type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
 
