@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { EndSeriesForm } from '#components/events/series/end-form.tsx'
+import { EndSeriesForm } from '#components/events/series/end-series-form.tsx'
 import { SeriesDates } from '#components/events/series/series-dates.tsx'
 import { PublishSeriesDraftsNotice } from '#components/events/series/series-drafts.tsx'
 import { SeriesForm } from '#components/events/series/series-form.tsx'
