@@ -1,6 +1,6 @@
 import { ChevronRight } from 'lucide'
 import type { ReactNode } from 'react'
-import { FailedHealthChecks } from '#components/health/problem-list.tsx'
+import { FailedHealthChecks } from '#components/health/failed-health-checks.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
