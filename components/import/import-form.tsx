@@ -8,7 +8,11 @@ import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from
 import type { Failure } from '#lib/result'
 import { DetectedValueOverrideFields, ImportOptionCheckboxes, ImportQuestionFields } from './import-option-fields.tsx'
 import { ImportSummary } from './import-summary.tsx'
-import { countSelectedItemsByKind, ItemsToImportChecklist, SkippedItemsAndWarnings } from './item-lists.tsx'
+import {
+  countSelectedItemsByKind,
+  ItemsToImportChecklist,
+  SkippedItemsAndWarnings,
+} from './new-and-skipped-item-lists.tsx'
 import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 import { UploadFields } from './upload-fields.tsx'

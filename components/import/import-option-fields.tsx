@@ -4,7 +4,7 @@ import { cityOfTimeZone, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, type Report, textKindLabels } from '#lib/import/view'
-import { CollapsibleList } from './item-lists.tsx'
+import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 

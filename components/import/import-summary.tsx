@@ -4,7 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, formatPeopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
-import { SkippedItemsAndWarnings } from './item-lists.tsx'
+import { SkippedItemsAndWarnings } from './new-and-skipped-item-lists.tsx'
 import { PeopleByImportResult } from './preview.tsx'
 
 type Props = { report: Report; options: ImportOptions }

@@ -10,7 +10,7 @@ import {
   outcomeLabels,
   type Report,
 } from '#lib/import/view'
-import { CollapsibleList } from './item-lists.tsx'
+import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; chosen: ColumnChoice | undefined; onChange: (columns: ColumnChoice) => void }
 
