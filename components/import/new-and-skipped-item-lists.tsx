@@ -10,7 +10,7 @@ import {
   type ReportItem,
 } from '#lib/import/view'
 
-const ItemText = lazy(() => import('./item-text.tsx'))
+const ItemText = lazy(() => import('./imported-markdown-preview.tsx'))
 
 type CollapsibleListProps = { title: string; count?: number; open?: boolean; children: ReactNode }
 
