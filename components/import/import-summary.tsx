@@ -4,8 +4,8 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, formatPeopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
+import { PeopleByImportResult } from './column-mapping-and-results.tsx'
 import { SkippedItemsAndWarnings } from './new-and-skipped-item-lists.tsx'
-import { PeopleByImportResult } from './preview.tsx'
 
 type Props = { report: Report; options: ImportOptions }
 

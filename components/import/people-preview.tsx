@@ -3,8 +3,8 @@ import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
+import { ColumnMappingFields, PeopleByImportResult } from './column-mapping-and-results.tsx'
 import { ConsentFields } from './email-consent-fields.tsx'
-import { ColumnMappingFields, PeopleByImportResult } from './preview.tsx'
 import { StatusMappingFields } from './status-mapping-fields.tsx'
 
 type Props = {
