@@ -1,7 +1,7 @@
 import { redirect } from 'next/navigation'
 import { type ComponentProps, createElement, type ReactNode } from 'react'
-import { InvalidEmailLinkPage } from '#components/layout/broken-link.tsx'
 import { ForbiddenView } from '#components/layout/forbidden-view.tsx'
+import { InvalidEmailLinkPage } from '#components/layout/invalid-email-link-page.tsx'
 import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import type { Member } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { InvalidEmailLinkPage } from '#components/layout/broken-link.tsx'
+import { InvalidEmailLinkPage } from '#components/layout/invalid-email-link-page.tsx'
 import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { InvalidEmailLinkPage } from '#components/layout/broken-link.tsx'
+import { InvalidEmailLinkPage } from '#components/layout/invalid-email-link-page.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { CookiesBlockedWarning } from '#components/people/cookies-blocked-warning.tsx'
 import { Card } from '#components/ui/card.tsx'
