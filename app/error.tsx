@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react'
 import { ErrorView } from '#components/layout/error-view.tsx'
-import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/form-recovery.ts'
+import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/restore-failed-form.ts'
 import { Button } from '#components/ui/button.tsx'
 
 // Start the code that restores typed text after a failed submit. It starts here because every page loads this file.
