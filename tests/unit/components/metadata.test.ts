@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { escapeTitle, pageTitleTemplateOf } from '#components/layout/metadata.ts'
+import { escapeTitle, pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
 
 // Combines title and pattern as Next does.
 const inNext = (title: string, siteName: string) => pageTitleTemplateOf(siteName).replace(/%s/g, escapeTitle(title))

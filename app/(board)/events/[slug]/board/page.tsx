@@ -25,7 +25,7 @@ import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import '../../../../../components/board/board.css'
 import { checkOff } from '#app/actions'
-import { escapeTitle } from '#components/layout/metadata.ts'
+import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
 
 type Props = PageProps<'/events/[slug]/board'>
 
