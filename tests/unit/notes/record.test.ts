@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
+import { changedPrivacySettings } from '#components/notes/changed-privacy-settings.ts'
 
 it('changes only the settings that the editor changed, and hides the board’s notes only with a public text', () => {
   const preselected = { notesHiddenWas: 'false', notesHidden: 'on', chathamHouseWas: 'false' }

@@ -11,7 +11,7 @@ import {
 } from '#app/organize/editor-action-helpers'
 import { runForm } from '#app/run-form'
 import type { TextFormState } from '#components/editor/editor-form-state.ts'
-import { changedPrivacySettings } from '#components/notes/board-privacy-values.ts'
+import { changedPrivacySettings } from '#components/notes/changed-privacy-settings.ts'
 import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
