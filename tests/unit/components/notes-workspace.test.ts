@@ -1,7 +1,7 @@
 import { type ComponentProps, createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
-import { NotesWorkspace } from '#components/notes/notes-workspace.tsx'
+import { NotesWorkspace } from '#components/notes/notes-editor.tsx'
 
 it('shows a note-taker their unsaved text after an organizer has published the notes', () => {
   const shown = (resumed: { markdown: string } | null) => {
