@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { TextFormAction } from '#components/editor/editor-form-state.ts'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { SingleButtonForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
+import { SingleButtonForm } from './single-button-form.tsx'
 
 /** Deletes a person’s data on their request. The organizer confirms by typing the person’s email address. */
 export function ErasePersonForm({ personId, forget }: { personId: string; forget: FormAction }): ReactNode {

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedPerson } from '#lib/people/view-organizers'
-import { SingleButtonForm } from './action-form.tsx'
 import type { FormAction } from './form-state.ts'
+import { SingleButtonForm } from './single-button-form.tsx'
 
 type Props = { person: ManagedPerson; changeName: FormAction }
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'

@@ -1,9 +1,9 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'

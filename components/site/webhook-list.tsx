@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import { CopyableTextBox } from '#components/organize/copy-box.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

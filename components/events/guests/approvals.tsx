@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Avatar } from '#components/ui/avatar.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { StatusBadge } from '#components/events/overview/status-badge.tsx'
-import { SingleButtonForm } from '#components/organize/action-form.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
