@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyableTextBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { embedSnippets } from '#lib/events/view-embed'
 import { paths } from '#lib/paths'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyableTextBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Badge } from '#components/ui/badge.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CopyableTextBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 

@@ -1,7 +1,7 @@
 import { Copy, Globe, Repeat, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
-import { CopyableTextBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'

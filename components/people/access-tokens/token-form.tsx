@@ -1,7 +1,7 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { CopyableTextBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { type FormState, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'

@@ -8,7 +8,7 @@ import { AddGuestForm, RemoveGuestForm } from '#components/events/guests/guest-f
 import { GuestTable } from '#components/events/guests/guest-table.tsx'
 import { OrganizeEventLayout } from '#components/events/overview/organize-event-layout.tsx'
 import { Section } from '#components/layout/page.tsx'
-import { CopyableTextBox } from '#components/organize/copy-box.tsx'
+import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
