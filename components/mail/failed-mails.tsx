@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
-import { mailKindLabel } from '#components/organize/mail-kinds.ts'
+import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { mailKindLabel } from '#components/organize/mail-kinds.ts'
+import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
 import { Table } from '#components/ui/table.tsx'
 
 type Count = { kind: string; sent: number; failed: number; dropped: number; waiting: number }

@@ -5,7 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
 import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
-import { mailKindLabel } from './mail-kinds.ts'
+import { mailKindLabel } from './mail-kind-labels.ts'
 import { Timestamp } from './timestamp.tsx'
 
 type Props = { rows: readonly AuditRow[]; of: AuditSubject | null; zone: string; caption: string }
