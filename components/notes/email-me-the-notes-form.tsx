@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'

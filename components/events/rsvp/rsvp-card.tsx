@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { BoardState } from '#components/events/board-link.tsx'
 import { SeatAvailability } from '#components/events/seat-availability.tsx'
-import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Checkbox } from '#components/ui/field.tsx'

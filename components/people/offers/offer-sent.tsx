@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CheckYourEmailNotice } from '#components/people/mail-sent.tsx'
+import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
