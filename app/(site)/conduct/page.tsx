@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { IncidentReportForm } from '#components/people/reports/report-form.tsx'
+import { IncidentReportForm } from '#components/people/reports/incident-report-form.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Notice } from '#components/ui/notice.tsx'
