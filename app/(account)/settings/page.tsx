@@ -9,7 +9,7 @@ import { EmailChangeForm } from '#components/people/address/email-change-form.ts
 import { PendingEmailChange } from '#components/people/address/pending-email-change.tsx'
 import { ProfileForm } from '#components/people/profile-form.tsx'
 import { SearchVisibilitySwitch } from '#components/people/search-visibility-switch.tsx'
-import { SignedInDevices } from '#components/people/sessions.tsx'
+import { SignedInDevices } from '#components/people/signed-in-devices.tsx'
 import { InvitationEmailsSwitch } from '#components/people/subscriptions/invitation-switch.tsx'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
