@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
-import { BackupPrivacyText } from '#components/privacy/backup-text.tsx'
+import { BackupPrivacyText } from '#components/privacy/backup-retention-text.tsx'
 import { CookieTable, RetentionTable } from '#components/privacy/privacy-tables.tsx'
 import { Prose } from '#components/privacy/privacy-text.tsx'
 import { RetainedDataList } from '#components/privacy/retained-data-list.tsx'
