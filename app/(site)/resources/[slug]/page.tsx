@@ -4,12 +4,12 @@ import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
 import { BacklinkSection, dayInWords } from '#components/resources/backlinks.tsx'
-import { LibraryPageMarkdown } from '#components/resources/entry-text.tsx'
 import {
   AdjacentPageLinks,
   DiscussionQuestions,
   LibraryPageSources,
 } from '#components/resources/library-page-footer.tsx'
+import { LibraryPageMarkdown } from '#components/resources/library-page-markdown.tsx'
 import { EntryTableOfContents } from '#components/resources/table-of-contents.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
