@@ -1,7 +1,7 @@
 import type { Element, Root } from 'hast'
 import { Gavel, Lightbulb, ListChecks } from 'lucide'
 import type { ReactNode } from 'react'
-import { LibraryItemMetadata } from '#components/resources/item-list.tsx'
+import { LibraryItemMetadata } from '#components/resources/library-item-list.tsx'
 import { IconListRow } from '#components/search/entry-row.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'

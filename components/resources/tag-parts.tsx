@@ -3,7 +3,7 @@ import { IconListRow } from '#components/search/entry-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/view-tags'
-import { displayHostOf } from './item-list.tsx'
+import { displayHostOf } from './library-item-list.tsx'
 
 export function TagDefinition({ tag: { definition, source } }: { tag: TagView }): ReactNode {
   return (

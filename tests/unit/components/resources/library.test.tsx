@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
-import { LibraryItemList } from '#components/resources/item-list.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
+import { LibraryItemList } from '#components/resources/library-item-list.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
 import { ItemKindIcon } from '#components/search/kind-icon.tsx'
 import { paths } from '#lib/paths'
