@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
-import { IconListRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay } from '#lib/date-format'
 import { type Backlink, type Backlinks, linkTargetPathOf } from '#lib/resources/mentions/view'

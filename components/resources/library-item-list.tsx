@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { IconListRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatMonth } from '#lib/date-format'
 import { minutesToRead } from '#lib/resources/view-entry'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { IconListRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { type LibraryLink, linkTargetPathOf } from '#lib/resources/mentions/view'
 import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-entry'

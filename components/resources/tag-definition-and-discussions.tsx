@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { IconListRow } from '#components/search/entry-row.tsx'
+import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/view-tags'

@@ -5,7 +5,7 @@ import { resourceKindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { joinWithAnd } from '#lib/wording'
-import { IconListRow } from './entry-row.tsx'
+import { IconListRow } from './icon-list-row.tsx'
 import type { IconKind } from './kind-icon.tsx'
 
 const labels: Readonly<Record<string, string>> = {
