@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { type IconKind, ItemKindIcon } from './kind-icon.tsx'
+import { type IconKind, ItemKindIcon } from './item-kind-icon.tsx'
 
 type Props = {
   kind: IconKind

@@ -5,7 +5,7 @@ import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { maxQueryLength } from '#lib/search/rules'
 import { formatCount } from '#lib/wording'
-import { ItemKindIcon } from './kind-icon.tsx'
+import { ItemKindIcon } from './item-kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
 

@@ -6,7 +6,7 @@ import { kinds } from '#lib/search/rules-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
 import { joinWithAnd } from '#lib/wording'
 import { IconListRow } from './icon-list-row.tsx'
-import type { IconKind } from './kind-icon.tsx'
+import type { IconKind } from './item-kind-icon.tsx'
 
 const labels: Readonly<Record<string, string>> = {
   cancelled: 'Canceled',

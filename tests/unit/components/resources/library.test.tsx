@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { LibraryItemList } from '#components/resources/library-item-list.tsx'
 import { TagLinks } from '#components/resources/tag-links.tsx'
-import { ItemKindIcon } from '#components/search/kind-icon.tsx'
+import { ItemKindIcon } from '#components/search/item-kind-icon.tsx'
 import { paths } from '#lib/paths'
 import { type LibraryFilters, libraryKindOrder } from '#lib/resources/view-library'
 
