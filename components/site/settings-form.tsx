@@ -12,7 +12,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { defaultHeadline } from '#lib/site/view'
-import { AccentColorField } from './accent-field.tsx'
+import { AccentColorField } from './accent-color-field.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
 import { hourCycleLabels, settingsCheckboxNames } from './settings-form-values.ts'
 
