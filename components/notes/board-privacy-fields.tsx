@@ -2,7 +2,7 @@
 
 import { type ReactNode, useState } from 'react'
 import type { FormValues } from '#components/organize/form-state.ts'
-import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-checkboxes.ts'
+import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-settings-checkboxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { useFormData } from './use-form-data.ts'

@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
 import type { Admission } from '#lib/site/view'
-import { boardCheckboxes } from './board-checkboxes.ts'
+import { boardCheckboxes } from './board-settings-checkboxes.ts'
 
 type FieldOf = (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue?: string | undefined }
 

@@ -1,6 +1,6 @@
 import { formatTimeboxes } from '#lib/site/rules-timeboxes'
 import { type BoardDefaults, defaultBoard } from '#lib/site/view'
-import { boardCheckboxes } from './board-checkboxes.ts'
+import { boardCheckboxes } from './board-settings-checkboxes.ts'
 
 /** The form's values for board settings. `ladder` has a topic's first timebox, and `extensions` the later ones. */
 export function boardSettingsFormValuesOf(board: BoardDefaults): Record<string, string> {

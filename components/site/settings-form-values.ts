@@ -3,7 +3,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import type { HourCycle } from '#lib/date-format'
 import { defaultAccent } from '#lib/site/rules-accent'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
-import { boardCheckboxes } from './board-checkboxes.ts'
+import { boardCheckboxes } from './board-settings-checkboxes.ts'
 import { admissionLabels } from './board-settings-fields.tsx'
 import { boardSettingsFormValuesOf } from './board-settings-form-values.ts'
 

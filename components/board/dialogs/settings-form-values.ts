@@ -1,5 +1,5 @@
 import type { Refusal } from '#components/board/live/command-outbox.ts'
-import { boardCheckboxes } from '#components/site/board-checkboxes.ts'
+import { boardCheckboxes } from '#components/site/board-settings-checkboxes.ts'
 import type { Settings } from '#lib/board/model/state'
 import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-timeboxes'
 
