@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'

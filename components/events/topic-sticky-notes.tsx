@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { formatCount } from '#lib/wording'
 

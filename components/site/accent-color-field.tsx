@@ -3,7 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { setFieldValue, watchField } from '#components/editor/set-and-watch-field.ts'
 import { buttonClass } from '#components/ui/button-class.ts'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
 import { accentCssVariablesOf, defaultAccent } from '#lib/site/rules-accent'
 

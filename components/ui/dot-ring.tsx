@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { maxDots } from './dots.tsx'
+import { maxDots } from './count-dots-and-bar.tsx'
 
 const radius = 88
 

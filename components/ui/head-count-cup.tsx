@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
+import { maxDots } from './count-dots-and-bar.tsx'
 import { DotRing } from './dot-ring.tsx'
-import { maxDots } from './dots.tsx'
 
 type Props = { total: number; filled: number; label: string; className?: string }
 

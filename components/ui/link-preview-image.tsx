@@ -1,5 +1,5 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
-import { maxDots } from './dots.tsx'
+import { maxDots } from './count-dots-and-bar.tsx'
 import { logoDots } from './logo.tsx'
 
 // The light theme's colors from tokens.css, as hex codes, because next/og supports neither oklch nor stylesheets.

@@ -1,8 +1,8 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { maxDots } from './count-dots-and-bar.tsx'
 import { DotRing } from './dot-ring.tsx'
-import { maxDots } from './dots.tsx'
 
 /**
  * The cup animates only if the time left jumps by more than this, in thousandths of the total time. A normal one-second

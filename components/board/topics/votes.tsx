@@ -5,7 +5,7 @@ import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import type { Id } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
 

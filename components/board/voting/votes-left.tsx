@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { formatCount } from '#lib/wording'
 import { DoneVotingButton } from './voting-progress.tsx'
 

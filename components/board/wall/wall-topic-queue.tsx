@@ -6,7 +6,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { manualOrderSuffix } from '#components/board/live/labels-and-formatting.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 

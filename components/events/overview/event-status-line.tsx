@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { countExpectedGuests, countSeatedPeople } from '#components/events/guests/guest-counts.ts'
 import { Badge } from '#components/ui/badge.tsx'
-import { CountDots } from '#components/ui/dots.tsx'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatEventTime } from '#lib/date-format'
 import type { ManagedEvent } from '#lib/events/queries'

@@ -1,8 +1,8 @@
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { layOutDotsOnRing } from '#components/ui/dot-ring.tsx'
-import { CountDots } from '#components/ui/dots.tsx'
 import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 
