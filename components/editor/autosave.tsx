@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formValues } from '#components/organize/form-state.ts'
-import { autosavedEvent } from '#components/ui/drafts.ts'
+import { autosavedEvent } from '#components/ui/form-draft-storage.ts'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { ok } from '#lib/result'
 import { type AutosaveState, createAutosaver } from './autosaver.ts'

@@ -5,11 +5,11 @@ import {
   readTabDraft,
   setControlValue,
   storeTabDraft,
-} from '#components/ui/drafts.ts'
+} from '#components/ui/form-draft-storage.ts'
 import { showToast } from '#components/ui/toasts.ts'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
-// survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/drafts.ts). Forms with
+// survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/form-draft-storage.ts). Forms with
 // `UnsavedDraft` store their own copy and are skipped.
 
 export type TypedField = { name: string; label: string; value: string }

@@ -1,7 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { deleteSubmittedDraft } from './drafts.ts'
+import { deleteSubmittedDraft } from './form-draft-storage.ts'
 import { Notice } from './notice.tsx'
 import { showToast } from './toasts.ts'
 import { useHydrated } from './use-hydrated.ts'

@@ -11,7 +11,7 @@ import {
   readTabDraft,
   setControlValue,
   storeTabDraft,
-} from './drafts.ts'
+} from './form-draft-storage.ts'
 import { Notice } from './notice.tsx'
 
 type Values = Record<string, string>

@@ -1,4 +1,4 @@
-import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView } from '#lib/board/view/view'
 import type { DisconnectionTracker, LastSeen, SeenView } from './changes-while-away.ts'

@@ -1,4 +1,4 @@
-import { deleteAllDrafts } from '#components/ui/drafts.ts'
+import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/frames'
 import type { BoardCommand } from '#lib/board/model/schema'

@@ -3,7 +3,7 @@
 import { type RefObject, useEffect } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { viewerIdsOf } from '#components/board/live/store.ts'
-import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 
 export const checkedDraftValue = 'on'
 

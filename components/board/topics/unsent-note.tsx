@@ -5,7 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { viewerIdsOf } from '#components/board/live/store.ts'
 import { Button } from '#components/ui/button.tsx'
-import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
+import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { Id } from '#lib/board/model/state'
 import { BoardNoteForm } from './board-note-form.tsx'
 import { parseNoteDraft } from './use-note-draft.ts'

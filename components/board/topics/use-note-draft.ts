@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
 import { useDraftKey } from '#components/board/parts/use-draft.ts'
-import { readTabDraft, storeTabDraft } from '#components/ui/drafts.ts'
+import { readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 
