@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
-import { ObfuscatedEmailAddress } from '#components/ui/mail-address.tsx'
 import { splitEmailAddress } from '#components/ui/mailto.ts'
+import { ObfuscatedEmailAddress } from '#components/ui/obfuscated-email-address.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { SubscribeForm } from './subscribe-form.tsx'
