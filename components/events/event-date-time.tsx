@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
+import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { LocalTime } from '#components/ui/local-time.tsx'
 import { sameTimeText } from '#components/ui/local-time-text.ts'
-import { DateTile } from '#components/ui/tile.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import {
   formatDateTimeRange,

@@ -1,6 +1,6 @@
 import { CircleDot, Coffee, MessagesSquare, NotebookPen, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
-import { IconTile } from '#components/ui/tile.tsx'
+import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 
 const steps = [
   { icon: StickyNote, title: 'Collect', text: 'Everyone adds topics, before the event or in the first few minutes.' },

@@ -1,6 +1,6 @@
 import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
-import { IconTile } from '#components/ui/tile.tsx'
+import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/api-venue'
 import type { EventMode } from '#lib/events/schema'
 import type { PictureView } from '#lib/site/pictures/rules'

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { Avatars, initialsOf } from '#components/ui/avatar.tsx'
-import { DateTile } from '#components/ui/tile.tsx'
+import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 
 it.each([
   ['Inês Carvalho', 'IC'],
