@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { useForm } from '#components/organize/use-form.ts'
+import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import type { Failure } from '#lib/result'
 
 export type ProfileState = {

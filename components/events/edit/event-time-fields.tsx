@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
+import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
-import { AutocompleteInput, type Suggestion } from '#components/ui/suggest-input.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 
 type Props = {

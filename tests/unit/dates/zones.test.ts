@@ -1,6 +1,6 @@
 import { timeZonesNames } from '@vvo/tzdb'
 import { expect, it } from 'vitest'
-import { matchesSuggestion } from '#components/ui/suggest-input.tsx'
+import { matchesSuggestion } from '#components/ui/autocomplete-input.tsx'
 import { currentZoneName, zoneName } from '#lib/date-format'
 import { parseTimeZoneInput, timeZone, zoneOptions } from '#lib/dates'
 
