@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { findBoardIdsByNameVisibility } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'

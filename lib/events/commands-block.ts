@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { releaseRoles } from '#lib/events/roles/commands-release'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'

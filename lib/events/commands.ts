@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { ChangeRequest } from '#lib/events/changes/commands-requests'

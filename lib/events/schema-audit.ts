@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { AuditAction, AuditActions } from '#lib/auth/audit'
+import type { AuditAction, AuditActions } from '#lib/auth/audit-log'
 
 export const auditSubjects = [
   'event',

@@ -1,6 +1,6 @@
 import type { Root } from 'hast'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { lruCache } from '#lib/lru'
 import { withoutHiddenComments } from '#lib/markdown/comments'

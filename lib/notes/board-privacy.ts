@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import type { Privacy } from '#lib/board/model/state'
 import { readPrivacy, setPrivacy } from '#lib/board/privacy'
 import { db, type Tx } from '#lib/db/client'

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { transaction } from '#lib/db/client'
 import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
 import { noSuchPerson } from './rules.ts'

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { isSignInCodeFor } from '#lib/auth/sign-in-code'
 import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'

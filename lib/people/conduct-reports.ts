@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Report } from '#lib/db/generated/client'
 import { env } from '#lib/env'

@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { anonymizePersonOnBoard } from '#lib/board/commands-anonymize'
 import { readBoardIdsOfPerson } from '#lib/board/store/anonymize'
 import { readTopicCopies } from '#lib/board/store/carry-over'

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
 import { renderArticle } from '#lib/markdown/article'

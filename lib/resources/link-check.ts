@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
 import { enqueueJob } from '#lib/jobs/queue'

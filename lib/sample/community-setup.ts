@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { processBackupSaver } from '#lib/db/backup/service'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'

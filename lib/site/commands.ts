@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, transaction } from '#lib/db/client'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'

@@ -1,4 +1,4 @@
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id, Participant } from '#lib/board/model/state'
 import { lockEarlierTopics } from '#lib/board/store/carry-over'

@@ -1,5 +1,5 @@
 import { type Actor, isOwnEmail } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
 import { clearCheckIns } from '#lib/events/check-in/store'

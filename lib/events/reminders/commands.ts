@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { transaction } from '#lib/db/client'
 import { startAllDueAnnouncements } from '#lib/events/announcements/commands'
 import { mayEditEvents } from '#lib/events/policy'

@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOwnEmail } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { assignModerator, unassignModerator } from '#lib/events/moderators'

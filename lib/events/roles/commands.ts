@@ -1,5 +1,5 @@
 import type { Actor, Member } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'

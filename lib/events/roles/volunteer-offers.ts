@@ -1,5 +1,5 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import type { Offer, Person } from '#lib/db/generated/client'
 import { enqueuePendingRsvpTopics } from '#lib/events/rsvp/pending-topics'

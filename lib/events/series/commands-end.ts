@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { localDateOf } from '#lib/dates'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import { applyChanges, computeChangeConsequences, longTransaction } from '#lib/events/changes/commands'

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { recordAuditEntry } from '#lib/auth/audit'
+import { recordAuditEntry } from '#lib/auth/audit-log'
 import { webhookHeaders } from '#lib/auth/webhook-key'
 import { transaction } from '#lib/db/client'
 import { env } from '#lib/env'
