@@ -1,4 +1,4 @@
-import { hasSignedInBefore } from '#lib/auth/known-browser'
+import { hasSignedInBefore } from '#lib/auth/signed-in-before-cookie'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'

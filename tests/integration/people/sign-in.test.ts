@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { hasSignedInBefore, knownBrowserCookie } from '#lib/auth/known-browser'
 import { actorOfCookieHeader, sessionCookie } from '#lib/auth/session'
+import { hasSignedInBefore, knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import { makeToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { requestSignIn, signInByCode, signInByLink, signOut, signOutEverywhere } from '#lib/people/commands'

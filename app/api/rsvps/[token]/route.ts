@@ -1,5 +1,5 @@
-import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { sessionCookie } from '#lib/auth/session'
+import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import { guestTopics } from '#lib/board/commands-carry-over'
 import { actByLink } from '#lib/events/api'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link'

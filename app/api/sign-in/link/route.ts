@@ -1,5 +1,5 @@
-import { knownBrowserCookie } from '#lib/auth/known-browser'
 import { sessionCookie } from '#lib/auth/session'
+import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import { acceptModeratorInvitations } from '#lib/events/moderators'
 import { handleForm } from '#lib/http/handler/handle-form'
 import { paths } from '#lib/paths'

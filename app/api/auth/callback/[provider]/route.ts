@@ -1,4 +1,3 @@
-import { knownBrowserCookie } from '#lib/auth/known-browser'
 import {
   clearPendingSignInCookie,
   findSignInProvider,
@@ -7,6 +6,7 @@ import {
   readPendingSignIn,
 } from '#lib/auth/oauth'
 import { sessionCookie } from '#lib/auth/session'
+import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators'
 import { identifyBrowser } from '#lib/http/browser-identity'
