@@ -35,7 +35,7 @@ import {
   removeTakeaway,
   setTakeaway,
 } from './after-meeting.ts'
-import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove.ts'
+import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove-people.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'

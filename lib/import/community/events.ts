@@ -1,4 +1,4 @@
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove'
+import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
 import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { listUnannouncedEvents } from '#lib/events/announcements/store'
 import { isReminderDue, reminders } from '#lib/events/reminders/rules'

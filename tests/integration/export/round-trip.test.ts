@@ -1,6 +1,6 @@
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove'
+import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { listNames } from '#lib/export/community/schema'

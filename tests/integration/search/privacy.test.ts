@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove'
+import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove'
+import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
 import { Channel } from '#lib/board/live/channel'
 import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
