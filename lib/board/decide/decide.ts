@@ -36,6 +36,7 @@ import {
   setTakeaway,
 } from './after-meeting.ts'
 import { anonymizeParticipants, removeParticipant, removeTopic } from './anonymize-and-remove-people.ts'
+import { buildSituationForRuleChecks } from './build-rule-inputs.ts'
 import { decideTimebox, decideTimerCommand, finishTopics, newTimebox } from './discussion.ts'
 import { evolveWithHiddenVotes, hideEarlyVoteCounts } from './hidden-votes.ts'
 import { checkUndoConflict, decideEndActingModerator, decideUndo, withModeratorLogEntry } from './moderator-log.ts'
@@ -51,7 +52,6 @@ import {
   type SystemCommand,
   setTextOrNameHidden,
 } from './people.ts'
-import { buildSituationForRuleChecks } from './situation.ts'
 
 /**
  * The sender of a command: a participant or the site itself. The role is read while the board is locked. The optional
