@@ -1,4 +1,4 @@
-import { transferablePaperVotesOf } from '#lib/board/evolve/merge'
+import { transferablePaperVotesOf } from '#lib/board/evolve/merge-topics'
 import { withActionUndone } from '#lib/board/evolve/undo'
 import type { BoardEvent } from '#lib/board/model/events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'

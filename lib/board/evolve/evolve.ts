@@ -10,7 +10,7 @@ import {
 } from '#lib/board/model/state'
 import { tableNumberOf, withTableState } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
-import { mergeTopics, unmergeTopic } from './merge.ts'
+import { mergeTopics, unmergeTopic } from './merge-topics.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
 import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './undo-people.ts'

@@ -1,7 +1,7 @@
 import { withEntry, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
 import { openTopicIdsOf } from '#lib/board/model/topic-order'
-import { addVotes, withBallot } from './merge.ts'
+import { addVotes, withBallot } from './merge-topics.ts'
 import { withoutSpeakerRole, withoutThumb } from './tables.ts'
 
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
