@@ -11,9 +11,9 @@ import {
 import { tableNumberOf, withTableState } from '#lib/board/model/tables'
 import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge-topics.ts'
+import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './participants-in-undo-data.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
-import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './undo-people.ts'
 import {
   type Ballots,
   moveTopic,

@@ -1,7 +1,7 @@
 import { withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import type { Board, Id } from '#lib/board/model/state'
 import { tableNumberOf, tableStateOf, thumbVoteAtTable, withTableState } from '#lib/board/model/tables'
-import { removeHandAndSpeakerFromUndo } from './undo-people.ts'
+import { removeHandAndSpeakerFromUndo } from './participants-in-undo-data.ts'
 
 /** Sets the number of tables. A running topic continues at table 1. People at a removed table must choose again. */
 export function setTables(board: Board, tableCount: number): Board {
