@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
 import { totalVotesCastBy, votesConflictWithSettings } from '#lib/board/rules/votes'
-import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './undo-votes.ts'
+import { cleanUpAfterUndo, enforceVoteLimits, revertMerges } from './repair-votes-after-undo.ts'
 
 // A moderator's action is undone by restoring the fields that it changed. This works for every kind of action, and also
 // detects whether those fields have changed since.
