@@ -12,7 +12,7 @@ import type { GuestTopics } from '#lib/events/rsvp/pending-topics'
 import { newId } from '#lib/ids'
 import { ok, type Result } from '#lib/result'
 import { proposeTopicForMember } from './commands.ts'
-import type { Claim } from './identity.ts'
+import type { Claim } from './guest-cookie.ts'
 
 const emptyClaim: Claim = { sessionId: null, guest: null }
 

@@ -9,7 +9,7 @@ import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse'
 import { countBoardCommand } from '#lib/metrics/prometheus-metrics'
 import { fail, type Result } from '#lib/result'
-import type { Claim } from './identity.ts'
+import type { Claim } from './guest-cookie.ts'
 
 /**
  * Runs a participant's command and answers after the commit. The sender's rights are read under the board's lock. A

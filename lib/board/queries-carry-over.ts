@@ -18,7 +18,7 @@ import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
-import type { Claim } from './identity.ts'
+import type { Claim } from './guest-cookie.ts'
 import type { BoardPage } from './queries.ts'
 
 /** The topics of earlier boards that this viewer may see. */

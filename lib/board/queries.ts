@@ -15,7 +15,7 @@ import { hideEarlyVotesIfDue, runDueTimers } from '#lib/board/write/timers'
 import { db } from '#lib/db/client'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
-import type { Claim } from './identity.ts'
+import type { Claim } from './guest-cookie.ts'
 import { serverNow, syncServerClock } from './server-time.ts'
 
 export type { BoardPage } from '#lib/board/view/schemas'

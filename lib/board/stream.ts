@@ -12,7 +12,7 @@ import type { StreamConnection } from '#lib/http/stream-connection'
 import { trackStream } from '#lib/realtime/streams'
 import { ok, type Result } from '#lib/result'
 import { mergeSignedInGuest } from './commands.ts'
-import type { Claim } from './identity.ts'
+import type { Claim } from './guest-cookie.ts'
 import { syncServerClock } from './server-time.ts'
 
 export type StreamRequest = {

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { guestIdFromCookie } from '#lib/board/identity'
+import { guestIdFromCookie } from '#lib/board/guest-cookie'
 import { type Ratings, ratingsFromCounts } from '#lib/board/view/ratings'
 import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'

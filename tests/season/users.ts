@@ -1,5 +1,5 @@
 import { type Actor, type Member, visitor } from '#lib/auth/actor'
-import type { Claim } from '#lib/board/identity'
+import type { Claim } from '#lib/board/guest-cookie'
 import { db, transaction } from '#lib/db/client'
 import { createSession } from '#lib/people/store'
 import { guestNames, type Name, type StoredEvent, type World } from '#tests/season/world'

@@ -1,7 +1,7 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
 import { findGuestToMerge, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
-import type { Claim } from '#lib/board/identity'
+import type { Claim } from '#lib/board/guest-cookie'
 import { withoutNamesAndTexts } from '#lib/board/model/events'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { joinBoard } from '#lib/board/commands'
-import type { Claim } from '#lib/board/identity'
+import type { Claim } from '#lib/board/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { db } from '#lib/db/client'
 import { getBoardExportFile } from '#lib/export/queries'

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import type { Claim } from '#lib/board/identity'
+import type { Claim } from '#lib/board/guest-cookie'
 import { CommandRateLimiter } from '#lib/board/write/rate-limit'
 import type { BoardRequest } from '#lib/board/write/request'
 

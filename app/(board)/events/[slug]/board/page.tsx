@@ -8,7 +8,7 @@ import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.t
 import { OpenActionItems } from '#components/notes/open-action-items.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
-import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'

@@ -1,6 +1,6 @@
 import { commandBoard } from '#lib/board/api'
 import { runBoardCommand } from '#lib/board/commands'
-import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { handle } from '#lib/http/handler/handle'
 import { registerRouteBypassingNext } from '#lib/http/server/direct-routes'
 

@@ -1,5 +1,5 @@
 import { readEarlier } from '#lib/board/api'
-import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { getEarlierTopics } from '#lib/board/queries-carry-over'
 import { handle } from '#lib/http/handler/handle'
 

@@ -1,4 +1,4 @@
-import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { exportBoard } from '#lib/export/api'
 import { getBoardExportFile } from '#lib/export/queries'
 import { handle } from '#lib/http/handler/handle'

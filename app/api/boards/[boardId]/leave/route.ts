@@ -1,5 +1,5 @@
 import { leaveBoard } from '#lib/board/api'
-import { clearGuestCookie } from '#lib/board/identity'
+import { clearGuestCookie } from '#lib/board/guest-cookie'
 import { handle } from '#lib/http/handler/handle'
 import { expiredInvitationCookie } from '#lib/http/invitation-cookie'
 

@@ -1,7 +1,7 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import * as api from '#lib/board/api'
 import { joinBoard } from '#lib/board/commands'
-import { guestSetCookieHeaderOf, readSessionAndGuestCookies } from '#lib/board/identity'
+import { guestSetCookieHeaderOf, readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { browserHashOf } from '#lib/http/browser-identity'

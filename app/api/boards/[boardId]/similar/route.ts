@@ -1,4 +1,4 @@
-import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { handle } from '#lib/http/handler/handle'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { findSimilarTopics } from '#lib/notes/api'

@@ -1,5 +1,5 @@
 import { watchBoard } from '#lib/board/api'
-import { readSessionAndGuestCookies } from '#lib/board/identity'
+import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser-identity'
