@@ -9,9 +9,9 @@ import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { CachedBoard } from './cached-board.ts'
-import { Channel } from './channel.ts'
 import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type StreamEndReason } from './frames.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
+import { Channel } from './view-patch-channel.ts'
 
 /**
  * How long to wait after a Postgres NOTIFY before reloading the board, in ms. If this process made the change, the new

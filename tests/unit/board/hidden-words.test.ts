@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { deletedTopicTitle } from '#lib/board/decide/anonymize-and-remove-people'
-import { Channel } from '#lib/board/live/channel'
+import { Channel } from '#lib/board/live/view-patch-channel'
 import { type Board, isHiddenUntilVoting } from '#lib/board/model/state'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
