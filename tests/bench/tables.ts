@@ -1,6 +1,6 @@
 import { request } from 'node:http'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Frames } from '#lib/board/live/frames'
+import type { Frames } from '#lib/board/live/server-sent-events'
 import { viewForTable } from '#lib/board/view/at-table'
 import { applyPatch } from '#lib/board/view/patch'
 import type { BoardView } from '#lib/board/view/view'

@@ -4,7 +4,7 @@ import {
   type FrameName,
 } from '#components/board/live/event-stream-connection.ts'
 import { type BoardStore, createBoardStore } from '#components/board/live/store.ts'
-import type { Frames } from '#lib/board/live/frames'
+import type { Frames } from '#lib/board/live/server-sent-events'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import { formatStreamPosition } from '#lib/board/view/stream-position'

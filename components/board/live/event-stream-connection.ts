@@ -1,4 +1,4 @@
-import type { Frames } from '#lib/board/live/frames'
+import type { Frames } from '#lib/board/live/server-sent-events'
 
 /** The state of the event stream. `asleep` means that it is closed because the tab is hidden. */
 export type ConnectionState = 'connecting' | 'live' | 'reconnecting' | 'asleep'

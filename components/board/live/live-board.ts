@@ -1,4 +1,4 @@
-import type { Frames } from '#lib/board/live/frames'
+import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'

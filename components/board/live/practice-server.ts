@@ -1,6 +1,6 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import type { SystemCommand } from '#lib/board/decide/people'
-import type { Frames } from '#lib/board/live/frames'
+import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
 import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'

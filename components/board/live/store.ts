@@ -1,6 +1,6 @@
 import { deleteAllDrafts } from '#components/ui/form-draft-storage.ts'
 import { checkAdmission } from '#lib/board/decide/people'
-import type { Frames } from '#lib/board/live/frames'
+import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'

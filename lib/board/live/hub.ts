@@ -5,10 +5,10 @@ import { type Presence, presenceTracker } from '#lib/board/write/presence'
 import { renamePersonOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'
-import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './frames.ts'
 import { identifySession } from './identity-lookups.ts'
 import type { Reader } from './reader.ts'
 import { Room } from './room.ts'
+import { encodeFrame, heartbeatMs, meetingHeartbeatMs } from './server-sent-events.ts'
 import { StreamLimits } from './stream-limits.ts'
 
 const presenceIntervalMs = 10_000

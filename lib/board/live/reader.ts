@@ -7,7 +7,7 @@ import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#lib/board/view/hidden-texts'
 import { secretTopicsCacheKey } from '#lib/board/view/secret-topics'
 import { privateViewWithAdmissionCode } from '#lib/board/write/admission'
-import { encodeFrame, type StreamEndReason } from './frames.ts'
+import { encodeFrame, type StreamEndReason } from './server-sent-events.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */
 export type Sink = { write(bytes: Uint8Array): void; backlog(): number; end(): void; drop(): void }

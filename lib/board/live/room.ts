@@ -9,8 +9,14 @@ import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { CachedBoard } from './cached-board.ts'
-import { encodeFrame, type Frames, meetingHeartbeatMs, patchDelayMs, type StreamEndReason } from './frames.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
+import {
+  encodeFrame,
+  type Frames,
+  meetingHeartbeatMs,
+  patchDelayMs,
+  type StreamEndReason,
+} from './server-sent-events.ts'
 import { Channel } from './view-patch-channel.ts'
 
 /**

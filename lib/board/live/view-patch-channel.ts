@@ -2,7 +2,7 @@ import type { Board, Id } from '#lib/board/model/state'
 import { apiViewKindOf, type ViewKind } from '#lib/board/rules/policy'
 import { diffViews, LISTS, type ViewPatch } from '#lib/board/view/patch'
 import { type BoardView, viewBoard } from '#lib/board/view/view'
-import { encodeResumableFrame } from './frames.ts'
+import { encodeResumableFrame } from './server-sent-events.ts'
 
 /** A serialized patch. `about` has the ids of the items that it adds or changes. */
 type Patch = { from: number; about: ReadonlySet<Id>; bytes: Uint8Array }

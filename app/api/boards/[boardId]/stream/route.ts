@@ -10,7 +10,7 @@ import { streamConnectionOf } from '#lib/http/stream-connection'
 export const dynamic = 'force-dynamic'
 
 /**
- * Streams the board's changes as Server-Sent Events (see lib/board/live/frames.ts). With `?since=` or Last-Event-ID,
+ * Streams the board's changes as Server-Sent Events (see lib/board/live/server-sent-events.ts). With `?since=` or Last-Event-ID,
  * the stream resumes after the frame with that id.
  */
 export const GET = handle(watchBoard, async ({ request, params, query, address }) => {
