@@ -1,4 +1,4 @@
-import { type Hub, liveBoardHub } from '#lib/board/live/hub'
+import { type Hub, liveBoardHub } from '#lib/board/live/broadcaster-registry'
 import { identifySession } from '#lib/board/live/identity-lookups'
 import type { Viewer } from '#lib/board/live/reader'
 import type { Room } from '#lib/board/live/room'

@@ -1,6 +1,6 @@
 import { Client } from 'pg'
 import { afterAll, beforeEach, inject } from 'vitest'
-import type { Hub } from '#lib/board/live/hub'
+import type { Hub } from '#lib/board/live/broadcaster-registry'
 import { readEnv, setEnv } from '#lib/env'
 import type { listener } from '#lib/realtime/listener'
 import { emptyTables } from '#tests/support/rows'

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { Hub } from '#lib/board/live/hub'
+import { Hub } from '#lib/board/live/broadcaster-registry'
 import { Room } from '#lib/board/live/room'
 import type { Meeting } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
