@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { Room } from '#lib/board/live/board-broadcaster'
 import { Hub } from '#lib/board/live/broadcaster-registry'
-import { Room } from '#lib/board/live/room'
 import type { Meeting } from '#lib/board/model/state'
 import { getBoard } from '#lib/board/queries'
 import { db, transaction } from '#lib/db/client'
