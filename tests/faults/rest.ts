@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import { viewerAccessOf } from '#lib/board/live/reader'
+import { viewerAccessOf } from '#lib/board/live/connected-client'
 import type { Id } from '#lib/board/model/state'
 import { readBoard, readPeopleOfSessions, type StoredBoard } from '#lib/board/store/read'
 import { viewBoard } from '#lib/board/view/view'

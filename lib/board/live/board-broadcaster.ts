@@ -9,7 +9,7 @@ import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'
 import { CachedBoard } from './cached-board.ts'
-import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './reader.ts'
+import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './connected-client.ts'
 import {
   encodeFrame,
   type Frames,

@@ -1,5 +1,5 @@
 import type { StreamConnection } from '#lib/http/stream-connection'
-import type { Sink } from './reader.ts'
+import type { Sink } from './connected-client.ts'
 
 /** How many bytes a stream buffers before it applies backpressure. */
 export const highWaterMark = 16 * 1024

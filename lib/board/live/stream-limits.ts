@@ -1,6 +1,6 @@
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
-import type { Viewer } from './reader.ts'
+import type { Viewer } from './connected-client.ts'
 
 /**
  * The limits on open streams: per person, per IP address for unknown viewers, and per IP address for guests. The limits
