@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { createStreamSink, highWaterMark } from '#lib/board/live/sink'
+import { createStreamSink, highWaterMark } from '#lib/board/live/response-stream-sink'
 import type { StreamConnection } from '#lib/http/stream-connection'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
