@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
+import { identifySession } from '#lib/board/live/batched-session-lookups'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
-import { identifySession } from '#lib/board/live/identity-lookups'
 import { authorsAreHidden } from '#lib/board/model/state'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import { apiViewKindOf } from '#lib/board/rules/policy'

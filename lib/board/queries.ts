@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { isOrganizer } from '#lib/auth/actor'
+import { identifySession } from '#lib/board/live/batched-session-lookups'
 import { viewerAccessOf } from '#lib/board/live/connected-client'
-import { identifySession } from '#lib/board/live/identity-lookups'
 import { findParticipantByPersonId, type Id, type Stage } from '#lib/board/model/state'
 import { apiViewKindOf } from '#lib/board/rules/policy'
 import { findEventByJoinCode, readBoard, readConnectedParticipantIds, type StoredBoard } from '#lib/board/store/read'

@@ -1,7 +1,7 @@
+import { identifySession } from '#lib/board/live/batched-session-lookups'
 import type { Room } from '#lib/board/live/board-broadcaster'
 import { type Hub, liveBoardHub } from '#lib/board/live/broadcaster-registry'
 import type { Viewer } from '#lib/board/live/connected-client'
-import { identifySession } from '#lib/board/live/identity-lookups'
 import { createStreamSink, highWaterMark } from '#lib/board/live/response-stream-sink'
 import type { Board, Id } from '#lib/board/model/state'
 import { createBoardIfMissing } from '#lib/board/store/write'

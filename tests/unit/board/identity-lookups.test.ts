@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createSessionLookupBatcher } from '#lib/board/live/identity-lookups'
+import { createSessionLookupBatcher } from '#lib/board/live/batched-session-lookups'
 import type { Id } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/read'
 
