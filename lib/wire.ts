@@ -1,6 +1,6 @@
 import { clearBoardAttendance } from '#lib/board/commands-attendance'
 import { guestTopics } from '#lib/board/commands-carry-over'
-import { buildCarryOverMailBlocks } from '#lib/board/mail'
+import { buildCarryOverMailBlocks } from '#lib/board/mail-carry-over'
 import { transaction } from '#lib/db/client'
 import { queueAnnouncementMails } from '#lib/events/announcements/commands'
 import { announcementMails } from '#lib/events/announcements/mail'
