@@ -1,4 +1,4 @@
-import type { LoggedEvent } from '#lib/board/model/events'
+import type { LoggedEvent } from '#lib/board/model/board-events'
 import type { Board, Id } from '#lib/board/model/state'
 import { db } from '#lib/db/client'
 import { acknowledgedIsKept, countedIsAnsweredAgain } from '#tests/faults/checks/acknowledged'

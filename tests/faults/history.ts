@@ -1,4 +1,4 @@
-import type { LoggedEvent } from '#lib/board/model/events'
+import type { LoggedEvent } from '#lib/board/model/board-events'
 import type { Id, Instant } from '#lib/board/model/state'
 
 // The record of a run for the checks: plain data, so that tests can construct an invalid one.

@@ -1,5 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
+import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/board-events'
 import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
 
 /** An accepted command in the log. `at` is the board's `lastAt` after it. */

@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findClosingTakeaway, findTopic, type Id, type Instant } from '#lib/board/model/state'

@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/state'
 import { topicsMergedInto } from '#lib/board/model/topic-order'
 

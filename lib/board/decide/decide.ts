@@ -1,6 +1,6 @@
 import { transferablePaperVotesOf } from '#lib/board/evolve/merge-topics'
 import { withActionUndone } from '#lib/board/evolve/undo'
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {

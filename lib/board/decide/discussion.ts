@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/model/tables'

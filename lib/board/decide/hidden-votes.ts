@@ -1,5 +1,5 @@
 import { evolve } from '#lib/board/evolve/evolve'
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { withFields } from '#lib/board/model/immutable-maps'
 import { type Board, type Instant, votesAreHidden, votingHasEnded } from '#lib/board/model/state'
 

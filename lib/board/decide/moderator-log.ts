@@ -1,5 +1,5 @@
 import { mayUndo, undoDataOf } from '#lib/board/evolve/undo'
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, type Hideable, type Id, type Instant, type Phase, votesAreHidden } from '#lib/board/model/state'

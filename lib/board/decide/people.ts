@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import {
   type Board,

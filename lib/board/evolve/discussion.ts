@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { withEntry, withFields } from '#lib/board/model/immutable-maps'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableStateOf, withTableState } from '#lib/board/model/tables'

@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import {
   type Board,

@@ -1,4 +1,4 @@
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import { type Act, type Board, type Id, type UndoData, votesSpent } from '#lib/board/model/state'
 import { totalVotesCastBy, votesConflictWithSettings } from '#lib/board/rules/votes'

@@ -1,4 +1,4 @@
-import type { LoggedEvent } from '#lib/board/model/events'
+import type { LoggedEvent } from '#lib/board/model/board-events'
 import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id, Instant, Privacy, Round, Topic } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'

@@ -2,7 +2,7 @@ import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { hideEarlyVoteCounts } from '#lib/board/decide/hidden-votes'
 import { findGuestToMerge, markAttended, markBoardOpened, type SystemCommand } from '#lib/board/decide/people'
 import type { Claim } from '#lib/board/guest-cookie'
-import { withoutNamesAndTexts } from '#lib/board/model/events'
+import { withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {

@@ -1,5 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { withEmptyTexts } from '#lib/board/model/events'
+import { withEmptyTexts } from '#lib/board/model/board-events'
 import { type Board, findTopic, type Id, votesSpent } from '#lib/board/model/state'
 import { BOARD_LIMITS, boardSizeOf, participantLimitsOf } from '#lib/board/rules/limits'
 import type { LogLine } from '#tests/faults/history'

@@ -1,5 +1,5 @@
 import { applyEvents } from '#lib/board/decide/decide'
-import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/events'
+import { type LoggedEvent, withEmptyTexts } from '#lib/board/model/board-events'
 import type { Board, Id, Instant } from '#lib/board/model/state'
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { moderatesThisBoard } from '#lib/board/rules/policy'

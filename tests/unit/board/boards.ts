@@ -1,6 +1,6 @@
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import type { SystemCommand } from '#lib/board/decide/people'
-import type { BoardEvent } from '#lib/board/model/events'
+import type { BoardEvent } from '#lib/board/model/board-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, type Instant, newBoard, type Settings } from '#lib/board/model/state'
 import { type Aimed, aimsOf } from '#tests/unit/board/aims'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
 import { SYSTEM_COMMANDS, type SystemCommand } from '#lib/board/decide/people'
-import { type BoardEvent, withoutNamesAndTexts } from '#lib/board/model/events'
+import { type BoardEvent, withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { type BoardCommand, boardCommand } from '#lib/board/model/schema'
 import { type Board, newBoard, type Settings } from '#lib/board/model/state'
 import type { LogRow } from '#tests/support/replay'

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { applyEvents, type BoardActor, decide } from '#lib/board/decide/decide'
-import { type LoggedEvent, withoutNamesAndTexts } from '#lib/board/model/events'
+import { type LoggedEvent, withoutNamesAndTexts } from '#lib/board/model/board-events'
 import { newBoard } from '#lib/board/model/state'
 import { limitsHold, limitsOf } from '#tests/faults/checks/limits'
 import { logIsTheTables } from '#tests/faults/checks/replayed'
