@@ -4,7 +4,7 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { UrlFromNote } from '#lib/board/queries-links'
+import type { UrlFromNote } from '#lib/board/queries-urls-in-notes'
 import { paths } from '#lib/paths'
 
 type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }

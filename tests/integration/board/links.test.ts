@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Actor } from '#lib/auth/actor'
-import { getNewUrlsFromNotes } from '#lib/board/queries-links'
+import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
 import { db } from '#lib/db/client'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
 import { aBoard, accepted, aMember, aTopic, run } from '#tests/support/board'
