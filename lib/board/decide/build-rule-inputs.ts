@@ -15,7 +15,7 @@ import { introducerOf, topicsMergedInto } from '#lib/board/model/topic-order'
 import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
 import { boardSizeOf, remainingLineQuotaOf, remainingTopicQuotaOf } from '#lib/board/rules/limits'
 import { isOnlyActingModerator } from '#lib/board/rules/policy'
-import type { Situation } from '#lib/board/rules/situation'
+import type { Situation } from '#lib/board/rules/rule-input-types'
 
 export function buildSituationForRuleChecks(board: Board, by: { id: Id; moderator: boolean }): Situation {
   const me = board.participants.get(by.id)

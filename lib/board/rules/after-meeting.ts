@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id, Instant, TopicStatus } from '#lib/board/model/state'
 import { checkBoardCapacity, checkTextCapacity } from './limits.ts'
-import type { Situation } from './situation.ts'
+import type { Situation } from './rule-input-types.ts'
 
 /** How long a meeting can be rated after its board closed, in ms. */
 export const RATING_PERIOD_MS = 7 * 86_400_000

@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
-import type { Situation } from './situation.ts'
+import type { Situation } from './rule-input-types.ts'
 import { checkControlsTable, findTableDiscussingTopic, staleCommandRefusal } from './tables.ts'
 
 type CommandOf<T extends BoardCommand['type']> = Extract<BoardCommand, { type: T }>

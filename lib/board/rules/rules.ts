@@ -17,7 +17,7 @@ import {
   checkRemoveParticipant,
   checkRevokeModeratorRole,
 } from './people.ts'
-import type { Situation } from './situation.ts'
+import type { Situation } from './rule-input-types.ts'
 import { checkChooseTable, checkControlsTable, checkSetTables, findTableDiscussingTopic } from './tables.ts'
 import { checkNotHidden, checkStartTopic, checkTimeboxCommand } from './timebox.ts'
 import {

@@ -1,6 +1,6 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { Id } from '#lib/board/model/state'
-import type { Situation } from './situation.ts'
+import type { Situation } from './rule-input-types.ts'
 
 /** The number of the table that is discussing this topic, or 0. */
 export function findTableDiscussingTopic({ tables }: Situation, topicId: Id): number {

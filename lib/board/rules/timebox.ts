@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Instant } from '#lib/board/model/state'
-import type { Situation, TableFacts } from './situation.ts'
+import type { Situation, TableFacts } from './rule-input-types.ts'
 import { checkControlsTable, checkSitsAtTable, staleCommandRefusal } from './tables.ts'
 
 /** The most time that a timebox may have left. */

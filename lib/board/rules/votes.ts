@@ -1,7 +1,7 @@
 import type { RefusalCode } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, findTopic, type Id, type Settings, votesSpent } from '#lib/board/model/state'
-import type { Situation } from './situation.ts'
+import type { Situation } from './rule-input-types.ts'
 import { checkNotHidden } from './timebox.ts'
 
 /**

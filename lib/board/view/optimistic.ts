@@ -8,8 +8,8 @@ import {
   type ThumbValue,
 } from '#lib/board/model/state'
 import { countUndiscussedTopics } from '#lib/board/rules/after-meeting'
+import type { Situation } from '#lib/board/rules/rule-input-types'
 import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
-import type { Situation } from '#lib/board/rules/situation'
 import { ok, type Result } from '#lib/result'
 import { withClosingRound } from './patch.ts'
 import { SECRET_TEXT } from './secret-topics.ts'
