@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { readLinesWithUrls } from '#lib/board/store/links'
+import { readLinesWithUrls } from '#lib/board/store/notes-with-urls'
 import { urlsOfLine } from '#lib/board/view/links'
 import { db } from '#lib/db/client'
 import { getUrlsUnknownToLibrary } from '#lib/resources/queries-library'

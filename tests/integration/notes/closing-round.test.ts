@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { getBoard } from '#lib/board/queries'
-import { readLinesWithUrls } from '#lib/board/store/links'
+import { readLinesWithUrls } from '#lib/board/store/notes-with-urls'
 import { db } from '#lib/db/client'
 import { draftNotesFromBoard, publishNotes, saveNotesDraft } from '#lib/notes/commands'
 import { mergeTypedWithSavedText } from '#lib/notes/editor'
