@@ -15,7 +15,7 @@ import type {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
-import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './rows.ts'
+import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './board-row-mapping.ts'
 
 type SqlTypes = Readonly<Record<string, string>>
 /** Maps each field of `V` to its column's SQL type. `Elsewhere` lists the fields that have no column of that name. */

@@ -9,6 +9,7 @@ import {
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import { boardFromRows, type StoredBoardRow } from './board-row-mapping.ts'
 import {
   actTable,
   boardColumns,
@@ -19,7 +20,6 @@ import {
   roundTable,
   topicColumns,
 } from './columns.ts'
-import { boardFromRows, type StoredBoardRow } from './rows.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
 export type StoredBoard = {
