@@ -19,7 +19,7 @@ import {
   participantTable,
   roundTable,
   topicColumns,
-} from './columns.ts'
+} from './sql-tables-and-upserts.ts'
 
 /** A board, its event's status and the database's time, all read in one statement. */
 export type StoredBoard = {

@@ -2,7 +2,7 @@ import { diffMaps } from '#lib/board/model/immutable-maps'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { mergedTable, upsertRows, upsertSql, voteTable } from './columns.ts'
+import { mergedTable, upsertRows, upsertSql, voteTable } from './sql-tables-and-upserts.ts'
 
 type Nested<V> = ReadonlyMap<Id, ReadonlyMap<Id, V>>
 

@@ -7,6 +7,7 @@ import { prepared } from '#lib/db/prepared-statements'
 import { newShortCode } from '#lib/ids'
 import { notifySql } from '#lib/realtime/port'
 import { defaultBoard as unset } from '#lib/site/view'
+import type { Answer } from './read.ts'
 import {
   actTable,
   boardUpdateSql,
@@ -18,8 +19,7 @@ import {
   thumbTable,
   topicTable,
   upsertRows,
-} from './columns.ts'
-import type { Answer } from './read.ts'
+} from './sql-tables-and-upserts.ts'
 import { saveMergedVotes, saveVotes } from './votes.ts'
 
 export type CommandLogEntry = {
