@@ -4,7 +4,6 @@ import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
-import { sortTopicsForTable, viewForTable } from '#lib/board/view/at-table'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
 import {
   applyPendingCommands,
@@ -14,6 +13,7 @@ import {
 } from '#lib/board/view/optimistic'
 import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
+import { sortTopicsForTable, viewForTable } from '#lib/board/view/single-table-view'
 import type { BoardView, Me } from '#lib/board/view/view'
 import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { MissedLine } from './changes-while-away.ts'

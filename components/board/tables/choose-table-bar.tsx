@@ -13,7 +13,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import { Icon } from '#components/ui/icon.tsx'
-import { tableLabelOf } from '#lib/board/view/at-table'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { formatCount } from '#lib/wording'
 import { TableList } from './table-list.tsx'
 

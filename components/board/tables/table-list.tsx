@@ -7,7 +7,7 @@ import { needsManualThumbDecision } from '#components/board/live/thumb-vote-stat
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'
-import { tableLabelOf } from '#lib/board/view/at-table'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 

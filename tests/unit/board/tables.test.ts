@@ -3,9 +3,9 @@ import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
-import { sortTopicsForTable, tableLabelOf, viewForTable } from '#lib/board/view/at-table'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
+import { sortTopicsForTable, tableLabelOf, viewForTable } from '#lib/board/view/single-table-view'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import {
   aBoard,
