@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { readLinesWithUrls } from '#lib/board/store/notes-with-urls'
-import { urlsOfLine } from '#lib/board/view/links'
+import { urlsOfLine } from '#lib/board/view/extract-urls'
 import { db } from '#lib/db/client'
 import { getUrlsUnknownToLibrary } from '#lib/resources/queries-library'
 import { ok, type Result } from '#lib/result'
