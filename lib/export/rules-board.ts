@@ -1,6 +1,6 @@
 import { authorsAreHidden, closingRoundTitle, isHiddenUntilVoting } from '#lib/board/model/state'
+import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
 import { maskIfHidden } from '#lib/board/view/hidden-texts'
-import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'

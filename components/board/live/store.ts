@@ -5,13 +5,13 @@ import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id, Meeting } from '#lib/board/model/state'
 import { participantLimitsOf } from '#lib/board/rules/limits'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
+import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
 import {
   applyPendingCommands,
   type ClientState,
   checkCommandInBrowser,
   viewerTableOf,
 } from '#lib/board/view/optimistic'
-import { withOwnSecretTopics } from '#lib/board/view/own-topics'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/single-table-view'
 import type { BoardView, Me } from '#lib/board/view/view'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { withOwnSecretTopics } from '#lib/board/view/own-topics'
+import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from '#lib/export/rules-board'
 import { aBoard, act, by, type CommandDraft, withTopics } from '#tests/unit/board/boards'
