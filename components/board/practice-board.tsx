@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
 import type { Instant, Settings } from '#lib/board/model/state'
-import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/practice'
+import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/practice-board-simulation'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { Board } from './board.tsx'

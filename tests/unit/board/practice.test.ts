@@ -3,7 +3,12 @@ import { applyEvents, decide } from '#lib/board/decide/decide'
 import type { BoardCommand } from '#lib/board/model/schema'
 import { type Board, votesSpent } from '#lib/board/model/state'
 import { nextTimer } from '#lib/board/view/next-timer'
-import { newPracticeBoard, nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/practice'
+import {
+  newPracticeBoard,
+  nextSimulatedCommand,
+  practiceModeratorId,
+  simulatedIds,
+} from '#lib/board/view/practice-board-simulation'
 import { newId } from '#lib/ids'
 import { defaultBoard } from '#lib/site/view'
 import { act, type CommandDraft, site } from './boards.ts'
