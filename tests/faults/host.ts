@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Id } from '#lib/board/model/state'
-import type { ClientState } from '#lib/board/view/optimistic'
+import type { ClientState } from '#lib/board/view/optimistic-updates'
 import type { BoardView } from '#lib/board/view/view'
 import { db } from '#lib/db/client'
 import type { Client } from '#tests/faults/client'

@@ -11,7 +11,7 @@ import {
   type ClientState,
   checkCommandInBrowser,
   viewerTableOf,
-} from '#lib/board/view/optimistic'
+} from '#lib/board/view/optimistic-updates'
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/single-table-view'
 import type { BoardView, Me } from '#lib/board/view/view'

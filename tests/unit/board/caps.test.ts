@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Line, Participant, Topic } from '#lib/board/model/state'
-import { checkCommandInBrowser } from '#lib/board/view/optimistic'
+import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, answer, by, type CommandDraft, noon, site, withTopics } from '#tests/unit/board/boards'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { checkCommandInBrowser } from '#lib/board/view/optimistic'
+import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 

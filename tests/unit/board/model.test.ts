@@ -6,7 +6,7 @@ import { type Board, findTopic, type Settings, votesSpent } from '#lib/board/mod
 import { runningTopicsOf, tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { viewKind } from '#lib/board/rules/policy'
 import { withOwnAuthorship } from '#lib/board/view/chatham-house'
-import { applyPendingCommands, checkCommandInBrowser } from '#lib/board/view/optimistic'
+import { applyPendingCommands, checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { type BoardView, privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { replay, withoutWords } from '#tests/support/replay'

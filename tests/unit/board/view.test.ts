@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { BoardCommand } from '#lib/board/model/schema'
-import { applyPendingCommands } from '#lib/board/view/optimistic'
+import { applyPendingCommands } from '#lib/board/view/optimistic-updates'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import {

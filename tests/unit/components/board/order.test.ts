@@ -6,7 +6,7 @@ import { type Move, moveTopicCommandOf, openTopicIds } from '#components/board/t
 import { TopicDragHandle } from '#components/board/topics/topic-drag-handle.tsx'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board } from '#lib/board/model/state'
-import { applyPendingCommands } from '#lib/board/view/optimistic'
+import { applyPendingCommands } from '#lib/board/view/optimistic-updates'
 import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { aBoard, act, by, noon, withTopics } from '#tests/unit/board/boards'
 import { shownTo, wordsOf } from './cards.ts'
