@@ -3,7 +3,7 @@
 import { useCallback, useRef, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Instant, Meeting } from '#lib/board/model/state'
-import { estimateTopicsFittingInTime, type TopicsThatFit } from '#lib/board/view/topics-that-fit'
+import { estimateTopicsFittingInTime, type TopicsThatFit } from '#lib/board/view/topic-time-estimates'
 
 const tickMs = 1_000
 

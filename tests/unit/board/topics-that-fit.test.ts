@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { estimateTopicsFittingInTime, expectedMsPerTopic, type Queue } from '#lib/board/view/topics-that-fit'
+import { estimateTopicsFittingInTime, expectedMsPerTopic, type Queue } from '#lib/board/view/topic-time-estimates'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea, minutes, noon, seconds } from '#tests/unit/board/boards'
 
