@@ -6,7 +6,7 @@ import type { Identity } from '#lib/board/store/read'
 import { ownChathamHouseItemIds } from '#lib/board/view/chatham-house'
 import { hiddenTextsCacheKey } from '#lib/board/view/hidden-texts'
 import { secretTopicsCacheKey } from '#lib/board/view/secret-topics'
-import { privateViewWithAdmissionCode } from '#lib/board/write/admission'
+import { privateViewWithAdmissionCode } from '#lib/board/write/admission-code'
 import { encodeFrame, type StreamEndReason } from './server-sent-events.ts'
 
 /** The output of a stream. `backlog` is how many bytes the client has not received yet; `drop` discards them. */

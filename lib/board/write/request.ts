@@ -6,7 +6,7 @@ import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
 import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
 import type { Identity } from '#lib/board/store/read'
-import { isAdmissionCode } from './admission.ts'
+import { isAdmissionCode } from './admission-code.ts'
 
 /** A request to change a board: a command, joining, the sign-in of a guest, or a timer that is due. */
 export type BoardRequest =

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { joinBoard } from '#lib/board/commands'
 import { getBoard, getSlugByJoinCode } from '#lib/board/queries'
-import { admissionCode } from '#lib/board/write/admission'
+import { admissionCode } from '#lib/board/write/admission-code'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { aBoard, accepted, aMember, codeOf, run, stranger } from '#tests/support/board'

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { admissionCode, isAdmissionCode } from '#lib/board/write/admission'
+import { admissionCode, isAdmissionCode } from '#lib/board/write/admission-code'
 import { newShortCode } from '#lib/ids'
 import { useEnv } from '#tests/support/env'
 import { aBoard, act, answer, by, type CommandDraft, site } from '#tests/unit/board/boards'
