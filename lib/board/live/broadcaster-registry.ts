@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { serverNow, syncServerClock } from '#lib/board/server-time'
-import { onBoardChange } from '#lib/board/write/changes'
+import { onBoardChange } from '#lib/board/write/change-listeners'
 import { type Presence, presenceTracker } from '#lib/board/write/presence'
 import { renamePersonOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
