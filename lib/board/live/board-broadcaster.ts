@@ -4,7 +4,7 @@ import { type Board, type EventStatus, type Id, meetingHasEnded } from '#lib/boa
 import type { ViewKind } from '#lib/board/rules/policy'
 import { serverNow } from '#lib/board/server-time'
 import type { StreamPosition } from '#lib/board/view/stream-position'
-import type { Presence } from '#lib/board/write/presence'
+import type { Presence } from '#lib/board/write/presence-tracker'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/streams'

@@ -1,7 +1,7 @@
 import type { Id } from '#lib/board/model/state'
 import { serverNow, syncServerClock } from '#lib/board/server-time'
 import { onBoardChange } from '#lib/board/write/change-listeners'
-import { type Presence, presenceTracker } from '#lib/board/write/presence'
+import { type Presence, presenceTracker } from '#lib/board/write/presence-tracker'
 import { renamePersonOnBoards } from '#lib/board/write/rename'
 import { log } from '#lib/log'
 import { listen } from '#lib/realtime/port'

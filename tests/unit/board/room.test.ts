@@ -4,7 +4,7 @@ import type { Reader } from '#lib/board/live/connected-client'
 import type { Board, Id } from '#lib/board/model/state'
 import type { Identity } from '#lib/board/store/read'
 import type { StreamPosition } from '#lib/board/view/stream-position'
-import { Presence } from '#lib/board/write/presence'
+import { Presence } from '#lib/board/write/presence-tracker'
 import { aBoard, act, by, minutes, noon, site, withTopics } from '#tests/unit/board/boards'
 
 beforeEach(() => vi.useFakeTimers())
