@@ -3,7 +3,7 @@ import { type BoardCommand, boardCommand, type ParticipantBody } from '#lib/boar
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, type Identity, readEventStatus } from '#lib/board/store/read'
 import { refuseIfCanceledOrDraft, refuseNoSuchBoard, refuseNotJoined } from '#lib/board/write/access-refusals'
-import { boardQueues } from '#lib/board/write/queue'
+import { boardQueues } from '#lib/board/write/command-queue'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
 import { parse } from '#lib/http/handler/parse'
