@@ -5,7 +5,7 @@ import {
   readMergedGuests,
   unlinkAnonymousTopics,
 } from '#lib/board/store/anonymize'
-import { commandHashOf } from '#lib/board/write/request'
+import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'

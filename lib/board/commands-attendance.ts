@@ -1,6 +1,6 @@
 import type { Id } from '#lib/board/model/state'
 import { lockEvent } from '#lib/board/store/read'
-import { commandHashOf } from '#lib/board/write/request'
+import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'

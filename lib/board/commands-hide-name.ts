@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { findBoardIdsByNameVisibility } from '#lib/board/store/read'
-import { commandHashOf } from '#lib/board/write/request'
+import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'

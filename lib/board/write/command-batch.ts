@@ -31,7 +31,7 @@ import {
   joinCommandOf,
   moderationAuditEntryOf,
   withHeadCount,
-} from './request.ts'
+} from './board-change-request.ts'
 
 /**
  * Facts that only some commands need. `awayMs`: how long no moderator has been connected (null before the meeting).

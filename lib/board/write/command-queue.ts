@@ -4,9 +4,9 @@ import { Batcher } from '#lib/db/batcher'
 import { boardDb, db, transaction } from '#lib/db/client'
 import { fail, type Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
+import { type BoardRequest, requestIdOf } from './board-change-request.ts'
 import { publishBoardChange } from './change-listeners.ts'
 import { CommandRateLimiter } from './rate-limit.ts'
-import { type BoardRequest, requestIdOf } from './request.ts'
 import { type BatchResult, runCommandBatch } from './run-batch.ts'
 
 /** `batchSize`: the most commands in one transaction. `maxWaiting`: the most that may be queued for one board. */

@@ -2,7 +2,7 @@ import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import type { Id } from '#lib/board/model/state'
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
-import type { BoardRequest } from './request.ts'
+import type { BoardRequest } from './board-change-request.ts'
 
 /** The most commands from one participant in 5 seconds, far more than a person can click. */
 const burst = { points: 500, duration: 5 }

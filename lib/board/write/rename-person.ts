@@ -3,7 +3,7 @@ import { findBoardIdsWithOutdatedName } from '#lib/board/store/read'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
-import { commandHashOf } from './request.ts'
+import { commandHashOf } from './board-change-request.ts'
 import { runCommandsOnLockedBoard } from './run-batch.ts'
 
 /**

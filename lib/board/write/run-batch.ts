@@ -20,9 +20,14 @@ import type { Tx } from '#lib/db/client'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
+import {
+  type BoardRequest,
+  earlierTopicRefsOf,
+  mayChangePrivacyOrEndTime,
+  requestIdOf,
+} from './board-change-request.ts'
 import { CommandBatch, type LockedBoard } from './command-batch.ts'
 import { participantsConnectedLocally } from './presence-tracker.ts'
-import { type BoardRequest, earlierTopicRefsOf, mayChangePrivacyOrEndTime, requestIdOf } from './request.ts'
 
 export type BatchResult = { answers: Result<Answer>[]; board: Board | null }
 

@@ -5,8 +5,8 @@ import { serverNow } from '#lib/board/server-time'
 import { type NextTimer, nextTimer, nextTimers, type TimerState } from '#lib/board/view/next-timer'
 import { log } from '#lib/log'
 import type { Result } from '#lib/result'
+import type { DueCommand } from './board-change-request.ts'
 import { boardQueues } from './command-queue.ts'
-import type { DueCommand } from './request.ts'
 
 /** How long after its due time a timer fires, in ms, so that the database's clock has passed that time too. */
 const slackMs = 5

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Claim } from '#lib/board/guest-cookie'
 import { Hub } from '#lib/board/live/broadcaster-registry'
-import type { BoardRequest } from '#lib/board/write/request'
+import type { BoardRequest } from '#lib/board/write/board-change-request'
 import { runCommandBatch } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Claim } from '#lib/board/guest-cookie'
+import type { BoardRequest } from '#lib/board/write/board-change-request'
 import { CommandRateLimiter } from '#lib/board/write/rate-limit'
-import type { BoardRequest } from '#lib/board/write/request'
 
 beforeEach(() => {
   vi.useFakeTimers()
