@@ -1,4 +1,4 @@
-import { type CalendarReply, parseCalendarReply } from '#lib/calendar/reply'
+import { type CalendarReply, parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import type { Prisma } from '#lib/db/generated/client'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseCalendarReply } from '#lib/calendar/reply'
+import { parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
 import { damaged, fuzz, promptly } from '#tests/support/fuzz'
 import { aReply, calendarIn } from '#tests/support/inbound'
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { parseCalendarReply } from '#lib/calendar/reply'
+import { parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
 import { isDeadAddress } from '#lib/mail/rules-bounce'
 import { parseInboundWebhookBody } from '#lib/mail/rules-inbound'
 import { damaged, fuzz } from '#tests/support/fuzz'
