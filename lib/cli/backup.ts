@@ -6,8 +6,8 @@ import {
   otherSiteHint,
   requireExistingSite,
 } from '#lib/cli/serve/site'
-import { saveBackup } from '#lib/db/backup/file'
 import { recordBackup } from '#lib/db/backup/record'
+import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { newClient } from '#lib/db/connection'
 import type { Env } from '#lib/env'
 import { backupFolder, home } from './data-folder.ts'

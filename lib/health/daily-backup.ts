@@ -1,5 +1,5 @@
-import { saveDailyBackup } from '#lib/db/backup/file'
 import { backupInterval, recordBackup } from '#lib/db/backup/record'
+import { saveDailyBackup } from '#lib/db/backup/save-and-rotate'
 import { backupFolderOf } from '#lib/db/backup/service'
 import { measureDiskSpace } from '#lib/db/disk'
 import { env } from '#lib/env'

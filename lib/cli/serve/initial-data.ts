@@ -1,6 +1,6 @@
 import { backupFolder } from '#lib/cli/data-folder'
 import { printStep } from '#lib/cli/steps'
-import { saveBackup } from '#lib/db/backup/file'
+import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { setBackupSaver } from '#lib/db/backup/service'
 import type { Env } from '#lib/env'
 

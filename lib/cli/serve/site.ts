@@ -10,7 +10,7 @@ import {
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { Refusal } from '#lib/cli/refusal'
 import { printStep } from '#lib/cli/steps'
-import { saveBackup } from '#lib/db/backup/file'
+import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, databaseLabel } from '#lib/db/migrate/preconditions'

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest'
-import * as saved from '#lib/db/backup/file'
+import * as saved from '#lib/db/backup/save-and-rotate'
 import { db, transaction } from '#lib/db/client'
 import { saveRejectedForm } from '#lib/http/handler/form-drafts'
 import {
