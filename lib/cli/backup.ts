@@ -6,7 +6,7 @@ import {
   otherSiteHint,
   requireExistingSite,
 } from '#lib/cli/serve/site'
-import { recordBackup } from '#lib/db/backup/record'
+import { recordBackup } from '#lib/db/backup/record-last-backup'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { newClient } from '#lib/db/connection'
 import type { Env } from '#lib/env'

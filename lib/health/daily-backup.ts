@@ -1,4 +1,4 @@
-import { backupInterval, recordBackup } from '#lib/db/backup/record'
+import { backupInterval, recordBackup } from '#lib/db/backup/record-last-backup'
 import { saveDailyBackup } from '#lib/db/backup/save-and-rotate'
 import { backupFolderOf } from '#lib/db/backup/service'
 import { measureDiskSpace } from '#lib/db/disk'
