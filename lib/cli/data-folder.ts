@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { backupFolderOf } from '#lib/db/backup/service'
+import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 
 /** The root folder of the repository, or of the unpacked package. */
 export const root: string = resolve(import.meta.dirname, '../..')

@@ -1,6 +1,6 @@
+import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 import { backupInterval, recordBackup } from '#lib/db/backup/record-last-backup'
 import { saveDailyBackup } from '#lib/db/backup/save-and-rotate'
-import { backupFolderOf } from '#lib/db/backup/service'
 import { measureDiskSpace } from '#lib/db/disk'
 import { env } from '#lib/env'
 import { log } from '#lib/log'

@@ -1,6 +1,6 @@
 import { type Actor, isOrganizer, type Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { processBackupSaver } from '#lib/db/backup/service'
+import { processBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { log } from '#lib/log'

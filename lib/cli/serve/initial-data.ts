@@ -1,7 +1,7 @@
 import { backupFolder } from '#lib/cli/data-folder'
 import { printStep } from '#lib/cli/steps'
+import { setBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
-import { setBackupSaver } from '#lib/db/backup/service'
 import type { Env } from '#lib/env'
 
 /**
