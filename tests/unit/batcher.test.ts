@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Batcher } from '#lib/db/batcher'
+import { Batcher } from '#lib/db/transaction-batcher'
 
 /** Pushes these items in one turn. An item's key is its first letter. */
 async function batchesOf(items: string[], work: (items: string[]) => string[] | null) {

@@ -1,7 +1,7 @@
 import type { Board, Id } from '#lib/board/model/state'
 import { type Answer, readEventStatus } from '#lib/board/store/read'
-import { Batcher } from '#lib/db/batcher'
 import { boardDb, db, transaction } from '#lib/db/client'
+import { Batcher } from '#lib/db/transaction-batcher'
 import { fail, type Result } from '#lib/result'
 import { refuseNoSuchBoard } from './access-refusals.ts'
 import { type BoardRequest, requestIdOf } from './board-change-request.ts'

@@ -1,6 +1,6 @@
-import { Batcher } from '#lib/db/batcher'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { limitConcurrentTransactions } from '#lib/db/concurrency'
+import { Batcher } from '#lib/db/transaction-batcher'
 import { ok, type Result } from '#lib/result'
 
 /** The most RSVPs per transaction: few enough to hold the event's lock only briefly, even if each proposes a topic. */
