@@ -1,7 +1,7 @@
 import type { Actor, Member } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
-import { limitConcurrentTransactions } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
 import { mayEditEvents } from '#lib/events/policy'

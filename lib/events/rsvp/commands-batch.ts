@@ -1,5 +1,5 @@
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
-import { limitConcurrentTransactions } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { Batcher } from '#lib/db/transaction-batcher'
 import { ok, type Result } from '#lib/result'
 

@@ -1,7 +1,7 @@
 import { type CalendarReply, parseCalendarReply } from '#lib/calendar/parse-invitation-reply'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
-import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import type { Prisma } from '#lib/db/generated/client'
+import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { rsvpToken } from '#lib/events/queries-calendar'
 import type { InboundBody } from '#lib/http/inbound-email'
 import { isId } from '#lib/ids'

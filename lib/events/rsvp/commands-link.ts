@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
-import { limitConcurrentTransactions } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { mayLinkActForGuest } from '#lib/events/rules'
 import type { RsvpAction } from '#lib/events/schema'
 import { limitRsvpLinkActions } from '#lib/http/rate-limits'

@@ -1,8 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { limitConcurrentTransactions } from '#lib/db/concurrency'
 import type { Rsvp } from '#lib/db/generated/client'
+import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
 import {
   checkEventAcceptsRsvps,

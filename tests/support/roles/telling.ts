@@ -1,4 +1,4 @@
-import { limitConcurrentTransactions } from '#lib/db/concurrency'
+import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
 import { isProblem } from '#tests/support/roles/ask'
 import { draftRows, pageRows } from '#tests/support/roles/pages'
 import type { Cells, Role } from '#tests/support/roles/roles'
