@@ -1,4 +1,4 @@
-import { isDiskFull, measureDiskSpace } from '#lib/db/disk'
+import { isDiskFull, measureDiskSpace } from '#lib/db/disk-space'
 import { siteModeOf } from '#lib/env'
 import { dataFolder, home, root } from './data-folder.ts'
 import { createShutdownHandler, type Lifecycle } from './lifecycle.ts'

@@ -1,5 +1,5 @@
 import { db } from './client.ts'
-import { isDiskFull } from './disk.ts'
+import { isDiskFull } from './disk-space.ts'
 import { isOutage } from './outage.ts'
 
 /** How long a result is cached, in ms. Each check writes to the database, and anyone can request a health check. */

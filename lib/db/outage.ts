@@ -1,7 +1,7 @@
 import { channel } from 'node:diagnostics_channel'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDriverAdapterError } from '@prisma/driver-adapter-utils'
-import { isDiskFull } from './disk.ts'
+import { isDiskFull } from './disk-space.ts'
 import { sqlState } from './errors.ts'
 
 const outageCodes = new Set([

@@ -1,7 +1,7 @@
 import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 import { backupInterval, recordBackup } from '#lib/db/backup/record-last-backup'
 import { saveDailyBackup } from '#lib/db/backup/save-and-rotate'
-import { measureDiskSpace } from '#lib/db/disk'
+import { measureDiskSpace } from '#lib/db/disk-space'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { lowDiskThreshold } from './rules.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkWritable } from '#lib/db/check-writable'
-import { measureDiskSpace } from '#lib/db/disk'
+import { measureDiskSpace } from '#lib/db/disk-space'
 import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/stopping'

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { ServerResponse } from 'node:http'
-import { isDiskFull } from '#lib/db/disk'
+import { isDiskFull } from '#lib/db/disk-space'
 import { outageChannel } from '#lib/db/outage'
 
 /** Data about the current request, which our HTTP server sets before it passes the request to Next. */

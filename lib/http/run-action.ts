@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
-import { isDiskFull } from '#lib/db/disk'
+import { isDiskFull } from '#lib/db/disk-space'
 import { outageMessage } from '#lib/db/outage'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'

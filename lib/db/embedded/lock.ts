@@ -1,6 +1,6 @@
 import { link, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
-import { isDiskFull } from '#lib/db/disk'
+import { isDiskFull } from '#lib/db/disk-space'
 import { EmbeddedError } from './error.ts'
 import { isProcessWithSignatureAlive, processSignature } from './processes.ts'
 
