@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { vi } from 'vitest'
 import { newClient } from '#lib/db/connection'
-import { findAccountForPostgres } from '#lib/db/embedded/account'
 import { choosePort } from '#lib/db/embedded/port'
+import { findAccountForPostgres } from '#lib/db/embedded/postgres-os-user'
 import { aptInstallCommands } from '#tests/commands/testing/debian'
 
 /** A running PgBouncer. `url` leads to the same database through it. */

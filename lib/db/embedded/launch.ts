@@ -2,10 +2,10 @@ import { type ChildProcess, type IOType, spawn, spawnSync } from 'node:child_pro
 import { closeSync, existsSync, openSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { findProgram } from '../../programs/install.mjs'
-import { canEnterFolder, findAccountForPostgres, type Owner } from './account.ts'
 import { type Binaries, findBinaries, postgresVersionOf } from './binaries.ts'
 import { copyPostgresBinaries } from './copy-binaries.ts'
 import { EmbeddedError } from './error.ts'
+import { canEnterFolder, findAccountForPostgres, type Owner } from './postgres-os-user.ts'
 
 /** How to launch PostgreSQL: which programs, and as which account. PostgreSQL refuses to run as root. */
 export type LaunchConfig = {
