@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { type PackageMetadata, readPackageMetadata, unpackSite } from '#lib/cli/package/packed'
 import { isBuilt, markBuildComplete, markBuildInUse } from '#lib/cli/serve/builds'
-import { withLock } from '#lib/db/embedded/lock'
+import { withLock } from '#lib/db/embedded/lock-file'
 import { home, root } from './data-folder.ts'
 
 // Runs a command of an installed package from a copy in `.data/versions`, because an upgrade replaces the package's

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path'
 import { PassThrough, type Writable } from 'node:stream'
 import { finished, pipeline } from 'node:stream/promises'
 import { measureDiskSpace } from '#lib/db/disk-space'
-import { withLock } from '#lib/db/embedded/lock'
+import { withLock } from '#lib/db/embedded/lock-file'
 import { BackupError } from '#lib/db/errors'
 import { writeBackup } from './backup.ts'
 

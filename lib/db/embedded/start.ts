@@ -6,7 +6,7 @@ import { postgresVersionOf } from './binaries.ts'
 import { clusterFolderOf, ensureCluster, ensureDatabasePassword } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
 import { chooseLaunchConfig, type LaunchConfig } from './launch.ts'
-import { withLock } from './lock.ts'
+import { withLock } from './lock-file.ts'
 import {
   findPostmaster,
   type Postmaster,

@@ -11,7 +11,7 @@ describe('on a full disk', needs('mount namespaces', mayMount), () => {
   it('a lock still excludes others, replaces that of a dead process, and leaves no file', () => {
     const { stdout, stderr } = onFullDisk(`
       import { readdirSync, symlinkSync } from 'node:fs'
-      import { withLock } from './lib/db/embedded/lock.ts'
+      import { withLock } from './lib/db/embedded/lock-file.ts'
       const file = process.env.FOLDER + '/postgres.lock'
       symlinkSync(process.pid + '-1', file)
       const second = await withLock(file, () => withLock(file, async () => 'taken twice', 0).catch((error) => error.name))
