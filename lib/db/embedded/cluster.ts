@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { chown, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { EmbeddedError } from './error.ts'
-import { type LaunchConfig, setFolderOwner, spawnPostgresProgram } from './launch.ts'
+import { type LaunchConfig, setFolderOwner, spawnPostgresProgram } from './postgres-launch-config.ts'
 
 /** PostgreSQL's own data folder. */
 export function clusterFolderOf(launchConfig: LaunchConfig): string {

@@ -6,8 +6,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { Client } from 'pg'
 import { clusterFolderOf } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
-import { type LaunchConfig, spawnPostgresProgram } from './launch.ts'
 import { choosePort } from './port.ts'
+import { type LaunchConfig, spawnPostgresProgram } from './postgres-launch-config.ts'
 import {
   findPostmastersByDataFolder,
   isProcessAlive,

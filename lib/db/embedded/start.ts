@@ -5,8 +5,8 @@ import { join, resolve } from 'node:path'
 import { postgresVersionOf } from './binaries.ts'
 import { clusterFolderOf, ensureCluster, ensureDatabasePassword } from './cluster.ts'
 import { EmbeddedError } from './error.ts'
-import { chooseLaunchConfig, type LaunchConfig } from './launch.ts'
 import { withLock } from './lock-file.ts'
+import { chooseLaunchConfig, type LaunchConfig } from './postgres-launch-config.ts'
 import {
   findPostmaster,
   type Postmaster,
