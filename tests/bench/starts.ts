@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { ensureCluster } from '#lib/db/embedded/cluster'
+import { ensureCluster } from '#lib/db/embedded/init-postgres-cluster'
 import { chooseLaunchConfig } from '#lib/db/embedded/postgres-launch-config'
 import { startPostmaster, stopPostmaster } from '#lib/db/embedded/postmaster'
 import type { Bench, Findings } from '#tests/bench/bench'
