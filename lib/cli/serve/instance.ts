@@ -10,7 +10,7 @@ const INSTANCE_WAIT_MS = 15_000
 export async function adoptInstallationId(env: Env, isNewFolder: boolean): Promise<Env> {
   if (env.mode === 'local') return env
   // The import is dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
-  const { getOrCreateInstallationId } = await import('#lib/db/installation')
+  const { getOrCreateInstallationId } = await import('#lib/db/installation-id-for-cookies')
   const shared = { ...env, instance: await getOrCreateInstallationId(env.instance, isNewFolder ? INSTANCE_WAIT_MS : 0) }
   setEnv(shared)
   return shared

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { getOrCreateInstallationId } from '#lib/db/installation'
+import { getOrCreateInstallationId } from '#lib/db/installation-id-for-cookies'
 import { aMember } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
 import { rowsOf } from '#tests/support/rows'
