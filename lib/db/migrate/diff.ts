@@ -1,9 +1,9 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { buildMigration, readSqlDefinitions } from './definitions.ts'
 import { applyMigrations } from './migrate.ts'
 import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
 import { emptySchemaFilter, withSchemaEngine } from './schema-engine.ts'
+import { buildMigration, readSqlDefinitions } from './sql-functions-and-triggers.ts'
 
 /**
  * The SQL that a new migration needs so that the database matches prisma/schema and prisma/sql; null if nothing

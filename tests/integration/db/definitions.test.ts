@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/definitions'
 import { diffSchema } from '#lib/db/migrate/diff'
+import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/sql-functions-and-triggers'
 import { indexKindValuesOf, itemKinds } from '#lib/search/rules-kinds'
 import { databaseUrl } from '#tests/support/database'
 import { emptyDatabase } from '#tests/support/other-database'
