@@ -4,7 +4,7 @@ import { Client } from 'pg'
 import type { TestProject } from 'vitest/node'
 import { type EmbeddedDatabase, startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { migrate } from '#lib/db/migrate/migrate'
-import { readMigrations } from '#lib/db/migrate/migrations'
+import { readMigrations } from '#lib/db/migrate/read-migration-files'
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -9,8 +9,8 @@ import {
   migrateJobQueueTables,
   withMigrationLock,
 } from '#lib/db/migrate/migrate'
-import { migrationNames } from '#lib/db/migrate/migrations'
 import { assertPrivileges } from '#lib/db/migrate/preconditions'
+import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { unlockAllJobs } from '#lib/db/queue-tables'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './line-reader.ts'

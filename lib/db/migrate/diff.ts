@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { applyMigrations } from './migrate.ts'
-import { migrationsFolder, readMigrations, readSchema } from './migrations.ts'
+import { migrationsFolder, readMigrations, readSchema } from './read-migration-files.ts'
 import { emptySchemaFilter, withSchemaEngine } from './schema-engine.ts'
 import { buildMigration, readSqlDefinitions } from './sql-functions-and-triggers.ts'
 

@@ -3,8 +3,8 @@ import { Logger, runMigrations } from 'graphile-worker'
 import type { Client } from 'pg'
 import { newClient, newPool, readServerDefaultTimeZone } from '#lib/db/connection'
 import { DatabaseError } from '#lib/db/errors'
-import { migrationNames, readMigrationSql } from './migrations.ts'
 import { assertNoTransactionPooler, assertPrivileges, warnIfSupabaseExposesTables } from './preconditions.ts'
+import { migrationNames, readMigrationSql } from './read-migration-files.ts'
 
 /** If two processes start at once, this advisory lock lets one migrate while the other waits. */
 const LOCK = [0x71756f, 1]

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
 import { applyMigrations, migrate } from '#lib/db/migrate/migrate'
-import { migrationNames, readMigrations } from '#lib/db/migrate/migrations'
+import { migrationNames, readMigrations } from '#lib/db/migrate/read-migration-files'
 import { databaseUrl } from '#tests/support/database'
 import { emptyDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { applyMigrations, migrateJobQueueTables } from '#lib/db/migrate/migrate'
-import { migrationNames } from '#lib/db/migrate/migrations'
+import { migrationNames } from '#lib/db/migrate/read-migration-files'
 import { newId } from '#lib/ids'
 import { adviceByCause } from '#lib/mail/rules-delivery'
 import { meetingRow } from '#tests/support/meeting'
