@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { type BackupState, Prisma } from '#lib/db/generated/client'
-import { attemptedMailIdsSql, queueStatsSql } from '#lib/db/queue-tables'
+import { attemptedMailIdsSql, queueStatsSql } from '#lib/db/job-queue-sql'
 import { livenessLockNamespace } from '#lib/jobs/liveness'
 import type { MailFailureGroup, Problem } from './rules.ts'
 

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
 import type pg from 'pg'
-import { unlockJobsOfWorkers } from '#lib/db/queue-tables'
+import { unlockJobsOfWorkers } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 import type { LivenessLocks } from './liveness.ts'
 

@@ -1,6 +1,6 @@
 import type pg from 'pg'
 import { newClient } from '#lib/db/connection'
-import { workersWithOldJobLocksSql } from '#lib/db/queue-tables'
+import { workersWithOldJobLocksSql } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 
 /** The first half of the key of a worker's advisory lock. The second half is a hash of the worker's id. */

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { makeRetriesDue } from '#lib/db/queue-tables'
+import { makeRetriesDue } from '#lib/db/job-queue-sql'
 
 /** The tasks and their payloads. lib/wire.ts registers the function for each. */
 export type Tasks = {

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { JobHelpers, TaskList } from 'graphile-worker'
 import { newPool } from '#lib/db/connection'
-import { addRetryJitter } from '#lib/db/queue-tables'
+import { addRetryJitter } from '#lib/db/job-queue-sql'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { startGraphileRunner, type WorkerRun } from './graphile-runner.ts'

@@ -2,6 +2,7 @@ import { pipeline } from 'node:stream/promises'
 import type { Client } from 'pg'
 import { from as copyFrom } from 'pg-copy-streams'
 import { BackupError } from '#lib/db/errors'
+import { unlockAllJobs } from '#lib/db/job-queue-sql'
 import {
   appliedMigrations,
   applyMigrations,
@@ -11,7 +12,6 @@ import {
 } from '#lib/db/migrate/migrate'
 import { assertPrivileges } from '#lib/db/migrate/preconditions'
 import { migrationNames } from '#lib/db/migrate/read-migration-files'
-import { unlockAllJobs } from '#lib/db/queue-tables'
 import { type BackupFooter, type BackupHeader, listTablesToBackUp, type TableHeader } from './backup.ts'
 import { BackupLines } from './line-reader.ts'
 

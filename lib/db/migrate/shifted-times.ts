@@ -1,7 +1,7 @@
 import type { Client } from 'pg'
 import { dayAfter, localTimeToInstant } from '#lib/dates'
 import { DatabaseError } from '#lib/db/errors'
-import { shiftedJobTimes } from '#lib/db/queue-tables'
+import { shiftedJobTimes } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
