@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { getAuditLog } from '#lib/events/audit'
+import { getAuditLog } from '#lib/events/audit-log'
 import { setRole } from '#lib/people/commands'
 import { importsOf, readSources } from '#tests/support/architecture-files'
 import { placeOf } from '#tests/support/architecture-imports'
