@@ -1,4 +1,4 @@
-import { createEvent } from '#lib/events/api-organizers'
+import { createEvent } from '#lib/events/api-manage-events'
 import * as commands from '#lib/events/commands'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'

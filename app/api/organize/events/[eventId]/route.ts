@@ -1,4 +1,4 @@
-import { editEvent, readWrittenEvent } from '#lib/events/api-organizers'
+import { editEvent, readWrittenEvent } from '#lib/events/api-manage-events'
 import * as commands from '#lib/events/commands'
 import { getEditableEvent } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'

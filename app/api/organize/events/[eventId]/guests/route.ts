@@ -1,4 +1,4 @@
-import { changeEventGuests, listEventGuests } from '#lib/events/api-organizers'
+import { changeEventGuests, listEventGuests } from '#lib/events/api-manage-events'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { getGuestList } from '#lib/events/queries-organizers'
 import { handle } from '#lib/http/handler/handle'

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { changeEventStatus } from '#lib/events/api-organizers'
+import { changeEventStatus } from '#lib/events/api-manage-events'
 import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import type { EventStatusAction } from '#lib/events/schema-organizers'
 import { handle } from '#lib/http/handler/handle'
