@@ -14,7 +14,7 @@ import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/event
 import { guestListQuery } from '#lib/events/guests/schema'
 import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
 import { getEvent, getEventWithGuestCounts, getMyRsvps, getRsvpLinkPageData } from '#lib/events/queries'
-import { getGuestList } from '#lib/events/queries-organizers'
+import { getGuestList } from '#lib/events/queries-manage-events-api'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { assignRole } from '#lib/events/roles/commands-assign'
 import { getApprovalCounts } from '#lib/events/rsvp/approval'

@@ -1,6 +1,6 @@
 import { editEvent, readWrittenEvent } from '#lib/events/api-manage-events'
 import * as commands from '#lib/events/commands'
-import { getEditableEvent } from '#lib/events/queries-organizers'
+import { getEditableEvent } from '#lib/events/queries-manage-events-api'
 import { handle } from '#lib/http/handler/handle'
 import { runActionAs } from '#lib/http/run-action'
 
