@@ -11,7 +11,7 @@ import {
   restoreEvent,
   unpublishEvent,
 } from '#lib/events/commands'
-import { blockPerson, unblockPerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block-person'
 import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'

@@ -9,7 +9,7 @@ import {
   invitationCookiesFor,
   invitationToken,
 } from '#lib/events/announcements/invitation'
-import { blockPerson } from '#lib/events/commands-block'
+import { blockPerson } from '#lib/events/commands-block-person'
 import { cancelRsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
 import { deleteOwnAccount } from '#lib/privacy/commands'

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { type Member, visitor } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
-import { blockPerson, unblockPerson } from '#lib/events/commands-block'
+import { blockPerson, unblockPerson } from '#lib/events/commands-block-person'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { newId } from '#lib/ids'
 import { unblockEmailAddress } from '#lib/mail/commands'
