@@ -24,7 +24,7 @@ import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail }
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
-import { readInviteeButtonAndFooter } from './mail-invited.ts'
+import { readInviteeButtonAndFooter } from './mail-to-invitees.ts'
 import { summarizeChanges } from './rules-notices.ts'
 
 const roleFooterReason = 'You got this email because of your role at this event.'
