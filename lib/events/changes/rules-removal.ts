@@ -1,6 +1,6 @@
 import { formatSettingNames, type OwnSetting, overriddenSettingsOf } from '#lib/events/series/rules-settings'
 import { type Failure, fail } from '#lib/result'
-import type { ChangeContext, Dependency, EventVersion } from './rules-context.ts'
+import type { ChangeContext, Dependency, EventVersion } from './rules-input-types.ts'
 
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
 export type Removal = 'unpublish' | 'skip' | 'delete-draft' | 'end-series' | 'delete-series' | 'edit-series'

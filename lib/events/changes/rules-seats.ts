@@ -7,7 +7,7 @@ import {
   selectPartiesToSeat,
   waitlistClosesMs,
 } from '#lib/events/seats/rules'
-import type { ChangeContext, EventVersion, Guest } from './rules-context.ts'
+import type { ChangeContext, EventVersion, Guest } from './rules-input-types.ts'
 
 /** What a change does to seats. The lists hold the ids of RSVPs. */
 export type SeatChanges = {

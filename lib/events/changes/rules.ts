@@ -7,7 +7,7 @@ import type { EventBefore } from '#lib/mail/kinds'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
-import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-context.ts'
+import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-input-types.ts'
 import {
   type EventChange,
   type NotifiedFields,

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { Dependency, Invitee } from './rules-context.ts'
+import type { Dependency, Invitee } from './rules-input-types.ts'
 
 /** SQL for an event's sent messages to subscribers. They contain an RSVP button, so they count as invitations. */
 const messagesToSubscribers = (eventId: Prisma.Sql) =>

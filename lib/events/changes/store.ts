@@ -8,7 +8,7 @@ import { listActiveRsvps } from '#lib/events/seats/store-rsvps'
 import { listModeratorEmails } from '#lib/events/store'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
-import type { ChangeContext, EventVersion, RoleHolder } from './rules-context.ts'
+import type { ChangeContext, EventVersion, RoleHolder } from './rules-input-types.ts'
 import { listUnansweredInvitees, readDependentRecordKinds } from './store-dependencies.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
