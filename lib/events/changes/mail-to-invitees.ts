@@ -10,7 +10,7 @@ import { type MailBlock, type MailLink, renderMail } from '#lib/mail/layout'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
-import { summarizeChanges } from './rules-notices.ts'
+import { summarizeChanges } from './rules-change-mail-texts.ts'
 import { listUnansweredInvitees } from './store-dependencies.ts'
 
 const openings = {

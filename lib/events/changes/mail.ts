@@ -25,7 +25,7 @@ import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeButtonAndFooter } from './mail-to-invitees.ts'
-import { summarizeChanges } from './rules-notices.ts'
+import { summarizeChanges } from './rules-change-mail-texts.ts'
 
 const roleFooterReason = 'You got this email because of your role at this event.'
 

@@ -7,14 +7,14 @@ import type { EventBefore } from '#lib/mail/kinds'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
-import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-input-types.ts'
 import {
   type EventChange,
   type NotifiedFields,
   notifiableChangesOf,
   oldValuesToTellGuest,
   valuesBeforeEdit,
-} from './rules-notices.ts'
+} from './rules-change-mail-texts.ts'
+import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-input-types.ts'
 import { deleteOrUnpublishRefusalOf, eventSpecificTextLabelsOf, isDeletion, type Removal } from './rules-removal.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'

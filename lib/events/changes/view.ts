@@ -3,7 +3,7 @@ import { peopleCountText } from '#lib/events/seats/view'
 import { isolateBidi } from '#lib/mail/layout'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
-import { summarizeChanges, valuesBeforeEdit } from './rules-notices.ts'
+import { summarizeChanges, valuesBeforeEdit } from './rules-change-mail-texts.ts'
 
 export type Confirmation = {
   /** The changes, worded as in the email to guests. */

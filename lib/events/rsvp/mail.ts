@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { roleHolderUpdateMail } from '#lib/events/changes/mail'
-import { summarizeChanges } from '#lib/events/changes/rules-notices'
+import { summarizeChanges } from '#lib/events/changes/rules-change-mail-texts'
 import { guestState } from '#lib/events/guests/rules'
 import {
   calendarInvitationMail,
