@@ -14,8 +14,13 @@ import {
   oldValuesToTellGuest,
   valuesBeforeEdit,
 } from './rules-change-mail-texts.ts'
+import {
+  deleteOrUnpublishRefusalOf,
+  eventSpecificTextLabelsOf,
+  isDeletion,
+  type Removal,
+} from './rules-delete-or-unpublish.ts'
 import type { ChangeContext, EventVersion, Guest, Invitee, RoleHolder } from './rules-input-types.ts'
-import { deleteOrUnpublishRefusalOf, eventSpecificTextLabelsOf, isDeletion, type Removal } from './rules-removal.ts'
 import { type SeatChanges, seatChangesOf, seatModeAfterChange } from './rules-seats.ts'
 import type { Choices } from './schema.ts'
 
