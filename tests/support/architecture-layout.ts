@@ -106,7 +106,7 @@ export const exemptFiles = {
     'lib/events/guests/store-names.ts',
     // Only organizers see these names.
     'lib/export/community/store-private.ts',
-    'lib/events/changes/store-dependencies.ts',
+    'lib/events/changes/store-dependent-records.ts',
     // People with a role, and the viewer's own name.
     'lib/events/roles/store.ts',
     'lib/board/store/read.ts',

@@ -18,7 +18,7 @@ import { lockSeriesOfEvent } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import type { Change } from './rules.ts'
-import { readDependentRecordKinds } from './store-dependencies.ts'
+import { readDependentRecordKinds } from './store-dependent-records.ts'
 
 type Edit = { action: 'edit'; revision: number; input: EventInput | AnyEventInput }
 

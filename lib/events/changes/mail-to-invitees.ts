@@ -11,7 +11,7 @@ import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subs
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
 import { summarizeChanges } from './rules-change-mail-texts.ts'
-import { listUnansweredInvitees } from './store-dependencies.ts'
+import { listUnansweredInvitees } from './store-dependent-records.ts'
 
 const openings = {
   changed: ['Changed', 'We invited you to this event.'],

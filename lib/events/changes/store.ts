@@ -9,7 +9,7 @@ import { listModeratorEmails } from '#lib/events/store'
 import { notify } from '#lib/realtime/port'
 import type { Change } from './rules.ts'
 import type { ChangeContext, EventVersion, RoleHolder } from './rules-input-types.ts'
-import { listUnansweredInvitees, readDependentRecordKinds } from './store-dependencies.ts'
+import { listUnansweredInvitees, readDependentRecordKinds } from './store-dependent-records.ts'
 
 /** Everyone with a role at an event, also moderators who have not signed in yet. */
 async function listAllRoleHolders(tx: Tx, eventId: string): Promise<RoleHolder[]> {
