@@ -1,7 +1,7 @@
 import { serializeInitialFormValues } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { useForm } from '#components/organize/use-form.ts'
-import { questionsToFormRows } from '#lib/events/form/rules'
+import { questionsToFormRows } from '#lib/events/form/rules-rsvp-questions'
 
 export type EventFormFields = ReturnType<typeof useForm<FormState>>
 

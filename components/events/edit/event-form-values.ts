@@ -1,7 +1,7 @@
 import { mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { currentZoneName, formatTimeInput } from '#lib/date-format'
-import { questionsToFormRows } from '#lib/events/form/rules'
+import { questionsToFormRows } from '#lib/events/form/rules-rsvp-questions'
 import type { ManagedEvent } from '#lib/events/queries'
 import { wantedFields } from '#lib/events/roles/rules'
 import type { EventMode } from '#lib/events/schema'

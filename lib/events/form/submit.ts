@@ -12,7 +12,7 @@ import type { Result } from '#lib/result'
 import { type Failure, ok, organizersOnly } from '#lib/result'
 import { readUploadedPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
-import { questionsFromRows } from './rules.ts'
+import { questionsFromRows } from './rules-rsvp-questions.ts'
 import type { CoverAndVenue } from './schema.ts'
 import { coverAndVenueBody } from './schema.ts'
 
