@@ -5,7 +5,7 @@ import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import { attendanceCount } from '#lib/events/check-in/store-attendance'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
 import type { RsvpState } from '#lib/events/guests/rules'
-import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
+import { guestStateSql, onWaitlistSql } from '#lib/events/guests/store-guest-state-sql'
 import type { ManagedGuest } from '#lib/events/guests/view'
 import { coverJson, generatedCoverJson } from '#lib/events/pictures/store'
 import {

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { prepared } from '#lib/db/prepared-statements'
-import { awaitsApprovalSql } from '#lib/events/guests/store-state'
+import { awaitsApprovalSql } from '#lib/events/guests/store-guest-state-sql'
 import { notesAreQueued, waitingForNotes } from './store-feedback.ts'
 
 /** An item on the organizers' to-do list. The first five kinds are about an event. */

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
+import { guestStateSql } from '#lib/events/guests/store-guest-state-sql'
 import { joinPersonVisibleToViewerSql } from '#lib/events/guests/store-names'
-import { guestStateSql } from '#lib/events/guests/store-state'
 import type { CheckInGuest } from './view.ts'
 
 /** The check-in list: everyone with an RSVP, and walk-ins. Guests with a seat come first, sorted by name. */

@@ -4,8 +4,8 @@ import { Prisma } from '#lib/db/generated/client'
 import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-attendance'
 import { isStillComing } from '#lib/events/reminders/store'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
+import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-guest-state-sql.ts'
 import { joinPersonVisibleToViewerSql } from './store-names.ts'
-import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from './store-state.ts'
 import {
   type GuestListFilter,
   type GuestListOptions,

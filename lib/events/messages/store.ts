@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import { type EventStatus, type GuestMessage, Prisma } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
 import { hasCheckIns, knownVisits } from '#lib/events/check-in/store-attendance'
-import { onWaitlistSql } from '#lib/events/guests/store-state'
+import { onWaitlistSql } from '#lib/events/guests/store-guest-state-sql'
 import { audienceFilterOf } from './rules.ts'
 
 /** A message's recipient, and why they get it. A guest of the previous event has only `email` set. */

@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer, visitor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { env } from '#lib/env'
-import { awaitsApprovalSql } from '#lib/events/guests/store-state'
+import { awaitsApprovalSql } from '#lib/events/guests/store-guest-state-sql'
 import { rsvpCountText } from '#lib/events/seats/view'
 import { enqueueJob } from '#lib/jobs/queue'
 import type { MailTemplates } from '#lib/mail/kinds'

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma, type Rsvp } from '#lib/db/generated/client'
 import { walkIns } from '#lib/events/check-in/store-walk-ins'
-import { onWaitlistSql } from '#lib/events/guests/store-state'
+import { onWaitlistSql } from '#lib/events/guests/store-guest-state-sql'
 import type { SeatMode } from '#lib/events/schema'
 
 /** SQL: whether RSVP `q` is on the waitlist, or waits to switch between in person and online. */

@@ -12,7 +12,7 @@ import { addGuest, approveGuest, approveGuests, declineGuest, removeGuest } from
 import { getGuests } from '#lib/events/guests/queries'
 import { guestState, isOnWaitlist, type RsvpState, rsvpStates } from '#lib/events/guests/rules'
 import { guestListQuery } from '#lib/events/guests/schema'
-import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-state'
+import { awaitsApprovalSql, guestStateSql, onWaitlistSql } from '#lib/events/guests/store-guest-state-sql'
 import { getEvent, getEventWithGuestCounts, getMyRsvps, getRsvpLinkPageData } from '#lib/events/queries'
 import { getGuestList } from '#lib/events/queries-manage-events-api'
 import { volunteerForRole } from '#lib/events/roles/commands'
