@@ -9,7 +9,7 @@ import {
   type SeededRandom,
   smallItems,
   stickyNote,
-} from './view-cover-items.ts'
+} from './view-cover-svg-drawings.ts'
 
 // The origin is the center of the cover. Every crop shows the full height, and at least the central square.
 const { width, height } = generatedCoverSize
