@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import { releaseRoles } from '#lib/events/roles/commands-release'
+import { releaseRoles } from '#lib/events/roles/commands-release-and-restore'
 import { cancelLockedRsvp } from '#lib/events/rsvp/commands'
 import { listActiveRsvpEventIds } from '#lib/events/seats/store-rsvps'
 import { removeRegularFromAllSeries } from '#lib/events/series/store-regulars'

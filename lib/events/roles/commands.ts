@@ -14,7 +14,7 @@ import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/port'
 import { ok, type Result, signInFirst } from '#lib/result'
-import { notifyOrganizersOfRoles } from './commands-release.ts'
+import { notifyOrganizersOfRoles } from './commands-release-and-restore.ts'
 import { type EventRole, noSuchRole, roleFilledError, roleNeedsSeatError, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 

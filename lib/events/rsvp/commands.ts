@@ -3,7 +3,7 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import type { Rsvp } from '#lib/db/generated/client'
 import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactions'
-import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release'
+import { releaseRoles, restoreRoles } from '#lib/events/roles/commands-release-and-restore'
 import {
   checkEventAcceptsRsvps,
   checkPlusOnes,
