@@ -5,7 +5,7 @@ import { limitConcurrentTransactions } from '#lib/db/limit-concurrent-transactio
 import { setAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { assignModerator } from '#lib/events/moderators'
 import { mayEditEvents } from '#lib/events/policy'
-import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
+import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-seat-or-waitlist'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { lockSeats, removeModerator } from '#lib/events/store'

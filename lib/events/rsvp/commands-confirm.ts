@@ -13,7 +13,6 @@ import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#lib
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
-import { type Guest, type OwnSeatChoices, seatOrWaitlistGuests } from './commands-admit.ts'
 import { batchRsvpsByEvent } from './commands-batch.ts'
 import { changePlusOnes } from './commands-choices.ts'
 import {
@@ -23,6 +22,7 @@ import {
   type RsvpActionResult,
   saveGuestNameAndTopic,
 } from './commands-name-and-topic.ts'
+import { type Guest, type OwnSeatChoices, seatOrWaitlistGuests } from './commands-seat-or-waitlist.ts'
 import { findRsvpRequests, hasPrivilegedRole, markRsvpRequestsConfirmed } from './store.ts'
 
 type ConfirmInput = GuestProfileInput &

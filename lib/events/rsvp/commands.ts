@@ -25,7 +25,12 @@ import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { scheduleApprovalMail } from './approval.ts'
-import { checkRepeatRsvpRateLimit, type OwnSeatChoices, rsvpStatusMail, seatOrWaitlistGuest } from './commands-admit.ts'
+import {
+  checkRepeatRsvpRateLimit,
+  type OwnSeatChoices,
+  rsvpStatusMail,
+  seatOrWaitlistGuest,
+} from './commands-seat-or-waitlist.ts'
 import { enqueuePendingRsvpTopics } from './pending-topics.ts'
 import {
   cancelRsvpRow,

@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { reminderTimes } from '#lib/events/reminders/rules'
-import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-admit'
+import { seatOrWaitlistGuest } from '#lib/events/rsvp/commands-seat-or-waitlist'
 import { nextCalendarSequence, noSuchSeries } from '#lib/events/rules'
 import { setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
