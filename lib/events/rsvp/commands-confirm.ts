@@ -13,7 +13,7 @@ import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#lib
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
-import { batchRsvpsByEvent } from './commands-batch.ts'
+import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
 import { changePlusOnes } from './commands-choices.ts'
 import {
   type GuestProfileInput,
