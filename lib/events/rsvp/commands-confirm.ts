@@ -14,7 +14,7 @@ import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
 import { resolveRsvpLink } from './commands.ts'
 import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
-import { changePlusOnes } from './commands-choices.ts'
+import { changePlusOnes } from './commands-guest-changes.ts'
 import {
   type GuestProfileInput,
   type LinkContext,

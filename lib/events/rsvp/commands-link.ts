@@ -9,6 +9,7 @@ import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { cancelRsvpByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
+import { confirmRsvp } from './commands-confirm.ts'
 import {
   acceptSeatOffer,
   changePlusOnes,
@@ -16,8 +17,7 @@ import {
   saveAnswersAndPlusOnes,
   saveRsvpAnswersByLink,
   switchSeatModeByLink,
-} from './commands-choices.ts'
-import { confirmRsvp } from './commands-confirm.ts'
+} from './commands-guest-changes.ts'
 import {
   type GuestProfileInput,
   type LinkContext,
