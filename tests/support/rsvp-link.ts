@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry-over'
-import * as link from '#lib/events/rsvp/commands-link'
+import * as link from '#lib/events/rsvp/commands-link-actions'
 import type { RsvpAction } from '#lib/events/schema'
 
 /** Acts by an RSVP link, with the board connected as in its route. */
