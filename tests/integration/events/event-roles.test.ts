@@ -11,7 +11,7 @@ import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/event
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getEventRoles, getEventsWithOpenRoles, getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { cancelRsvpAsMember, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
-import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
+import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import type { EventPageView } from '#lib/events/view'
 import { deleteOwnAccount } from '#lib/privacy/commands'
 import { workers } from '#lib/wire'

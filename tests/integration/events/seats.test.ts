@@ -11,7 +11,7 @@ import {
   undoCancelAsMember,
   undoCancelByLink,
 } from '#lib/events/rsvp/commands'
-import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo'
+import { getMyUndoCancelPreview } from '#lib/events/rsvp/queries-undo-cancellation'
 import { readEvent } from '#lib/events/store-read'
 import type { EventPageView } from '#lib/events/view'
 import { aMember, anEvent, aRequest, codeOf, rsvpsOf, valued } from '#tests/support/factories'
