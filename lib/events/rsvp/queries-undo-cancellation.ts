@@ -5,7 +5,7 @@ import { rolesToRestore } from '#lib/events/roles/store'
 import { statusAfterUndo } from '#lib/events/seats/rules'
 import { findRsvp, readSeats } from '#lib/events/store'
 import type { EventPageView } from '#lib/events/view'
-import type { UndoView } from './view-undo.ts'
+import type { UndoView } from './view-undo-cancellation.ts'
 
 /** The seat and roles that a guest gets back by undoing their cancellation. Null unless they canceled it themselves. */
 export async function previewCancellationUndo(rsvp: Rsvp): Promise<UndoView | null> {
