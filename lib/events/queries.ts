@@ -37,7 +37,7 @@ import {
   shouldSignInOnRsvpConfirm,
   withOnlyPlaceOrMeetingLink,
 } from './rules.ts'
-import type { Answer } from './rules-questions.ts'
+import type { Answer } from './rules-rsvp-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { findEvent, findEventBySlug, findRsvp, findRsvpForMail, findRsvpWithPerson } from './store.ts'
 import * as rows from './store-read.ts'

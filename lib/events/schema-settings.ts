@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { label, optional, prose, storableText, storableUrl, webAddress } from '#lib/text'
-import { questionsErrorOf } from './rules-questions.ts'
+import { questionsErrorOf } from './rules-rsvp-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md explains how to add one.
 

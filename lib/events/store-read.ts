@@ -16,7 +16,7 @@ import {
   poolsJson,
   totalSeats,
 } from '#lib/events/seats/store-counts-and-modes'
-import { type Answer, questionsOf } from './rules-questions.ts'
+import { type Answer, questionsOf } from './rules-rsvp-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
 import { type EventCursor, type EventPageView, type EventView, formatEventListCursor } from './view.ts'

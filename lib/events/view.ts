@@ -2,7 +2,7 @@ import type { Root } from 'hast'
 import type { z } from 'zod'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
-import type { Answer, Question } from './rules-questions.ts'
+import type { Answer, Question } from './rules-rsvp-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { eventView } from './schema-view.ts'
 

@@ -1,6 +1,6 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import type { ManagedGuest } from '#lib/events/guests/view'
-import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#lib/events/rules-questions'
+import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#lib/events/rules-rsvp-questions'
 import { spreadsheetTime } from './rules-csv.ts'
 
 export const rsvpStateLabels: Record<RsvpState, string> = {

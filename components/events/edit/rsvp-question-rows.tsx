@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
-import { questionSlots } from '#lib/events/rules-questions'
+import { questionSlots } from '#lib/events/rules-rsvp-questions'
 import type { EventFormFields } from './event-form-state.ts'
 import { SelectField } from './select-field.tsx'
 

@@ -6,7 +6,7 @@ import {
   hasCurrentOrFormerText,
   type Question,
   questionSlots,
-} from '#lib/events/rules-questions'
+} from '#lib/events/rules-rsvp-questions'
 import type { Draft } from '#lib/http/handler/form-drafts'
 
 type QuestionFieldsProps = {

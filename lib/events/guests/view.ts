@@ -1,4 +1,4 @@
-import type { Answer } from '#lib/events/rules-questions'
+import type { Answer } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { RsvpState, RsvpStatus } from './rules.ts'
 

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { markStillComing } from '#lib/events/reminders/store'
 import { checkEventAcceptsRsvps, checkMayRsvpAgain, checkPlusOnes, checkRsvpDeadline } from '#lib/events/rules'
-import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { decideSeatStatus, seatPoolOf } from '#lib/events/seats/rules'

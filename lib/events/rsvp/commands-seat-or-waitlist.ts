@@ -8,7 +8,7 @@ import {
   checkRsvpDeadline,
   nextCalendarSequence,
 } from '#lib/events/rules'
-import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-questions'
+import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { decideSeatStatus, type SeatStatus, seatPlanWithNewParty, seatPoolOf } from '#lib/events/seats/rules'

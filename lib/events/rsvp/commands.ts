@@ -14,7 +14,12 @@ import {
   noSuchEvent,
   rsvpTokenScope,
 } from '#lib/events/rules'
-import { type AnswerFields, checkRsvpAnswers, didFormShowQuestions, questionsOf } from '#lib/events/rules-questions'
+import {
+  type AnswerFields,
+  checkRsvpAnswers,
+  didFormShowQuestions,
+  questionsOf,
+} from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
 import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/commands'
 import { statusAfterUndo } from '#lib/events/seats/rules'

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Person, Rsvp, RsvpRequest } from '#lib/db/generated/client'
 import { asPrismaJson } from '#lib/db/json'
-import type { Answer } from '#lib/events/rules-questions'
+import type { Answer } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
 import type { SeatStatus } from '#lib/events/seats/rules'
 import { newId } from '#lib/ids'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { questionsFromRows, questionsToFormRows } from '#lib/events/form/rules-rsvp-questions'
-import { checkRsvpAnswers, mergeEditedQuestions } from '#lib/events/rules-questions'
+import { checkRsvpAnswers, mergeEditedQuestions } from '#lib/events/rules-rsvp-questions'
 
 it.each([
   '',

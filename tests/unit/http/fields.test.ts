@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { z } from 'zod'
-import { questionSlots } from '#lib/events/rules-questions'
+import { questionSlots } from '#lib/events/rules-rsvp-questions'
 import { rsvpActionBody } from '#lib/events/schema'
 import { fieldNames } from '#lib/http/handler/form-field-names'
 import { signInBody } from '#lib/people/schema'
