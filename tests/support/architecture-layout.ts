@@ -100,7 +100,11 @@ export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
 export const exemptFiles = {
   dangerousHtml: ['components/ui/json-ld.tsx'],
   /** These files validate or change an event's planned times, so they may compare `endsAt`. */
-  plannedEnd: ['lib/events/rules-event-row.ts', 'lib/events/rules-status.ts', 'lib/import/content/fit-to-limits.ts'],
+  plannedEnd: [
+    'lib/events/rules-event-row.ts',
+    'lib/events/rules-reschedule-and-cancel.ts',
+    'lib/import/content/fit-to-limits.ts',
+  ],
   guestNames: [
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.
     'lib/events/guests/store-names.ts',

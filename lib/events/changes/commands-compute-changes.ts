@@ -8,7 +8,7 @@ import {
   mergeSettings,
   wrongField,
 } from '#lib/events/rules-event-row'
-import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-status'
+import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-reschedule-and-cancel'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'

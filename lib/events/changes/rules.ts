@@ -1,7 +1,7 @@
 import type { Event } from '#lib/db/generated/client'
 import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/reminders/rules'
 import { nextCalendarSequenceIfInvited } from '#lib/events/rules'
-import { isPostponed } from '#lib/events/rules-status'
+import { isPostponed } from '#lib/events/rules-reschedule-and-cancel'
 import type { EventRow } from '#lib/events/store'
 import type { EventBefore } from '#lib/mail/kinds'
 import type { UnlimitedMail } from '#lib/mail/outbox'
