@@ -3,7 +3,7 @@ import { rsvpStates } from '#lib/events/guests/rules'
 import { wantedFields } from '#lib/events/roles/rules'
 import { operation } from '#lib/http/handler/operation'
 import { eventModes, seatModes } from './schema.ts'
-import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizers.ts'
+import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizer-api.ts'
 import { pick, pickFromEachSetting } from './schema-settings.ts'
 
 const count = z.int().min(0)

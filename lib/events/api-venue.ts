@@ -4,7 +4,7 @@ import { altText, pictureFile } from '#lib/events/pictures/schema'
 import { operation } from '#lib/http/handler/operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
 import type { EventMode } from './schema.ts'
-import { eventParams } from './schema-organizers.ts'
+import { eventParams } from './schema-organizer-api.ts'
 import { formatShortPlace, placeLabel } from './view.ts'
 
 /** A place's directions and door code. Organizers edit both; only guests with a seat see the door code. */

@@ -1,5 +1,5 @@
 import { boardParams } from '#lib/board/model/schema'
-import { eventParams } from '#lib/events/schema-organizers'
+import { eventParams } from '#lib/events/schema-organizer-api'
 import { operation } from '#lib/http/handler/operation'
 import { boardCopy, excelType, exportQuery, guestsExportQuery } from './schema.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { eventParams } from '#lib/events/schema-organizers'
+import { eventParams } from '#lib/events/schema-organizer-api'
 import { operation } from '#lib/http/handler/operation'
 import { mailPreview } from '#lib/mail/schema'
 import { slugParams } from '#lib/slugs'

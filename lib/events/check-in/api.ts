@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { rsvpStates } from '#lib/events/guests/rules'
-import { eventParams } from '#lib/events/schema-organizers'
+import { eventParams } from '#lib/events/schema-organizer-api'
 import { operation } from '#lib/http/handler/operation'
 import { checkInBody, walkInBody } from './schema.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { eventParams } from '#lib/events/schema-organizers'
+import { eventParams } from '#lib/events/schema-organizer-api'
 import { seriesParams } from '#lib/events/series/schema'
 import { operation } from '#lib/http/handler/operation'
 import { coverBody, eventCoverBody } from './schema.ts'
