@@ -13,9 +13,9 @@ import { operation } from '#lib/http/handler/operation'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
 import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody } from './schema.ts'
+import { eventView } from './schema-event-view.ts'
 import { feedbackBody } from './schema-feedback.ts'
 import { pickFromEachSetting, settingGroups } from './schema-settings.ts'
-import { eventView } from './schema-view.ts'
 
 const count = z.int().min(0)
 

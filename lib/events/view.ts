@@ -4,7 +4,7 @@ import type { RsvpState } from '#lib/events/guests/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
-import type { eventView } from './schema-view.ts'
+import type { eventView } from './schema-event-view.ts'
 
 /** An event as the API and pages show it. Times are ISO strings in UTC. Plus-ones count in all numbers. */
 export type EventView = z.output<typeof eventView>
