@@ -5,7 +5,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
 import { findEvent } from './store.ts'
-import { type EditableEvent, toEditableEvent } from './view-api.ts'
+import { type EditableEvent, toEditableEvent } from './view-editable-event.ts'
 
 /** An event for the API, with the same field names as a request to edit it. For organizers. */
 export async function getEditableEvent(actor: Actor, id: string): Promise<Result<EditableEvent>> {
