@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { db, transaction } from '#lib/db/client'
+import { getToDos } from '#lib/events/organizer-to-dos'
 import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
-import { getToDos } from '#lib/events/to-do'
 import { newId } from '#lib/ids'
 import { importFile } from '#lib/import/commands'
 import { importItems } from '#lib/import/content/commands'
