@@ -15,7 +15,7 @@ import {
   isOffered,
   poolsJson,
   totalSeats,
-} from '#lib/events/seats/store-counts-and-modes'
+} from '#lib/events/seats/store-rsvp-updates'
 import { type Answer, questionsOf } from './rules-rsvp-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'

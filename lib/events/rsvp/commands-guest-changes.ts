@@ -5,7 +5,7 @@ import { type Answer, type AnswerFields, checkRsvpAnswers, questionsOf } from '#
 import type { SeatMode } from '#lib/events/schema'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { decideSeatStatus, seatPoolOf } from '#lib/events/seats/rules'
-import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-counts-and-modes'
+import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-rsvp-updates'
 import { countMailsInLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
 import { lockRsvpByLink } from './commands.ts'

@@ -7,7 +7,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import type { UnlimitedMail } from '#lib/mail/outbox'
 import { enqueueMails } from '#lib/mail/outbox'
 import { computeWaitlistPromotions, seatOfferDeadlineOf, selectPartiesToSeat, type WaitingParty } from './rules.ts'
-import { markRsvpsApproved } from './store-counts-and-modes.ts'
+import { markRsvpsApproved } from './store-rsvp-updates.ts'
 import { endUnacceptedSeatOffers, offerSeats, readRsvpsWithEmail, seatWaitlistedRsvps } from './store-rsvps.ts'
 
 export type LockedSeats = store.Seats
