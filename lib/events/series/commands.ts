@@ -12,7 +12,7 @@ import { noSuchSeries } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-event-row'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
-import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-changes.ts'
+import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
 import {
   computeSeriesTitleNumbers,
   createMissingSeriesEvents,

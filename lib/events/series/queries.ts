@@ -17,7 +17,7 @@ import {
   computeSeriesEventChanges,
   emptySeriesChanges,
   toSeriesRow,
-} from './commands-compute-changes.ts'
+} from './commands-compute-event-changes.ts'
 import { planSeriesEnd } from './commands-end.ts'
 import { upcomingDays } from './commands-occurrences.ts'
 import { isSkippedOrCanceled, patternOf } from './rules.ts'
