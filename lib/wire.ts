@@ -19,7 +19,7 @@ import { resendInvitationsToNewEmail } from '#lib/events/rsvp/commands-resend-in
 import { eventMails, seatConfirmationTemplates } from '#lib/events/rsvp/mail'
 import { postPendingRsvpTopics } from '#lib/events/rsvp/pending-topics'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
-import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-create-events'
 import { seatRegulars } from '#lib/events/series/commands-regulars'
 import { alertMails } from '#lib/health/alerts'
 import type { Workers } from '#lib/jobs/worker'

@@ -12,7 +12,7 @@ import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-resc
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { hasGuests } from '#lib/events/seats/rules'
-import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events/series/commands-occurrences'
+import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events/series/commands-create-events'
 import { applySeriesSettings } from '#lib/events/series/rules-settings'
 import { lockSeriesOfEvent } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'

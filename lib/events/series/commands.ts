@@ -17,7 +17,7 @@ import {
   computeSeriesTitleNumbers,
   createMissingSeriesEvents,
   listTitlesWithSamePrefix,
-} from './commands-occurrences.ts'
+} from './commands-create-events.ts'
 import { seriesDateInWeekOrMonth } from './rules-days.ts'
 import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'

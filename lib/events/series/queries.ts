@@ -18,8 +18,8 @@ import {
   emptySeriesChanges,
   toSeriesRow,
 } from './commands-compute-event-changes.ts'
+import { upcomingDays } from './commands-create-events.ts'
 import { planSeriesEnd } from './commands-end.ts'
-import { upcomingDays } from './commands-occurrences.ts'
 import { isSkippedOrCanceled, patternOf } from './rules.ts'
 import { overriddenSettingsOf, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'

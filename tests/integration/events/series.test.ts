@@ -14,8 +14,8 @@ import {
   restoreSeriesDate,
   skipSeriesDate,
 } from '#lib/events/series/commands'
+import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-create-events'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-occurrences'
 import { seatRegulars, setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import {
   getEditableSeries,
