@@ -8,7 +8,7 @@ import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings, wrongField 
 import { ok, type Result } from '#lib/result'
 import { computeSeriesTitleNumbers, listTitlesWithSamePrefix, missingSeriesDatesOf } from './commands-create-events.ts'
 import { isSkippedOrCanceled } from './rules.ts'
-import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-days.ts'
+import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-event-dates.ts'
 import { applySeriesSettings, findChangedSettings, settingGroupsOf } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'

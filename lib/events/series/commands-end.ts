@@ -8,7 +8,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { patternOf, recurrenceRuleOf } from './rules.ts'
-import { addDays } from './rules-days.ts'
+import { addDays } from './rules-event-dates.ts'
 import type { SeriesEnd } from './schema.ts'
 import * as store from './store.ts'
 

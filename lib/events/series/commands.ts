@@ -18,7 +18,7 @@ import {
   createMissingSeriesEvents,
   listTitlesWithSamePrefix,
 } from './commands-create-events.ts'
-import { seriesDateInWeekOrMonth } from './rules-days.ts'
+import { seriesDateInWeekOrMonth } from './rules-event-dates.ts'
 import { applySeriesSettings } from './rules-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'

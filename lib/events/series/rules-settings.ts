@@ -5,7 +5,7 @@ import type { EventRow } from '#lib/events/store'
 import type { Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 import type { SeriesFields } from './rules.ts'
-import { type Schedule, seriesDateInWeekOrMonth } from './rules-days.ts'
+import { type Schedule, seriesDateInWeekOrMonth } from './rules-event-dates.ts'
 import { numberedEventTitleOf } from './rules-titles.ts'
 
 const { separateSeats: _partOfOnlineSeats, ...others } = eventSettings

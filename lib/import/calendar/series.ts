@@ -1,6 +1,6 @@
 import type ical from 'ical.js'
 import { localDateOf } from '#lib/dates'
-import { addDays } from '#lib/events/series/rules-days'
+import { addDays } from '#lib/events/series/rules-event-dates'
 import { formatLongDate } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
 import { seriesEventsAhead } from '#lib/import/view'

@@ -10,7 +10,7 @@ import {
   repeats,
   weekdays,
 } from '#lib/events/series/rules'
-import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from '#lib/events/series/rules-days'
+import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from '#lib/events/series/rules-event-dates'
 import {
   applySeriesSettings,
   findChangedSettings,
