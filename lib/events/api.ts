@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { repeats, weekdays } from '#lib/events/series/rules'
-import { ownSettingNames } from '#lib/events/series/rules-settings'
+import { ownSettingNames } from '#lib/events/series/rules-inherited-settings'
 import {
   newSeriesBody,
   seriesDateActionBody,

@@ -8,7 +8,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay, formatMonthAndDay } from '#lib/date-format'
-import { formatSettingNames } from '#lib/events/series/rules-settings'
+import { formatSettingNames } from '#lib/events/series/rules-inherited-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { PreviewBeforeSave } from '#components/events/edit/confirm-event-change.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
-import { formatSettingNames } from '#lib/events/series/rules-settings'
+import { formatSettingNames } from '#lib/events/series/rules-inherited-settings'
 import { previewFingerprintOf, type SeriesPlan } from '#lib/events/series/view'
 import { joinWithAnd } from '#lib/wording'
 

@@ -1,4 +1,4 @@
-import { formatSettingNames, type OwnSetting, overriddenSettingsOf } from '#lib/events/series/rules-settings'
+import { formatSettingNames, type OwnSetting, overriddenSettingsOf } from '#lib/events/series/rules-inherited-settings'
 import { type Failure, fail } from '#lib/result'
 import type { ChangeContext, Dependency, EventVersion } from './rules-input-types.ts'
 

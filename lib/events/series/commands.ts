@@ -19,7 +19,7 @@ import {
   listTitlesWithSamePrefix,
 } from './commands-create-events.ts'
 import { seriesDateInWeekOrMonth } from './rules-event-dates.ts'
-import { applySeriesSettings } from './rules-settings.ts'
+import { applySeriesSettings } from './rules-inherited-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 

@@ -21,7 +21,7 @@ import {
 import { upcomingDays } from './commands-create-events.ts'
 import { planSeriesEnd } from './commands-end.ts'
 import { isSkippedOrCanceled, patternOf } from './rules.ts'
-import { overriddenSettingsOf, settingGroupsOf } from './rules-settings.ts'
+import { overriddenSettingsOf, settingGroupsOf } from './rules-inherited-settings.ts'
 import type { SeriesEnd, SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import { type EditableSeries, type SeriesDate, type SeriesPlan, type SeriesView, toEditableSeries } from './view.ts'

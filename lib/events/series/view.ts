@@ -3,7 +3,7 @@ import type { Confirmation } from '#lib/events/changes/view'
 import type { LocalStartSummary } from '#lib/events/guests/rules-time-zones'
 import { type ApiSettings, mapSettings, type SettingGroup } from '#lib/events/schema-settings'
 import { type Pattern, patternOf } from './rules.ts'
-import type { OwnSetting } from './rules-settings.ts'
+import type { OwnSetting } from './rules-inherited-settings.ts'
 
 /** The effects of saving a series, for a preview. Times are ISO strings in UTC. */
 export type SeriesPlan = {

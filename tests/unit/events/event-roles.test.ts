@@ -3,7 +3,7 @@ import { unfilledRoleCountsOf } from '#lib/events/roles/rules'
 import { openRolesPhrase, rolesPhrase } from '#lib/events/roles/view'
 import { mergeSettings } from '#lib/events/rules-event-row'
 import { eventBody } from '#lib/events/schema'
-import { applySeriesSettings, findChangedSettings } from '#lib/events/series/rules-settings'
+import { applySeriesSettings, findChangedSettings } from '#lib/events/series/rules-inherited-settings'
 
 const noneWanted = { wantedModerators: 0, wantedNoteTakers: 0, wantedHosts: 0, wantedSpeakers: 0 }
 

@@ -17,7 +17,7 @@ import {
   formatSettingNames,
   overriddenSettingsOf,
   settingGroupsOf,
-} from '#lib/events/series/rules-settings'
+} from '#lib/events/series/rules-inherited-settings'
 import { numberedEventTitleOf, numberTitlesInOrder, seriesName } from '#lib/events/series/rules-titles'
 
 it('reads back every pattern that a form can make', () => {
