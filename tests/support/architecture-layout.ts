@@ -109,7 +109,7 @@ export const exemptFiles = {
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.
     'lib/events/guests/store-names.ts',
     // Only organizers see these names.
-    'lib/export/community/store-private.ts',
+    'lib/export/community/store-private-data.ts',
     'lib/events/changes/store-dependent-records.ts',
     // People with a role, and the viewer's own name.
     'lib/events/roles/store.ts',
