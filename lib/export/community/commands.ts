@@ -12,7 +12,7 @@ import { publicFiles } from './public-files.ts'
 import { saveFilesToFolder } from './save-to-folder.ts'
 import { withDatabaseSnapshot } from './store.ts'
 import { streamZip } from './stream-zip.ts'
-import { readme, type SaveFile } from './view.ts'
+import { readme, type SaveFile } from './view-export-files.ts'
 
 const recordExport = (actor: Actor | null) =>
   transaction((tx) => recordAuditEntry(tx, actor, { act: 'community-exported', subject: 'site' }))

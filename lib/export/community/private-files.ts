@@ -7,7 +7,7 @@ import { type ListName, listNames, manifest, manifestFile, picturePathOf } from 
 import { readPicture } from './store.ts'
 import * as store from './store-private-data.ts'
 import { listEvents, listPages } from './store-public-content.ts'
-import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view.ts'
+import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view-export-files.ts'
 import { markdownOf } from './view-markdown.ts'
 import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'

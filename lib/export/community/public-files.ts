@@ -11,7 +11,7 @@ import { defaultSite } from '#lib/site/view'
 import { picturePathOf } from './schema.ts'
 import { readPicture } from './store.ts'
 import * as store from './store-public-content.ts'
-import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view.ts'
+import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view-export-files.ts'
 import { internalPathOf, type PageLayout, picturesOf, renderPageHtml } from './view-html.ts'
 import { markdownOf } from './view-markdown.ts'
 import {

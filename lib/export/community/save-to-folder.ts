@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promise
 import { dirname, join } from 'node:path'
 import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
 import { fail, ok, type Result } from '#lib/result'
-import type { SaveFile } from './view.ts'
+import type { SaveFile } from './view-export-files.ts'
 
 /** The temporary subfolder that holds the files until the export is complete. */
 const stagingFolder = '.unfinished-export'

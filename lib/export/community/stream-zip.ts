@@ -2,7 +2,7 @@ import { type PassThrough, Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import { ZipFile } from 'yazl'
 import { log } from '#lib/log'
-import type { SaveFile } from './view.ts'
+import type { SaveFile } from './view-export-files.ts'
 
 /**
  * Streams a ZIP file at the pace of its reader. `write` starts with the first read and stops if the reader disconnects.

@@ -7,7 +7,7 @@ import { unzipSync } from 'fflate'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { saveFilesToFolder } from '#lib/export/community/save-to-folder'
 import { streamZip } from '#lib/export/community/stream-zip'
-import type { SaveFile } from '#lib/export/community/view'
+import type { SaveFile } from '#lib/export/community/view-export-files'
 import { allowLog } from '#tests/support/strict-log'
 
 function aFolder(): string {
