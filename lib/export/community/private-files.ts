@@ -9,8 +9,8 @@ import * as store from './store-private-data.ts'
 import { listEvents, listPages } from './store-public-content.ts'
 import { type ExportFile, logoFileNameOf, streamFileFromBatches } from './view-export-files.ts'
 import { markdownOf } from './view-markdown.ts'
-import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-pages.ts'
 import { peopleCsv, rsvpsCsv, subscriptionsCsv } from './view-spreadsheets.ts'
+import { fileNameOf, type StaticPage, staticEventPage, staticLibraryPage } from './view-static-pages.ts'
 
 const prettyJson = (value: unknown) => `${JSON.stringify(value, null, 2)}\n`
 

@@ -25,7 +25,7 @@ import {
   staticLegalPages,
   staticLibraryLists,
   staticLibraryPage,
-} from './view-pages.ts'
+} from './view-static-pages.ts'
 import { staticStylesheetOf } from './view-style.ts'
 
 /** The files of public/: a static site with what visitors see. */

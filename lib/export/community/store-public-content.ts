@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { queryAllRows, queryInBatches } from './store.ts'
-import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-pages.ts'
+import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-static-pages.ts'
 
 // Every query in this file lists its columns by name, so that a new column never becomes public by accident.
 

@@ -3,7 +3,14 @@ import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { pictureIdOf } from '#lib/markdown/links'
 import { picturePathOf } from './schema.ts'
-import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
+import {
+  type Item,
+  nonEmptySections,
+  type Picture,
+  pathToRoot,
+  type Section,
+  type StaticPage,
+} from './view-static-pages.ts'
 
 // Pages are built as syntax trees and then serialized, so user text is always escaped (rule 11 in
 // docs/architecture.md).

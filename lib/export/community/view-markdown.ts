@@ -3,7 +3,14 @@ import { withoutHiddenComments } from '#lib/markdown/comments'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { pictureMarkdown } from '#lib/markdown/links'
 import { picturePathOf } from './schema.ts'
-import { type Item, nonEmptySections, type Picture, pathToRoot, type Section, type StaticPage } from './view-pages.ts'
+import {
+  type Item,
+  nonEmptySections,
+  type Picture,
+  pathToRoot,
+  type Section,
+  type StaticPage,
+} from './view-static-pages.ts'
 
 const escapeLinkText = (text: string) => text.replace(/\s+/g, ' ').replace(/[\\[\]*_`<&~]/g, '\\$&')
 

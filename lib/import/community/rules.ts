@@ -1,6 +1,6 @@
 import { describePattern, patternOf } from '#lib/events/series/rules'
 import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
-import { dayInWords } from '#lib/export/community/view-pages'
+import { dayInWords } from '#lib/export/community/view-static-pages'
 import type { ItemKind, Origin, Problem } from '#lib/import/model'
 import { formatPeopleCount, textLabels } from '#lib/import/view'
 import { type ExportRow, importKeyOf } from './view.ts'
