@@ -26,7 +26,7 @@ import {
   staticLibraryLists,
   staticLibraryPage,
 } from './view-static-pages.ts'
-import { staticStylesheetOf } from './view-style.ts'
+import { staticStylesheetOf } from './view-stylesheet.ts'
 
 /** The files of public/: a static site with what visitors see. */
 export async function* publicFiles(tx: Tx): AsyncGenerator<ExportFile> {
