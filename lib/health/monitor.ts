@@ -1,6 +1,6 @@
 import { isOutage } from '#lib/db/outage'
 import { log } from '#lib/log'
-import { alertOrganizers } from './alerts.ts'
+import { alertOrganizers } from './alert-organizers.ts'
 import { backUpIfDue } from './daily-backup.ts'
 
 const intervalMs = 60_000
