@@ -5,7 +5,7 @@ import { InvalidEmailLinkPage } from '#components/layout/invalid-email-link-page
 import { NotFoundView } from '#components/layout/not-found-view.tsx'
 import type { Member } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
-import { setResponseStatus } from '#lib/http/context'
+import { setResponseStatus } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { type Failure, statusOfKind } from '#lib/result'
 

@@ -1,6 +1,6 @@
 import { env } from '#lib/env'
 import { fail, ok, type Result } from '#lib/result'
-import { requireRequestContext } from './context.ts'
+import { requireRequestContext } from './request-context.ts'
 
 /** Allows a request only in local mode and from this machine, whatever HOST is; otherwise the route answers 404. */
 export function requireLocalRequest(): Result<null> {

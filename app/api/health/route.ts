@@ -1,8 +1,8 @@
 import { isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { runHealthChecks } from '#lib/health/queries'
-import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
+import { requireRequestContext } from '#lib/http/request-context'
 import * as api from '#lib/site/api'
 
 /** The health check. It answers 503 if the database is unreachable or the server is stopping. */

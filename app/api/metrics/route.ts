@@ -1,6 +1,6 @@
 import { hasMetricsToken, renderMetrics } from '#lib/health/prometheus-metrics'
-import { requireRequestContext } from '#lib/http/context'
 import { handle } from '#lib/http/handler/handle'
+import { requireRequestContext } from '#lib/http/request-context'
 import { fail } from '#lib/result'
 import * as api from '#lib/site/api'
 

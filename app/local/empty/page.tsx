@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { setResponseStatus } from '#lib/http/context'
+import { setResponseStatus } from '#lib/http/request-context'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 
 /** A page with only the site's layout. `npm run bench` measures it as a baseline for real pages. */

@@ -6,7 +6,7 @@ import { type Answer, answersToFormFields, didFormShowQuestions, questionsOf } f
 import type { SeatMode } from '#lib/events/schema'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { findRsvps, lockSeats } from '#lib/events/store'
-import { findRequestContext } from '#lib/http/context'
+import { findRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
 import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#lib/people/store'

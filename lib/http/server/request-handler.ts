@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
-import { type RequestContext, withRequestContext } from '#lib/http/context'
 import {
   allowsAnyOrigin,
   contentSecurityPolicy,
@@ -13,6 +12,7 @@ import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#l
 import { correctNextErrorStatuses } from '#lib/http/next-error-statuses'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
+import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { bufferPage } from './buffer-page.ts'
 import { checkRequest, type RequestCheckSettings } from './check-request.ts'

@@ -11,7 +11,7 @@ import {
   withdrawModeratorInvitation,
 } from '#lib/events/moderators'
 import { getEvent } from '#lib/events/queries'
-import { withRequestContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/request-context'
 import { requestSignIn } from '#lib/people/commands'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/email-change'
 import { aMember, anEvent, codeOf, day, fromNow, valued } from '#tests/support/factories'

@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { withRequestContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { aBoard, aGuest, aTopic } from '#tests/support/board'
 import { GET } from '../../../app/api/boards/[boardId]/export/route.ts'

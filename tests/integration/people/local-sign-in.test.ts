@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
-import { withRequestContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/request-context'
 import { aMember } from '#tests/support/factories'
 import SignInPage from '../../../app/local/sign-in/[role]/page.tsx'
 

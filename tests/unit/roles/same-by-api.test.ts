@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { describe, expect, it } from 'vitest'
-import { withRequestContext } from '#lib/http/context'
+import { withRequestContext } from '#lib/http/request-context'
 import { type Document, operationsOf, type Schema } from '#tests/support/openapi/document'
 import { GET } from '../../../app/api/openapi.json/route.ts'
 

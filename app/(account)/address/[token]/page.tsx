@@ -5,7 +5,7 @@ import { Page } from '#components/layout/page.tsx'
 import { ConfirmEmailChange } from '#components/people/address/confirm-email-change.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { setTokenPagePrivacyHeaders } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getAddressChangePageData } from '#lib/people/queries-account'
 

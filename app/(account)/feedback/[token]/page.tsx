@@ -6,7 +6,7 @@ import { RsvpHeader } from '#components/events/rsvp/rsvp-header.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getEvent } from '#lib/events/queries'
-import { setTokenPagePrivacyHeaders } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getFeedbackPageData } from '#lib/notes/feedback'
 
 export const metadata: Metadata = { title: 'Your feedback' }

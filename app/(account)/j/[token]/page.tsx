@@ -8,7 +8,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getMeetingLinkPageData } from '#lib/events/meeting-links'
-import { setTokenPagePrivacyHeaders } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join online' }

@@ -9,7 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { setTokenPagePrivacyHeaders } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getNotesRequestPageData } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 

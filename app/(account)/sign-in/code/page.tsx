@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentBrowserHash, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
-import { setTokenPagePrivacyHeaders } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getSignInRequest } from '#lib/people/queries'
 

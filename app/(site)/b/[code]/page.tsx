@@ -5,8 +5,8 @@ import { FindBoardForm } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getSlugByJoinCode } from '#lib/board/queries'
-import { setResponseStatus } from '#lib/http/context'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
+import { setResponseStatus } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 
 export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }

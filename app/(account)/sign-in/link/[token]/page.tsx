@@ -8,7 +8,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
-import { setTokenPagePrivacyHeaders } from '#lib/http/context'
+import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getPersonBySignInLink } from '#lib/people/queries'
 
