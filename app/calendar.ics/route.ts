@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getPublicCalendar } from '#lib/events/feeds'
-import { feedResponse } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed-response'
 
 /** The iCalendar feed of all public events. */
 export function GET(request: Request): Promise<Response> {

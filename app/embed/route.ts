@@ -2,7 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { getUpcomingEvents } from '#lib/events/queries-lists'
 import { embeddedEventCount, renderEmbedPage } from '#lib/events/view-embed'
-import { feedResponse } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed-response'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 
 /** The next events, for an iframe on another site. It is a route and not a page, so that it has no scripts. */

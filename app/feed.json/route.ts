@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
-import { feedResponse } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed-response'
 import { getFeed } from '#lib/notes/queries-feeds'
 import { toJsonFeed } from '#lib/notes/view-feed'
 import { paths } from '#lib/paths'

@@ -1,5 +1,5 @@
 import { env } from '#lib/env'
-import { feedResponse } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed-response'
 import { paths } from '#lib/paths'
 
 // Generate robots.txt per request. At build time, the site's URL and database are unknown.

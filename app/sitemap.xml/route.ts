@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { feedResponse } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed-response'
 import { getSitemap } from '#lib/notes/queries-feeds'
 import { toSitemap } from '#lib/notes/view-feed'
 

@@ -1,4 +1,4 @@
-import { clientHasEtag } from './feed.ts'
+import { clientHasEtag } from './feed-response.ts'
 
 export type StoredFile = {
   bytes: Uint8Array<ArrayBuffer>

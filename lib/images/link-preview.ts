@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { ImageResponse } from 'next/og'
 import type { ReactElement } from 'react'
-import { clientHasEtag } from '#lib/http/feed'
+import { clientHasEtag } from '#lib/http/feed-response'
 import { lruCache } from '#lib/lru'
 
 /** The size that other sites expect of a link preview. */

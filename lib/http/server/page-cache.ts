@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { readCookie } from '#lib/http/cookies'
-import { matchesEtag } from '#lib/http/feed'
+import { matchesEtag } from '#lib/http/feed-response'
 import { hasInvitationCookie } from '#lib/http/invitation-cookie'
 import type { RequestContext } from '#lib/http/request-context'
 import { themeOf } from '#lib/http/theme'

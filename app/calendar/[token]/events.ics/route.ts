@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getPersonalCalendarFeed } from '#lib/events/feeds'
-import { feedResponse } from '#lib/http/feed'
+import { feedResponse } from '#lib/http/feed-response'
 
 type Context = { params: Promise<{ token: string }> }
 

@@ -1,6 +1,6 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { getEventIcsFile } from '#lib/events/queries'
-import { outageResponse, plainTextResponse } from '#lib/http/feed'
+import { outageResponse, plainTextResponse } from '#lib/http/feed-response'
 import { slugParams } from '#lib/slugs'
 
 type Context = { params: Promise<{ slug: string }> }
