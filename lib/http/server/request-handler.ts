@@ -1,18 +1,18 @@
 import { randomBytes } from 'node:crypto'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { env } from '#lib/env'
+import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
+import { correctNextErrorStatuses } from '#lib/http/next-error-statuses'
+import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
+import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
+import { type RequestContext, withRequestContext } from '#lib/http/request-context'
 import {
   allowsAnyOrigin,
   contentSecurityPolicy,
   crossOriginResourcePolicyOf,
   embedPolicy,
   securityHeaders,
-} from '#lib/http/headers'
-import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
-import { correctNextErrorStatuses } from '#lib/http/next-error-statuses'
-import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
-import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
-import { type RequestContext, withRequestContext } from '#lib/http/request-context'
+} from '#lib/http/security-headers'
 import { paths } from '#lib/paths'
 import { bufferPage } from './buffer-page.ts'
 import { checkRequest, type RequestCheckSettings } from './check-request.ts'
