@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { outagePage } from '#lib/http/server/outage-page'
 import { errorBodyFor } from '#lib/http/server/plain-pages'
-import { isApiUrl, isMultipart } from './request.ts'
 import type { RequestContext } from './request-context.ts'
+import { isApiUrl, isMultipart } from './request-url-and-headers.ts'
 
 export const outageRetrySeconds = 5
 

@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { internalClientAddress } from '#lib/http/internal-request'
-import { isApiUrl, pathOf } from '#lib/http/request'
+import { isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
 import { sharedMetrics } from './prometheus-metrics.ts'
 
 /** The diagnostics channel on which Node publishes each request, before the server's listeners see it. */

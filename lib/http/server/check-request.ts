@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http'
 import { posix } from 'node:path'
 import type { Env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
-import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request'
+import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request-url-and-headers'
 import { checkLocalModeHost, checkUrlPath, type Verdict } from './host-and-path-checks.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */

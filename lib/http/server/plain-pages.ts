@@ -2,8 +2,8 @@ import type { IncomingMessage } from 'node:http'
 import { escapeHtml } from '#lib/html'
 import { problemType, serializeProblemJson, statusOf } from '#lib/http/handler/problem'
 import type { HeaderOf } from '#lib/http/origin-check'
-import { headerOf, isApiUrl } from '#lib/http/request'
 import { findRequestContext } from '#lib/http/request-context'
+import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
 import type { Failure } from '#lib/result'
 
 const describeWait = (seconds: number) =>

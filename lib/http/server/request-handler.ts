@@ -4,8 +4,8 @@ import { env } from '#lib/env'
 import { addInternalRequestHeader, internalClientAddress, thisMachine } from '#lib/http/internal-request'
 import { correctNextErrorStatuses } from '#lib/http/next-error-statuses'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
-import { headerOf, isApiUrl, pathOf } from '#lib/http/request'
 import { type RequestContext, withRequestContext } from '#lib/http/request-context'
+import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
 import {
   allowsAnyOrigin,
   contentSecurityPolicy,

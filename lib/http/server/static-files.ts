@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { pathOf } from '#lib/http/request'
+import { pathOf } from '#lib/http/request-url-and-headers'
 
 const contentTypes: Record<string, string> = {
   '.js': 'application/javascript; charset=utf-8',
