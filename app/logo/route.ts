@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { storedPictureResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/picture-response'
 import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'
 

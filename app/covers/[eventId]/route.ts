@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { storedPictureResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ eventId: string }> }

@@ -1,7 +1,7 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
 import { unexpectedErrorResponse } from '#lib/http/handler/handle'
-import { storedPictureResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ id: string }> }

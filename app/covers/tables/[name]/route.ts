@@ -1,6 +1,6 @@
 import { getGeneratedCover } from '#lib/events/pictures/queries'
 import { parseCoverFileName } from '#lib/events/pictures/view'
-import { storedPictureResponse } from '#lib/http/stored-file'
+import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
 
 type Context = { params: Promise<{ name: string }> }
