@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { refererPathOf, themeCookie } from '#lib/http/theme'
+import { refererPathOf, themeCookie } from '#lib/http/theme-cookie'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/schema'
 import { ok } from '#lib/result'

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { buffer } from 'node:stream/consumers'
 import { internalRequestHeadersFor, thisMachine } from '#lib/http/internal-request'
-import { themeCookie } from '#lib/http/theme'
+import { themeCookie } from '#lib/http/theme-cookie'
 import type { PageKey, RenderedPage } from './page-cache.ts'
 
 /** The response headers that come from Next and are cached. Our request handler sets the others for each response. */

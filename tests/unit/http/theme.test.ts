@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { readEnv, setEnv } from '#lib/env'
 import { cookieName } from '#lib/http/cookies'
-import { refererPathOf, themeCookie, themeOf } from '#lib/http/theme'
+import { refererPathOf, themeCookie, themeOf } from '#lib/http/theme-cookie'
 
 const read = readEnv(
   {},
