@@ -1,10 +1,10 @@
 import { cookies, headers } from 'next/headers'
 import { cache } from 'react'
 import { browserHashOf } from '#lib/http/browser-identity'
+import type { Theme } from '#lib/http/color-themes'
 import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/form-drafts'
 import { findRequestContext } from '#lib/http/request-context'
 import { themeOf } from '#lib/http/theme-cookie'
-import type { Theme } from '#lib/http/themes'
 import type { Actor } from './actor.ts'
 import { actorOfCookieHeader } from './session.ts'
 

@@ -1,5 +1,5 @@
+import { type Theme, themes } from './color-themes.ts'
 import { readCookie, setCookie } from './cookies.ts'
-import { type Theme, themes } from './themes.ts'
 
 const name = 'theme'
 

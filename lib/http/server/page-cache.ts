@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { Theme } from '#lib/http/color-themes'
 import { readCookie } from '#lib/http/cookies'
 import { matchesEtag } from '#lib/http/feed-response'
 import { hasInvitationCookie } from '#lib/http/invitation-cookie'
 import type { RequestContext } from '#lib/http/request-context'
 import { themeOf } from '#lib/http/theme-cookie'
-import type { Theme } from '#lib/http/themes'
 import { isTrackingParameter } from '#lib/tracking'
 import { NonceText } from './gzip-with-nonce.ts'
 
