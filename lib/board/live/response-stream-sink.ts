@@ -1,4 +1,4 @@
-import type { StreamConnection } from '#lib/http/stream-connection'
+import type { StreamConnection } from '#lib/http/direct-socket-stream'
 import type { Sink } from './connected-client.ts'
 
 /** How many bytes a stream buffers before it applies backpressure. */

@@ -1,7 +1,7 @@
 import { setImmediate as turn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { createStreamSink, highWaterMark } from '#lib/board/live/response-stream-sink'
-import type { StreamConnection } from '#lib/http/stream-connection'
+import type { StreamConnection } from '#lib/http/direct-socket-stream'
 
 const bytes = (text: string) => new TextEncoder().encode(text)
 

@@ -3,7 +3,7 @@ import { createServer, type ServerResponse } from 'node:http'
 import { type AddressInfo, connect } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { expect, it, onTestFinished } from 'vitest'
-import { streamConnectionOf } from '#lib/http/stream-connection'
+import { streamConnectionOf } from '#lib/http/direct-socket-stream'
 
 const long = 'ü'.repeat(200)
 

@@ -3,9 +3,9 @@ import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser-identity'
+import { streamConnectionOf } from '#lib/http/direct-socket-stream'
 import { handle } from '#lib/http/handler/handle'
 import { requireRequestContext } from '#lib/http/request-context'
-import { streamConnectionOf } from '#lib/http/stream-connection'
 
 export const dynamic = 'force-dynamic'
 
