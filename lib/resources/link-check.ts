@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
-import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external-page'
 import { enqueueJob } from '#lib/jobs/queue'
 import { ok, type Result } from '#lib/result'
 import { libraryEditRefusal } from './commands-entries.ts'

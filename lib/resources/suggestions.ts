@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx, transaction } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
-import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external'
+import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external-page'
 import { limitExternalFetches } from '#lib/http/rate-limits'
 import { isId, newId } from '#lib/ids'
 import { lockPerson } from '#lib/people/store'
