@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { type Resolve, resolveHost } from './dns.ts'
-import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
+import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-ip-check.ts'
 
 /** The limits on redirects and header bytes, as in browsers. Node's default for headers is only 16 KB. */
 const [maxRedirects, maxHeaderSize] = [20, 262_144]

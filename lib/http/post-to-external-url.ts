@@ -1,7 +1,7 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
 import { resolveHost, resolveInternalHost } from './dns.ts'
-import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-address.ts'
+import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-ip-check.ts'
 
 /** The timeout for the whole request, in ms. */
 const timeoutMs = 15_000
