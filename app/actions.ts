@@ -2,7 +2,7 @@
 
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { setActionDone } from '#lib/notes/action-items'
 import { actionChange } from '#lib/notes/rules-action-items'
 

@@ -3,7 +3,7 @@ import { type FormState, type FormValues, formValues } from '#components/organiz
 import type { Actor } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import type { Failure, Result } from '#lib/result'
 
 /** An edit conflict (someone else saved first): a message for each differing field, and values for the next save. */

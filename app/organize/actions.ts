@@ -3,7 +3,7 @@
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
 import type { FormState } from '#components/organize/form-state.ts'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { hideSetupChecklist } from '#lib/sample/setup-checklist'
 

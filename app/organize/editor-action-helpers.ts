@@ -5,7 +5,7 @@ import { type Conflict, parseInitialFormValues } from '#components/organize/edit
 import type { FormValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { clearAutosaves, getTextVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
 import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/rules-editor'
 import { type Failure, ok, type Result } from '#lib/result'

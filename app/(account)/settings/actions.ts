@@ -14,7 +14,7 @@ import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse'
 import { limitEmailRequests } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { resetCalendarUrl } from '#lib/people/calendar'
 import {

@@ -2,7 +2,7 @@ import { createSeries, listAllSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
 import { getSeriesList } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 /** All series, for organizers. */
 export const GET = handle(listAllSeries, ({ actor }) => getSeriesList(actor))

@@ -8,7 +8,7 @@ import type { TokenState } from '#components/people/access-tokens/token-form.tsx
 import type { Actor } from '#lib/auth/actor'
 import { parse } from '#lib/http/handler/parse'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { makeAccessToken, revokeAccessToken } from '#lib/people/access-tokens'
 import { tokenBody, tokenIdBody } from '#lib/people/schema-access-tokens'

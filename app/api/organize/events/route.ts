@@ -1,7 +1,7 @@
 import { createEvent } from '#lib/events/api-manage-events'
 import * as commands from '#lib/events/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { getSite } from '#lib/site/queries'
 
 /** Creates an event as a draft. */

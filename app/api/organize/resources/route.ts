@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { createResource } from '#lib/resources/api'
 import { addResource } from '#lib/resources/commands-resources'
 

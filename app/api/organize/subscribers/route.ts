@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { changeSubscribers, listSubscribers } from '#lib/people/api-subscribers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'

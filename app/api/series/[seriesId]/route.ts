@@ -2,7 +2,7 @@ import { editSeries, readSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
 import { getEditableSeries } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 /** A series with its upcoming dates, for organizers. */
 export const GET = handle(readSeries, ({ actor, params }) => getEditableSeries(actor, params.seriesId))

@@ -1,7 +1,7 @@
 import { previewSeries } from '#lib/events/api'
 import { previewSeriesEdit } from '#lib/events/series/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(previewSeries, ({ actor, body: { id = null, ...series } }) =>
   runActionAs(actor, (organizer) => previewSeriesEdit(organizer, id, series)),

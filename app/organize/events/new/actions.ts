@@ -10,7 +10,7 @@ import { copiedFrom } from '#lib/events/pictures/schema'
 import { wrongField } from '#lib/events/rules-event-row'
 import { anyEventBody } from '#lib/events/schema'
 import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 
 /** Saves a new event as a draft and opens it. If the event repeats, a series is created. */

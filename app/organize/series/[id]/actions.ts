@@ -21,7 +21,7 @@ import { seriesBody, seriesDateBody, seriesEndBody } from '#lib/events/series/sc
 import { previewFingerprintOf } from '#lib/events/series/view'
 import { parse } from '#lib/http/handler/parse'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id, revisionNumber } from '#lib/text'

@@ -6,7 +6,7 @@ import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { ok, type Result } from '#lib/result'
 
 export const GET = handle(readRoles, async ({ actor, params }) => {

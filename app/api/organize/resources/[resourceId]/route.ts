@@ -1,5 +1,5 @@
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { editResource } from '#lib/resources/api'
 import * as commands from '#lib/resources/commands-resources'
 

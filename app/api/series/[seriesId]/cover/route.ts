@@ -1,7 +1,7 @@
 import { changeSeriesCover } from '#lib/events/pictures/api'
 import { saveOrRemoveCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeSeriesCover, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) => saveOrRemoveCover(organizer, { of: 'series', id: params.seriesId }, body)),

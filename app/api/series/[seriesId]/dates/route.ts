@@ -1,7 +1,7 @@
 import { changeSeriesDate } from '#lib/events/api'
 import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeSeriesDate, ({ actor, params, body: { date, action } }) => {
   const command = action === 'skip' ? skipSeriesDate : restoreSeriesDate

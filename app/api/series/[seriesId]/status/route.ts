@@ -1,7 +1,7 @@
 import { changeSeriesStatus } from '#lib/events/api'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, body }) =>
   runActionAs(actor, (organizer) =>

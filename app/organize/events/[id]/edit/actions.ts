@@ -14,7 +14,7 @@ import { readEventForm } from '#lib/events/form/submit'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { anyEventBody } from '#lib/events/schema'
 import { parse } from '#lib/http/handler/parse'
-import { runAction } from '#lib/http/run-action'
+import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { id, revisionNumber } from '#lib/text'
 

@@ -16,7 +16,7 @@ import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse'
-import { runAction, runActionWithFile } from '#lib/http/run-action'
+import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { uploadPicture } from '#lib/notes/editor'

@@ -2,7 +2,7 @@ import { readAnnouncement, sendAnnouncement } from '#lib/events/announcements/ap
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { ok } from '#lib/result'
 

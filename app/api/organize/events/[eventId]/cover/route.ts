@@ -1,7 +1,7 @@
 import { changeEventCover } from '#lib/events/pictures/api'
 import { saveOrRemoveCover, shuffleCover } from '#lib/events/pictures/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeEventCover, ({ actor, params, body }) =>
   runActionAs(actor, (organizer) =>

@@ -2,7 +2,7 @@ import { changeEventGuests, listEventGuests } from '#lib/events/api-manage-event
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { getGuestList } from '#lib/events/queries-manage-events-api'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 /** The guest list. Organizers get it with email addresses, the event's moderators without. */
 export const GET = handle(listEventGuests, ({ actor, params }) => getGuestList(actor, params.eventId))

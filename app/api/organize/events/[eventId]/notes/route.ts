@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { changeNotes, readNotes } from '#lib/notes/api-organizers'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { getNotesForEditor } from '#lib/notes/queries'

@@ -5,7 +5,7 @@ import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import type { RoleAction } from '#lib/events/roles/schema'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import type { Result } from '#lib/result'
 
 /** Who does what at an event, for organizers and its moderators. */

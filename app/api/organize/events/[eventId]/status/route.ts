@@ -3,7 +3,7 @@ import { changeEventStatus } from '#lib/events/api-manage-events'
 import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import type { EventStatusAction } from '#lib/events/schema-organizer-api'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 import { ok, type Result } from '#lib/result'
 
 function applyEventStatusChange(actor: Actor, eventId: string, input: EventStatusAction): Promise<Result<unknown>> {

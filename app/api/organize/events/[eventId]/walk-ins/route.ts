@@ -1,7 +1,7 @@
 import { addWalkIn as operation } from '#lib/events/check-in/api'
 import { addWalkIn } from '#lib/events/check-in/commands'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 /** Adds a walk-in: someone who came without an RSVP. */
 export const POST = handle(operation, ({ actor, params, body }) =>

@@ -2,7 +2,7 @@ import { changeMessage, readMessage } from '#lib/events/messages/api'
 import { saveSendOrUnscheduleMessage } from '#lib/events/messages/commands'
 import { getMessageForApi } from '#lib/events/messages/queries-api'
 import { handle } from '#lib/http/handler/handle'
-import { runActionAs } from '#lib/http/run-action'
+import { runActionAs } from '#lib/http/run-server-action'
 
 export const GET = handle(readMessage, ({ actor, params, query }) => getMessageForApi(actor, params, query.page))
 
