@@ -6,12 +6,12 @@ import { limitRejectedFormSaves } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/plain-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
-import { bodyKind, readBody } from './body.ts'
 import { saveRejectedForm } from './form-drafts.ts'
 import { fieldNames } from './form-field-names.ts'
 import { checkOrigin, checkParams, parseIfSchemaGiven, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
 import type { Handler, Operation } from './operation.ts'
 import { problemResponse } from './problem.ts'
+import { bodyKind, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined
 

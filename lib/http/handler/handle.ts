@@ -10,10 +10,10 @@ import { requireRequestContext } from '#lib/http/request-context'
 import { withErrorPage } from '#lib/http/server/plain-pages'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
-import { bodyKind, readBody } from './body.ts'
 import type { Handler, Operation } from './operation.ts'
 import { parse } from './parse.ts'
 import { problemResponse, problemType, serializeProblemJson } from './problem.ts'
+import { bodyKind, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined
 

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { defaultBodyLimit } from '#lib/http/handler/body'
 import type { Handler as Route } from '#lib/http/handler/operation'
+import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
 import type { Handler } from './request-handler.ts'
 
 // Our request handler calls the busiest routes directly, once Next has loaded them, because Next's routing takes longer

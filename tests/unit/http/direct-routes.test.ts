@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { defaultBodyLimit } from '#lib/http/handler/body'
 import { operation } from '#lib/http/handler/operation'
+import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
 import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/direct-routes'
 
 const handler = withRoutesBypassingNext(async (request, response) => {
