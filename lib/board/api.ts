@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { REFUSALS, type RefusalCode } from '#lib/board/model/refusals'
 import { boardCommand, boardParams, participantBody } from '#lib/board/model/schema'
 import { boardPage, earlierTopics } from '#lib/board/view/schemas'
-import { operation, type Refusals } from '#lib/http/handler/operation'
+import { operation, type Refusals } from '#lib/http/handler/api-operation'
 import { statusOfKind } from '#lib/result'
 
 const refusals: Partial<Record<keyof Refusals, string[]>> = {}

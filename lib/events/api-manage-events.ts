@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { rsvpStates } from '#lib/events/guests/rules'
 import { wantedFields } from '#lib/events/roles/rules'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { eventModes, seatModes } from './schema.ts'
 import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizer-api.ts'
 import { pick, pickFromEachSetting } from './schema-settings.ts'

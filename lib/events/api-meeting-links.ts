@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { linkToken } from '#lib/text'
 import { meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
 

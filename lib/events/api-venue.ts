@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { type GuestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { altText, pictureFile } from '#lib/events/pictures/schema'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
 import type { EventMode } from './schema.ts'
 import { eventParams } from './schema-organizer-api.ts'

@@ -9,7 +9,7 @@ import {
   seriesPreviewBody,
   seriesStatusBody,
 } from '#lib/events/series/schema'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
 import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody } from './schema.ts'

@@ -1,6 +1,6 @@
 import { boardParams } from '#lib/board/model/schema'
 import { eventParams } from '#lib/events/schema-organizer-api'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { boardCopy, excelType, exportQuery, guestsExportQuery } from './schema.ts'
 
 export const exportBoard = operation({

@@ -1,4 +1,4 @@
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { importBody } from './schema.ts'
 import { importReport } from './schema-report.ts'
 import { progressType } from './view.ts'

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 
 const mail = z.strictObject({
   id: z.uuid(),

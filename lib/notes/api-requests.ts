@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { slugParams } from '#lib/slugs'
 import { emailAddress, linkToken, optionalBoolean } from '#lib/text'
 

@@ -1,5 +1,5 @@
 import { boardParams } from '#lib/board/model/schema'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { similarQuery, similarTopics } from './schema-similar.ts'
 
 export const findSimilarTopics = operation({

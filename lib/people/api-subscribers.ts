@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { subscriberActionBody, subscribersQuery } from '#lib/people/subscriptions/schema'
 import { subscriptionSources } from '#lib/people/subscriptions/view'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { offerBody, offerParams } from '#lib/people/offers/schema'
 import { subscribeBody, subscriptionActionBody, subscriptionParams } from '#lib/people/subscriptions/schema'
 import {

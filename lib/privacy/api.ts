@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 
 export const readOwnData = operation({
   method: 'GET',

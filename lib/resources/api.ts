@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { id, label, revisionNumber, tagLimits } from '#lib/text'
 import { otherNames, resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'

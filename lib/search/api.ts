@@ -1,4 +1,4 @@
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { searchAnswer, searchQuery } from './schema.ts'
 
 export const search = operation({

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { themeBody } from '#lib/http/color-themes'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 
 const seconds = z.int().min(0)
 

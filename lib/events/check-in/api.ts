@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { rsvpStates } from '#lib/events/guests/rules'
 import { eventParams } from '#lib/events/schema-organizer-api'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { checkInBody, walkInBody } from './schema.ts'
 
 const hostRefusals = { 401: ['sign-in-first'], 403: ['organizers-only'] } as const

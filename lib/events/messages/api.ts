@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { eventParams } from '#lib/events/schema-organizer-api'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { mailPreview } from '#lib/mail/schema'
 import { messageActionBody, messageParams, messageQuery } from './schema.ts'
 

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { eventParams } from '#lib/events/schema-organizer-api'
 import { seriesParams } from '#lib/events/series/schema'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { coverBody, eventCoverBody } from './schema.ts'
 
 const shared = {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { eventParams } from '#lib/events/schema-organizer-api'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { slugParams } from '#lib/slugs'
 import { eventRole, ownRoleBody, roleActionBody } from './schema.ts'
 

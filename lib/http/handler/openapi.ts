@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import type { Files, Operation, Refusals } from './operation.ts'
+import type { Files, Operation, Refusals } from './api-operation.ts'
 import { problemType } from './problem.ts'
 
 type Json = Record<string, unknown>

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import type { Handler as Route } from '#lib/http/handler/operation'
+import type { Handler as Route } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
 import type { Handler } from './request-handler.ts'
 

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { storedSlug } from '#lib/slugs'
 import { id, pageNumber } from '#lib/text'
 

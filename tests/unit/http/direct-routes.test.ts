@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { operation } from '#lib/http/handler/operation'
+import { operation } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
 import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/direct-routes'
 
