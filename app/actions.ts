@@ -1,7 +1,7 @@
 'use server'
 
 import { type FormState, formValues } from '#components/organize/form-state.ts'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { setActionDone } from '#lib/notes/action-items'
 import { actionChange } from '#lib/notes/rules-action-items'

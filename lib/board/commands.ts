@@ -6,7 +6,7 @@ import { refuseIfCanceledOrDraft, refuseNoSuchBoard, refuseNotJoined } from '#li
 import { boardQueues } from '#lib/board/write/command-queue'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, type Tx } from '#lib/db/client'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { countBoardCommand } from '#lib/metrics/prometheus-metrics'
 import { fail, type Result } from '#lib/result'
 import type { Claim } from './guest-cookie.ts'

@@ -11,7 +11,7 @@ import { withErrorPage } from '#lib/http/server/plain-pages'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 import type { Handler, Operation } from './api-operation.ts'
-import { parse } from './parse.ts'
+import { parse } from './parse-with-schema.ts'
 import { problemResponse, problemType, serializeProblemJson } from './problem.ts'
 import { bodyKind, readBody } from './read-request-body.ts'
 

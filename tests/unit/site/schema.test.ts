@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { siteSettings } from '#lib/site/schema'
 
 const form = { revision: '0', name: ' Tea Chat ', timeZone: 'Europe/Berlin', votesEach: '4', ladder: '5, 3:30' }

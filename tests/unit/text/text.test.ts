@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { notesBody } from '#lib/notes/schema'
 import { returnPath, signInCodeBody } from '#lib/people/schema'
 import { reportAnswer } from '#lib/people/schema-conduct-reports'

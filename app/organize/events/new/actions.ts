@@ -9,7 +9,7 @@ import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'
 import { copiedFrom } from '#lib/events/pictures/schema'
 import { wrongField } from '#lib/events/rules-event-row'
 import { anyEventBody } from '#lib/events/schema'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 

@@ -7,7 +7,7 @@ import {
 } from '#components/board/dialogs/settings-form-values.ts'
 import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { newId } from '#lib/ids'
 import { boardRules } from '#lib/site/schema-board'
 import { aBoard, settings } from '#tests/unit/board/boards'

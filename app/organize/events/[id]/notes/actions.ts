@@ -15,7 +15,7 @@ import { changedPrivacySettings } from '#components/notes/changed-privacy-settin
 import { mergeNotesEdit, notesToFormValues } from '#components/notes/notes-form-values.ts'
 import { type FormState, type FormValues, formValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
-import { parse } from '#lib/http/handler/parse'
+import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
