@@ -1,6 +1,6 @@
 import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { env } from '#lib/env'
-import { problemResponse } from '#lib/http/handler/problem'
+import { problemResponse } from '#lib/http/handler/problem-response'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 

@@ -10,7 +10,7 @@ import type { Handler, Operation } from './api-operation.ts'
 import { saveRejectedForm } from './form-drafts.ts'
 import { fieldNames } from './form-field-names.ts'
 import { checkOrigin, checkParams, parseIfSchemaGiven, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
-import { problemResponse } from './problem.ts'
+import { problemResponse } from './problem-response.ts'
 import { bodyKind, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined

@@ -12,7 +12,7 @@ import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
 import type { Handler, Operation } from './api-operation.ts'
 import { parse } from './parse-with-schema.ts'
-import { problemResponse, problemType, serializeProblemJson } from './problem.ts'
+import { problemResponse, problemType, serializeProblemJson } from './problem-response.ts'
 import { bodyKind, readBody } from './read-request-body.ts'
 
 type Schema = z.ZodType | undefined

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { Files, Operation, Refusals } from './api-operation.ts'
-import { problemType } from './problem.ts'
+import { problemType } from './problem-response.ts'
 
 type Json = Record<string, unknown>
 

@@ -1,6 +1,6 @@
 import type { Result } from '#lib/result'
 import { unexpectedErrorResponse } from './handle.ts'
-import { problemResponse } from './problem.ts'
+import { problemResponse } from './problem-response.ts'
 
 /**
  * Streams one JSON value per line: any number of `{"progress"}`, then `{"result"}` or `{"problem"}`. A failure before
