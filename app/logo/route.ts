@@ -1,5 +1,5 @@
 import { visitor } from '#lib/auth/actor'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'

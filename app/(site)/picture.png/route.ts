@@ -2,7 +2,7 @@ import { linkPreviewResponse } from '#app/link-preview-response'
 import { sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { getSite } from '#lib/site/queries'
 
 /** The site's link preview image: its name, the next event, and the number of guests. */

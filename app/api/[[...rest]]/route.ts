@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { fail } from '#lib/result'
 
 const notFound = async () => fail('not-found', 'not-found', 'There is nothing at this address.')

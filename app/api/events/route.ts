@@ -1,6 +1,6 @@
 import { listEvents } from '#lib/events/api'
 import { getEventsJson } from '#lib/events/queries-lists'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 
 /** Published events, latest first. Organizers also get drafts. */
 export const GET = handle(listEvents, async ({ actor, query: { limit, cursor } }) => {

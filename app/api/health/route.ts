@@ -1,7 +1,7 @@
 import { isOrganizer, visitor } from '#lib/auth/actor'
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { runHealthChecks } from '#lib/health/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { requireRequestContext } from '#lib/http/request-context'
 import * as api from '#lib/site/api'
 

@@ -1,5 +1,5 @@
 import { hasMetricsToken, renderMetrics } from '#lib/health/prometheus-metrics'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { requireRequestContext } from '#lib/http/request-context'
 import { fail } from '#lib/result'
 import * as api from '#lib/site/api'

@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { listPublishedNotes } from '#lib/notes/topics/api'
 import { listNotesForApi } from '#lib/notes/topics/queries-api'
 import { ok } from '#lib/result'

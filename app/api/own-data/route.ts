@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports } from '#lib/http/rate-limits'
 import { readOwnData } from '#lib/privacy/api'
 import { getOwnData } from '#lib/privacy/queries'

@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { listResources } from '#lib/resources/api'
 import { getResources } from '#lib/resources/queries-library'
 import { ok } from '#lib/result'

@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { search } from '#lib/search/api'
 import { searchSite } from '#lib/search/queries'

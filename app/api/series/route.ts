@@ -1,7 +1,7 @@
 import { createSeries, listAllSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
 import { getSeriesList } from '#lib/events/series/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 /** All series, for organizers. */

@@ -1,7 +1,7 @@
 import { exportSubscribers } from '#lib/export/api'
 import { getSubscribersCsv } from '#lib/export/queries'
-import { handle } from '#lib/http/handler/handle'
 import { handleForm } from '#lib/http/handler/handle-form'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports, limitEmailRequests } from '#lib/http/rate-limits'
 import { paths } from '#lib/paths'
 import { subscribe } from '#lib/people/api'

@@ -1,6 +1,6 @@
 import { readTime } from '#lib/board/api'
 import { serverNow, syncServerClock } from '#lib/board/server-time'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { ok } from '#lib/result'
 
 export const dynamic = 'force-dynamic'

@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { listDiscussedTopics } from '#lib/notes/topics/api'
 import { listTopicsForApi } from '#lib/notes/topics/queries-api'
 import { ok } from '#lib/result'

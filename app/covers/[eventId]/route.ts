@@ -1,6 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
 

@@ -2,7 +2,7 @@ import { linkPreviewResponse } from '#app/link-preview-response'
 import { eventPreviewContent, sitePreviewContent } from '#components/events/link-preview-content.ts'
 import { visitor } from '#lib/auth/actor'
 import { getNextEvent } from '#lib/events/queries'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { getSite } from '#lib/site/queries'
 
 /** A picture to embed in a README. It shows the next event or, if none is planned, the site's preview. */

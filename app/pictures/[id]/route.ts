@@ -1,6 +1,6 @@
 import { actorOfCookieHeader } from '#lib/auth/session'
 import { getPicture } from '#lib/events/pictures/queries'
-import { unexpectedErrorResponse } from '#lib/http/handler/handle'
+import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { pictureNotFound } from '#lib/images/link-preview'
 

@@ -9,7 +9,13 @@ import { type Failure, fail, ok, type Result } from '#lib/result'
 import type { Handler, Operation } from './api-operation.ts'
 import { saveRejectedForm } from './form-drafts.ts'
 import { fieldNames } from './form-field-names.ts'
-import { checkOrigin, checkParams, parseIfSchemaGiven, type SchemaOutput, unexpectedErrorResponse } from './handle.ts'
+import {
+  checkOrigin,
+  checkParams,
+  parseIfSchemaGiven,
+  type SchemaOutput,
+  unexpectedErrorResponse,
+} from './handle-json-route.ts'
 import { problemResponse } from './problem-response.ts'
 import { bodyKind, readBody } from './read-request-body.ts'
 

@@ -1,5 +1,5 @@
 import type { Result } from '#lib/result'
-import { unexpectedErrorResponse } from './handle.ts'
+import { unexpectedErrorResponse } from './handle-json-route.ts'
 import { problemResponse } from './problem-response.ts'
 
 /**

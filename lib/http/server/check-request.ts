@@ -36,7 +36,7 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
   const isFile = path.startsWith('/_next/static/') || site.files.has(path)
   if (isFile && method === 'POST') return methodNotAllowed(['GET', 'HEAD', 'OPTIONS'])
   if (method !== 'POST') return pass
-  // Handlers under /api check origin and size themselves (lib/http/handler/handle.ts).
+  // Handlers under /api check origin and size themselves (lib/http/handler/handle-json-route.ts).
   return isApiUrl(url) ? checkApiRequest(request, path) : checkActionRequest(request, path, site)
 }
 

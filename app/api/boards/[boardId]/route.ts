@@ -2,7 +2,7 @@ import { readBoard } from '#lib/board/api'
 import { clearGuestCookie, readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { identifyBrowser } from '#lib/http/browser-identity'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 
 /** The board's current state, with only what the caller may see. */
 export const GET = handle(readBoard, async ({ request, params: { boardId } }) => {

@@ -1,7 +1,7 @@
 import { readEvent } from '#lib/events/api'
 import { getEvent } from '#lib/events/queries'
 import { toEventView } from '#lib/events/view'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { fail, ok } from '#lib/result'
 
 export const GET = handle(readEvent, async ({ actor, params }) => {

@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { readLocalMail } from '#lib/mail/api'
 import { getLocalMail } from '#lib/mail/queries'

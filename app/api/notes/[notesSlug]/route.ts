@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { readPublishedNotes } from '#lib/notes/topics/api'
 import { getNotesForApi } from '#lib/notes/topics/queries-api'
 

@@ -1,6 +1,6 @@
 import { createEvent } from '#lib/events/api-manage-events'
 import * as commands from '#lib/events/commands'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { getSite } from '#lib/site/queries'
 

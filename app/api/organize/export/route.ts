@@ -1,6 +1,6 @@
 import { exportCommunity } from '#lib/export/api'
 import { exportAsZip } from '#lib/export/community/commands'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports } from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 

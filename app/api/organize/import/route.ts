@@ -1,6 +1,6 @@
 import { finished } from 'node:stream'
 import { isOrganizer } from '#lib/auth/actor'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { streamProgressResponse } from '#lib/http/handler/progress-stream'
 import { requireRequestContext } from '#lib/http/request-context'
 import { runActionAs } from '#lib/http/run-server-action'

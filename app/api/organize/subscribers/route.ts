@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { changeSubscribers, listSubscribers } from '#lib/people/api-subscribers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'

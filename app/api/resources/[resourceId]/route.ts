@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { readResource } from '#lib/resources/api'
 import { getResourceById } from '#lib/resources/queries-library'
 

@@ -1,7 +1,7 @@
 import { editSeries, readSeries } from '#lib/events/api'
 import * as commands from '#lib/events/series/commands'
 import { getEditableSeries } from '#lib/events/series/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 /** A series with its upcoming dates, for organizers. */

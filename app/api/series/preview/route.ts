@@ -1,6 +1,6 @@
 import { previewSeries } from '#lib/events/api'
 import { previewSeriesEdit } from '#lib/events/series/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(previewSeries, ({ actor, body: { id = null, ...series } }) =>

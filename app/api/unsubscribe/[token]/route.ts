@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { paths } from '#lib/paths'
 import { showUnsubscribe, unsubscribeAtOnce } from '#lib/people/api'
 import { unsubscribe } from '#lib/people/subscriptions/commands'

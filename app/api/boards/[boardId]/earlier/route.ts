@@ -1,7 +1,7 @@
 import { readEarlier } from '#lib/board/api'
 import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { getEarlierTopics } from '#lib/board/queries-carry-over'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 
 /** The topics left open at earlier events, limited to those that the caller may see. */
 export const GET = handle(readEarlier, async ({ request, params: { boardId } }) => {

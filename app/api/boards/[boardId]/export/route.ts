@@ -1,7 +1,7 @@
 import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { exportBoard } from '#lib/export/api'
 import { getBoardExportFile } from '#lib/export/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 
 /** Downloads the board as a file, with only what the caller may see. */
 export const GET = handle(exportBoard, async ({ request, params: { boardId }, query }) => {

@@ -1,6 +1,6 @@
 import { leaveBoard } from '#lib/board/api'
 import { clearGuestCookie } from '#lib/board/guest-cookie'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { expiredInvitationCookie } from '#lib/http/invitation-cookie'
 
 /** Handles the “Not you?” button: clears this browser's guest and seat cookies. The board doesn't change. */

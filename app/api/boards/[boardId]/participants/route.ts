@@ -5,7 +5,7 @@ import { guestSetCookieHeaderOf, readSessionAndGuestCookies } from '#lib/board/g
 import { linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { browserHashOf } from '#lib/http/browser-identity'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import {
   countWrongJoinCode,
   limitBoardJoins,

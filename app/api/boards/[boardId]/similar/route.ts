@@ -1,5 +1,5 @@
 import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { findSimilarTopics } from '#lib/notes/api'
 import { getSimilarTopics } from '#lib/notes/queries-similar'

@@ -4,7 +4,7 @@ import { openBoardStream } from '#lib/board/stream'
 import { parseStreamPosition } from '#lib/board/view/stream-position'
 import { identifyBrowser } from '#lib/http/browser-identity'
 import { streamConnectionOf } from '#lib/http/direct-socket-stream'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { requireRequestContext } from '#lib/http/request-context'
 
 export const dynamic = 'force-dynamic'

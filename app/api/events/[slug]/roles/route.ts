@@ -5,7 +5,7 @@ import { giveUpRole, setOwnNameShownOnEvent, volunteerForRole } from '#lib/event
 import { getEventRoles } from '#lib/events/roles/queries'
 import type { OwnRoleAction } from '#lib/events/roles/schema'
 import { noSuchEvent } from '#lib/events/rules'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { ok, type Result } from '#lib/result'
 

@@ -1,5 +1,5 @@
 import { receiveMail } from '#lib/events/rsvp/commands-inbound-mail'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { handleInboundEmail } from '#lib/http/inbound-email'
 import { receiveInboundMime } from '#lib/mail/api'
 

@@ -1,4 +1,4 @@
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { editResource } from '#lib/resources/api'
 import * as commands from '#lib/resources/commands-resources'

@@ -1,6 +1,6 @@
 import { changeSeriesDate } from '#lib/events/api'
 import { restoreSeriesDate, skipSeriesDate } from '#lib/events/series/commands'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeSeriesDate, ({ actor, params, body: { date, action } }) => {

@@ -1,6 +1,6 @@
 import { changeSeriesStatus } from '#lib/events/api'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeSeriesStatus, ({ actor, params: { seriesId }, body }) =>

@@ -1,7 +1,7 @@
 import { readAnnouncement, sendAnnouncement } from '#lib/events/announcements/api'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncement } from '#lib/events/announcements/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { ok } from '#lib/result'

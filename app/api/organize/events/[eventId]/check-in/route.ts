@@ -1,7 +1,7 @@
 import { checkInGuest, readDoor } from '#lib/events/check-in/api'
 import { checkIn } from '#lib/events/check-in/commands'
 import { getCheckInList } from '#lib/events/check-in/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 
 /** The guest list with check-ins, for organizers and the event's moderators. */
 export const GET = handle(readDoor, ({ actor, params }) => getCheckInList(actor, params.eventId))

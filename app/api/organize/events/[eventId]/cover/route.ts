@@ -1,6 +1,6 @@
 import { changeEventCover } from '#lib/events/pictures/api'
 import { saveOrRemoveCover, shuffleCover } from '#lib/events/pictures/commands'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const POST = handle(changeEventCover, ({ actor, params, body }) =>

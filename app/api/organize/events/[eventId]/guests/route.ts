@@ -1,7 +1,7 @@
 import { changeEventGuests, listEventGuests } from '#lib/events/api-manage-events'
 import { addGuest, approveGuest, removeGuest, seatGuest } from '#lib/events/guests/commands'
 import { getGuestList } from '#lib/events/queries-manage-events-api'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 /** The guest list. Organizers get it with email addresses, the event's moderators without. */

@@ -1,5 +1,5 @@
 import type { Actor } from '#lib/auth/actor'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { changeNotes, readNotes } from '#lib/notes/api-organizers'
 import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/commands'

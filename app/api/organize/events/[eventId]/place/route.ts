@@ -1,6 +1,6 @@
 import { changePlace, readPlace } from '#lib/events/api-venue'
 import { getEditablePlace, saveVenueFromApi } from '#lib/events/venue'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const GET = handle(readPlace, ({ actor, params }) => getEditablePlace(actor, params.eventId))

@@ -1,7 +1,7 @@
 import { changeReminders, listReminders } from '#lib/events/reminders/api'
 import { setReminderEnabled } from '#lib/events/reminders/commands'
 import { getRemindersByEventId } from '#lib/events/reminders/queries'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const GET = handle(listReminders, ({ actor, params }) => getRemindersByEventId(actor, params.eventId))

@@ -4,7 +4,7 @@ import { changeEventRoles, listEventRoles } from '#lib/events/roles/api'
 import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import type { RoleAction } from '#lib/events/roles/schema'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import type { Result } from '#lib/result'
 

@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { changeEventStatus } from '#lib/events/api-manage-events'
 import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
 import type { EventStatusAction } from '#lib/events/schema-organizer-api'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 import { ok, type Result } from '#lib/result'
 

@@ -1,6 +1,6 @@
 import { addWalkIn as operation } from '#lib/events/check-in/api'
 import { addWalkIn } from '#lib/events/check-in/commands'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 /** Adds a walk-in: someone who came without an RSVP. */

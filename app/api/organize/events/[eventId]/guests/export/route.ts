@@ -1,7 +1,7 @@
 import { exportGuests } from '#lib/export/api'
 import { getGuestListCsv, getGuestsWorkbook } from '#lib/export/queries'
 import { excelType } from '#lib/export/schema'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { limitDataExports } from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 

@@ -1,7 +1,7 @@
 import { changeMessage, readMessage } from '#lib/events/messages/api'
 import { saveSendOrUnscheduleMessage } from '#lib/events/messages/commands'
 import { getMessageForApi } from '#lib/events/messages/queries-api'
-import { handle } from '#lib/http/handler/handle'
+import { handle } from '#lib/http/handler/handle-json-route'
 import { runActionAs } from '#lib/http/run-server-action'
 
 export const GET = handle(readMessage, ({ actor, params, query }) => getMessageForApi(actor, params, query.page))
