@@ -4,7 +4,7 @@ import { checkWritable } from '#lib/db/check-writable'
 import { measureDiskSpace } from '#lib/db/disk-space'
 import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
-import { isStopping } from '#lib/http/server/stopping'
+import { isStopping } from '#lib/http/server/shutdown-flag'
 import { countOpenStreams } from '#lib/realtime/streams'
 import {
   type BackupFacts,

@@ -22,7 +22,7 @@ import type { PageCache } from './page-cache.ts'
 import { errorBodyFor } from './plain-pages.ts'
 import { findProxyHeader, makeUntrustedProxyWarner } from './proxies.ts'
 import { RenderQueue } from './render-queue.ts'
-import { isStopping } from './stopping.ts'
+import { isStopping } from './shutdown-flag.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
 
 /** Handles a request that passed the checks. */

@@ -15,8 +15,8 @@ import { type IdleConnections, trackIdleConnections } from './idle-connections.t
 import { PageCache } from './page-cache.ts'
 import { renderPageForCache } from './render-for-cache.ts'
 import { type Handler, makeRequestHandler } from './request-handler.ts'
+import { markStopping } from './shutdown-flag.ts'
 import { makeStaticFileHandler } from './static-files.ts'
-import { markStopping } from './stopping.ts'
 import { createServerWithTimeouts } from './timeouts.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */
