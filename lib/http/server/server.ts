@@ -10,6 +10,7 @@ import { env } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { hasReceivedAllNotifications, listen, stopListening } from '#lib/realtime/port'
 import { closeStreams } from '#lib/realtime/streams'
+import { createServerWithTimeouts } from './connection-timeouts.ts'
 import { withRoutesBypassingNext } from './direct-routes.ts'
 import { type IdleConnections, trackIdleConnections } from './idle-connections.ts'
 import { PageCache } from './page-cache.ts'
@@ -17,7 +18,6 @@ import { renderPageForCache } from './render-for-cache.ts'
 import { type Handler, makeRequestHandler } from './request-handler.ts'
 import { markStopping } from './shutdown-flag.ts'
 import { makeStaticFileHandler } from './static-files.ts'
-import { createServerWithTimeouts } from './timeouts.ts'
 
 /** A running site. `close` ends the streams and lets requests finish, within ten seconds. */
 export type RunningServer = { url: string; close(): Promise<void> }

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { afterEach, expect, it } from 'vitest'
 import { heartbeatMs } from '#lib/board/live/server-sent-events'
-import { createServerWithTimeouts } from '#lib/http/server/timeouts'
+import { createServerWithTimeouts } from '#lib/http/server/connection-timeouts'
 
 const cleanUp: (() => void)[] = []
 afterEach(() => {
