@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
-import { findProxyHeader } from './proxies.ts'
+import { findProxyHeader } from './untrusted-proxy-warning.ts'
 
 export type Verdict =
   | { go: true }

@@ -20,10 +20,10 @@ import { clientAddress, isThisMachine, isTrustedProxy, trustedProxies } from './
 import type { Verdict } from './host-and-path-checks.ts'
 import type { PageCache } from './page-cache.ts'
 import { errorBodyFor } from './plain-pages.ts'
-import { findProxyHeader, makeUntrustedProxyWarner } from './proxies.ts'
 import { RenderQueue } from './render-queue.ts'
 import { isStopping } from './shutdown-flag.ts'
 import { closeIfBodyUnread } from './unread-body.ts'
+import { findProxyHeader, makeUntrustedProxyWarner } from './untrusted-proxy-warning.ts'
 
 /** Handles a request that passed the checks. */
 export type Handler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
