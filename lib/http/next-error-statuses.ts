@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { errorBodyFor } from '#lib/http/server/error-and-redirect-pages'
 import { outagePage } from '#lib/http/server/outage-page'
-import { errorBodyFor } from '#lib/http/server/plain-pages'
 import type { RequestContext } from './request-context.ts'
 import { isApiUrl, isMultipart } from './request-url-and-headers.ts'
 
