@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { operation } from '#lib/http/handler/api-operation'
 import { defaultBodyLimit } from '#lib/http/handler/read-request-body'
-import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/direct-routes'
+import { registerRouteBypassingNext, withRoutesBypassingNext } from '#lib/http/server/routes-bypassing-next'
 
 const handler = withRoutesBypassingNext(async (request, response) => {
   await once(request.resume(), 'end')

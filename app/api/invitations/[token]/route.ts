@@ -2,7 +2,7 @@ import { answerInvitation } from '#lib/events/announcements/api'
 import { invitationCookiesFor, rsvpByInvitation } from '#lib/events/announcements/invitation'
 import { answers } from '#lib/events/schema'
 import { handleForm } from '#lib/http/handler/handle-form'
-import { registerRouteBypassingNext } from '#lib/http/server/direct-routes'
+import { registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
 

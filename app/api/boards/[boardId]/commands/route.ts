@@ -2,7 +2,7 @@ import { commandBoard } from '#lib/board/api'
 import { runBoardCommand } from '#lib/board/commands'
 import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { handle } from '#lib/http/handler/handle-json-route'
-import { registerRouteBypassingNext } from '#lib/http/server/direct-routes'
+import { registerRouteBypassingNext } from '#lib/http/server/routes-bypassing-next'
 
 /** Runs a participant's command. Answers after the commit, with the board's new version. */
 export const POST = handle(commandBoard, async ({ request, address, params: { boardId }, body }) =>
