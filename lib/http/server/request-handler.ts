@@ -17,12 +17,12 @@ import { paths } from '#lib/paths'
 import { bufferPage } from './buffer-page.ts'
 import { checkRequest, type RequestCheckSettings } from './check-request.ts'
 import { clientAddress, isThisMachine, isTrustedProxy, trustedProxies } from './client-address.ts'
+import { closeIfBodyUnread } from './close-on-unread-body.ts'
 import { errorBodyFor } from './error-and-redirect-pages.ts'
 import type { Verdict } from './host-and-path-checks.ts'
 import type { PageCache } from './page-cache.ts'
 import { RenderQueue } from './render-queue.ts'
 import { isStopping } from './shutdown-flag.ts'
-import { closeIfBodyUnread } from './unread-body.ts'
 import { findProxyHeader, makeUntrustedProxyWarner } from './untrusted-proxy-warning.ts'
 
 /** Handles a request that passed the checks. */
