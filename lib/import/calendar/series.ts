@@ -5,7 +5,7 @@ import { formatLongDate } from '#lib/import/dates'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
 import { seriesEventsAhead } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { type CalendarEntry, makeEventBuilder, propertyText } from './event.ts'
+import { type CalendarEntry, makeEventBuilder, propertyText } from './entry-to-event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
 

@@ -1,5 +1,5 @@
 import ical from 'ical.js'
-import { type CalendarEntry, isPrivateEntry, makeEventBuilder, propertyText } from '#lib/import/calendar/event'
+import { type CalendarEntry, isPrivateEntry, makeEventBuilder, propertyText } from '#lib/import/calendar/entry-to-event'
 import { readRecurringEntry } from '#lib/import/calendar/series'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/model'
