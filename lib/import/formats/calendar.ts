@@ -1,6 +1,6 @@
 import ical from 'ical.js'
 import { type CalendarEntry, isPrivateEntry, makeEventBuilder, propertyText } from '#lib/import/calendar/entry-to-event'
-import { readRecurringEntry } from '#lib/import/calendar/series'
+import { readRecurringEntry } from '#lib/import/calendar/recurring-entry-to-series'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
