@@ -1,4 +1,4 @@
-import { extractCallDetails } from '#lib/import/calls/items'
+import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
 import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, kindNames } from '#lib/import/view'
