@@ -4,7 +4,13 @@ import { eventModeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { type CallClues, type CallFinding, indicatesCall, rememberCallSecrets, removeCallDetails } from './lines.ts'
+import {
+  type CallClues,
+  type CallFinding,
+  indicatesCall,
+  rememberCallSecrets,
+  removeCallDetails,
+} from './remove-call-details-from-text.ts'
 import { classifyUrl } from './urls.ts'
 
 /** Removes video call details from the fields of one imported item, and collects them in `findings`. */
