@@ -4,6 +4,7 @@ import { eventModeIn } from '#lib/import/formats/location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
+import { classifyUrl } from './classify-video-call-url.ts'
 import {
   type CallClues,
   type CallFinding,
@@ -11,7 +12,6 @@ import {
   rememberCallSecrets,
   removeCallDetails,
 } from './remove-call-details-from-text.ts'
-import { classifyUrl } from './urls.ts'
 
 /** Removes video call details from the fields of one imported item, and collects them in `findings`. */
 class CallExtractor {

@@ -1,5 +1,5 @@
 import { findUrls } from '#lib/markdown/urls'
-import { classifyUrl } from './urls.ts'
+import { classifyUrl } from './classify-video-call-url.ts'
 
 /** A sentence that explains how to join a video call, as plain text. `url` is the link in it. */
 export type CallFinding = { text: string; url?: string | undefined; isSure: boolean }

@@ -1,5 +1,5 @@
 import type { EventMode } from '#lib/events/schema'
-import { classifyUrl } from '#lib/import/calls/urls'
+import { classifyUrl } from '#lib/import/calls/classify-video-call-url'
 import type { EventDetails } from '#lib/import/model'
 import { findUrls } from '#lib/markdown/urls'
 
