@@ -13,12 +13,12 @@ import { countWords } from '#lib/resources/view-entry'
 import { ok, type Result } from '#lib/result'
 import { readSiteTexts, saveLogo, saveSiteText } from '#lib/site/store'
 import { siteTextKeys } from '#lib/site/view'
-import { writeEvents } from './events.ts'
 import { readLogoFile, writePictures } from './pictures.ts'
 import { emailsIn, peopleWarningsOf, withoutPeople, withUniqueSlugs } from './rules.ts'
 import * as store from './store.ts'
 import { renderExportedText, toRowBatches } from './texts.ts'
 import { type CommunityPlan, type ExportPlan, importKeyOf } from './view.ts'
+import { writeEvents } from './write-events-and-boards.ts'
 
 type OnProgress = (progress: Progress) => void
 
