@@ -1,4 +1,4 @@
-import { planImportOfExport } from '#lib/import/community/plan'
+import { planImportOfExport } from '#lib/import/community/plan-import-of-export'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
 import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read'
