@@ -6,9 +6,9 @@ import type { Lists, RecordOf } from '#lib/export/community/schema'
 import { newId, newShortCode } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { syncNotesTopics } from '#lib/notes/topics/store'
+import { renderExportedText, toRowBatches } from './render-exported-text.ts'
 import { withUniqueSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
-import { renderExportedText, toRowBatches } from './texts.ts'
 
 /** Writes new series and events, with their notes, guests and boards. */
 export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
