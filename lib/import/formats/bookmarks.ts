@@ -1,5 +1,5 @@
 import { Parser } from 'htmlparser2'
-import { isPrivateName } from '#lib/import/content/drafts'
+import { isPrivateName } from '#lib/import/content/keep-private-files-unpublished'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { linkFromFields } from './link-fields.ts'

@@ -1,5 +1,5 @@
 import type { Heading, RootContent } from 'mdast'
-import { extractPrivacyReason } from '#lib/import/content/drafts'
+import { extractPrivacyReason } from '#lib/import/content/keep-private-files-unpublished'
 import { findDate, findMonth } from '#lib/import/dates'
 import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
