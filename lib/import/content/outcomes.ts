@@ -5,7 +5,7 @@ import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { fitToSiteLimits } from './fit-to-limits.ts'
 import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
-import { checkOldServiceLinks } from './old-links.ts'
+import { checkOldServiceLinks } from './old-service-links.ts'
 import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
