@@ -1,6 +1,6 @@
 import { planImportOfExport } from '#lib/import/community/plan-import-of-export'
 import type { ExportPlan } from '#lib/import/community/view'
-import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/outcomes'
+import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
 import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read'
 import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'

@@ -1,4 +1,4 @@
-import { makeSkipOptionMatcher } from '#lib/import/content/outcomes'
+import { makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
 import { readExport } from '#lib/import/formats/quorum-export'
 import type { Problem, Source } from '#lib/import/model'
 import type { ImportOptions } from '#lib/import/schema'
