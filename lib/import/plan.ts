@@ -1,7 +1,7 @@
 import { planImportOfExport } from '#lib/import/community/plan-import-of-export'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
-import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read'
+import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read-files-into-items'
 import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/refusal'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect'
 import { isCsvOfLinks } from '#lib/import/formats/link-table'
