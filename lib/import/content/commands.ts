@@ -20,10 +20,10 @@ import { fillInTagDefinitions } from '#lib/resources/tags'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './match-and-write-events.ts'
-import { excludeInvalidSuggestions, toResourceInput, writeResources } from './resources.ts'
 import { makePictureSaver } from './save-pictures.ts'
 import { skipExistingSiteTexts, writeSiteTexts } from './site-texts.ts'
 import { unwrapOrAbort, type WriteContext } from './write-context.ts'
+import { excludeInvalidSuggestions, toResourceInput, writeResources } from './write-library-resources.ts'
 
 type ItemOf<K extends ItemKind> = Extract<Item, { kind: K }>
 
