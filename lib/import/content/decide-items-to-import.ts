@@ -5,8 +5,8 @@ import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { fitToSiteLimits } from './fit-to-limits.ts'
 import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
+import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'
 import { checkOldServiceLinks } from './old-service-links.ts'
-import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './same-meeting.ts'
 import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
