@@ -7,7 +7,7 @@ import { fitToSiteLimits } from './fit-to-limits.ts'
 import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
 import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'
 import { checkOldServiceLinks } from './old-service-links.ts'
-import { assignUniqueTitles, resolveFileLinks } from './titles.ts'
+import { assignUniqueTitles, resolveFileLinks } from './page-titles-and-links.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
 export function makeSkipOptionMatcher(

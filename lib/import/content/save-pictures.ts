@@ -6,7 +6,7 @@ import { paths } from '#lib/paths'
 import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { maxPictureBytes } from '#lib/site/pictures/rules'
 import { createPicture } from '#lib/site/pictures/store'
-import { updateMarkdownFields } from './titles.ts'
+import { updateMarkdownFields } from './page-titles-and-links.ts'
 
 /** Returns a function that stores each picture in an item's texts once, and rewrites the texts to the stored URLs. */
 export function makePictureSaver(tx: Tx, source: Source, problems: Problem[]): (item: Item) => Promise<void> {
