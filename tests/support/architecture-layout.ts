@@ -103,7 +103,7 @@ export const exemptFiles = {
   plannedEnd: [
     'lib/events/rules-event-row.ts',
     'lib/events/rules-reschedule-and-cancel.ts',
-    'lib/import/content/fit-to-limits.ts',
+    'lib/import/content/fit-to-site-limits.ts',
   ],
   guestNames: [
     // `joinPersonVisibleToViewerSql` itself, and the guests who chose to be named.
