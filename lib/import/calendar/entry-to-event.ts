@@ -1,5 +1,5 @@
 import type ical from 'ical.js'
-import { formatLongDate } from '#lib/import/dates'
+import { formatLongDate } from '#lib/import/find-dates-and-times'
 import { locationOf } from '#lib/import/formats/location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'

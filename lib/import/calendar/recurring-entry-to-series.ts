@@ -1,7 +1,7 @@
 import type ical from 'ical.js'
 import { localDateOf } from '#lib/dates'
 import { addDays } from '#lib/events/series/rules-event-dates'
-import { formatLongDate } from '#lib/import/dates'
+import { formatLongDate } from '#lib/import/find-dates-and-times'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/model'
 import { seriesEventsAhead } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'

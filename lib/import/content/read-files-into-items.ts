@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
-import { detectDayMonthOrders, timeZonesDeclaredIn } from '#lib/import/dates'
 import { makeLinkedFileResolver } from '#lib/import/files/linked-file-resolver'
 import { UnreadableError } from '#lib/import/files/refusal'
+import { detectDayMonthOrders, timeZonesDeclaredIn } from '#lib/import/find-dates-and-times'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
 import { decodeText } from '#lib/import/formats/text'
 import { pictureFile, textFile } from '#lib/import/markdown/convert'

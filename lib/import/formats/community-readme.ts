@@ -1,5 +1,5 @@
 import type { List, RootContent } from 'mdast'
-import { findDate } from '#lib/import/dates'
+import { findDate } from '#lib/import/find-dates-and-times'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/convert'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/document'
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'

@@ -1,4 +1,4 @@
-import { findYear } from '#lib/import/dates'
+import { findYear } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/model'
 import { type ListedLink, resourceKindOfHeading } from './resource.ts'
 

@@ -1,5 +1,5 @@
 import { localDateOf } from '#lib/dates'
-import { findYear } from '#lib/import/dates'
+import { findYear } from '#lib/import/find-dates-and-times'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'

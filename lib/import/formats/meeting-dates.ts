@@ -8,7 +8,7 @@ import {
   findMonth,
   findTimes,
   findYear,
-} from '#lib/import/dates'
+} from '#lib/import/find-dates-and-times'
 import {
   baseNameOf,
   blocksIn,

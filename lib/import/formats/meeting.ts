@@ -11,7 +11,7 @@ import {
   formatLongDate,
   formatMonthAndYear,
   resolveDate,
-} from '#lib/import/dates'
+} from '#lib/import/find-dates-and-times'
 import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'

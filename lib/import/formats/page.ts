@@ -1,5 +1,5 @@
 import type { RootContent } from 'mdast'
-import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/dates'
+import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/find-dates-and-times'
 import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'

@@ -1,4 +1,4 @@
-import { findDate } from '#lib/import/dates'
+import { findDate } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/model'
 
 /** Matches fenced code, also within a list or a quotation, and inline code. */

@@ -1,6 +1,6 @@
 import type { Heading, RootContent } from 'mdast'
 import { extractPrivacyReason } from '#lib/import/content/keep-private-files-unpublished'
-import { findDate, findMonth } from '#lib/import/dates'
+import { findDate, findMonth } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
