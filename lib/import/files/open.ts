@@ -3,7 +3,7 @@ import { basename, join } from 'node:path'
 import type { Source } from '#lib/import/model'
 import { maxBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { FileListing } from './listing.ts'
+import { FileListing } from './collect-file-list.ts'
 import { catchUnreadableError, UnreadableError } from './refusal.ts'
 import { openZip } from './zip.ts'
 

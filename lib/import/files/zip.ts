@@ -4,7 +4,7 @@ import { crc32 } from 'node:zlib'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import type { Source } from '#lib/import/model'
 import { limits } from '#lib/import/view'
-import { FileListing } from './listing.ts'
+import { FileListing } from './collect-file-list.ts'
 import { UnreadableError } from './refusal.ts'
 
 const damaged = 'This archive is damaged. Make it again, or download it again.'
