@@ -1,7 +1,7 @@
 import { basename, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isId } from '#lib/ids'
-import { openPath } from '#lib/import/files/open'
+import { openPath } from '#lib/import/files/open-upload-or-path'
 import type { LocatedFailure } from '#lib/import/files/refusal'
 import type { Problem, Source } from '#lib/import/model'
 import { readFilesIntoPlan } from '#lib/import/plan'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { openPath } from '#lib/import/files/open'
+import { openPath } from '#lib/import/files/open-upload-or-path'
 import { readSource } from '#tests/support/imports'
 import { sampleFolder } from '#tests/support/samples'
 

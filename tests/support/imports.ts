@@ -1,5 +1,5 @@
 import { strToU8, zipSync } from 'fflate'
-import { openUpload } from '#lib/import/files/open'
+import { openUpload } from '#lib/import/files/open-upload-or-path'
 import type { Item, ItemKind, Source } from '#lib/import/model'
 import { readFilesIntoPlan } from '#lib/import/plan'
 import { reportOf } from '#lib/import/report'
