@@ -4,7 +4,7 @@ import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
 import { openUpload } from '#lib/import/files/open-upload-or-path'
-import { catchUnreadableError } from '#lib/import/files/refusal'
+import { catchUnreadableError } from '#lib/import/files/unreadable-file-errors'
 import { importPeople } from '#lib/import/people/commands'
 import { checkConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'

@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { refuseImportOfFile } from '#lib/import/files/refusal'
+import { refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
 import type { SourceFile } from '#lib/import/model'
 import { ok, type Result } from '#lib/result'
 import { type Bytes, convertPicture } from '#lib/site/pictures/queries'

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 import { makeLinkedFileResolver } from '#lib/import/files/linked-file-resolver'
-import { UnreadableError } from '#lib/import/files/refusal'
+import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
 import { detectDayMonthOrders, timeZonesDeclaredIn } from '#lib/import/find-dates-and-times'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect'
 import { decodeText } from '#lib/import/formats/text'

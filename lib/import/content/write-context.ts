@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import { UnreadableError } from '#lib/import/files/refusal'
+import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
 import type { Item } from '#lib/import/model'
 import type { Result } from '#lib/result'
 

@@ -1,6 +1,6 @@
 import type { Problem, Source, SourceFile } from '#lib/import/model'
 import { formatMegabytes, limits } from '#lib/import/view'
-import { UnreadableError } from './refusal.ts'
+import { UnreadableError } from './unreadable-file-errors.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */
 const ignoredPath = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i

@@ -4,7 +4,7 @@ import type { Source } from '#lib/import/model'
 import { maxBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { FileListing } from './collect-file-list.ts'
-import { catchUnreadableError, UnreadableError } from './refusal.ts'
+import { catchUnreadableError, UnreadableError } from './unreadable-file-errors.ts'
 import { openZip } from './zip.ts'
 
 const isArchive = (name: string, start: Buffer) =>

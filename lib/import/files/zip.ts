@@ -5,7 +5,7 @@ import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import type { Source } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { FileListing } from './collect-file-list.ts'
-import { UnreadableError } from './refusal.ts'
+import { UnreadableError } from './unreadable-file-errors.ts'
 
 const damaged = 'This archive is damaged. Make it again, or download it again.'
 const [fileType, symbolicLink] = [0o170000, 0o120000]

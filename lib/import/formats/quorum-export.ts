@@ -13,7 +13,7 @@ import {
 } from '#lib/export/community/schema'
 import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/community/rules'
 import type { CommunityPlan } from '#lib/import/community/view'
-import { refuseImportOfFile } from '#lib/import/files/refusal'
+import { refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
 import type { Origin, SourceFile } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { ok, type Result } from '#lib/result'
