@@ -2,7 +2,7 @@ import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/keep-private-files-unpublished'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { linkFromFields } from './link-fields.ts'
+import { linkFromFields } from './link-from-record.ts'
 import { resourceOf } from './resource.ts'
 
 /** Matches the start of an HTML bookmarks file from a browser, a bookmark service, or Pocket. */

@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { linkFromFields, warnOfIgnoredFields } from './link-fields.ts'
+import { linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './resource.ts'
 
 const maxDepth = 20
