@@ -1,6 +1,6 @@
 import type ical from 'ical.js'
 import { formatLongDate } from '#lib/import/find-dates-and-times'
-import { locationOf } from '#lib/import/formats/location'
+import { locationOf } from '#lib/import/formats/event-location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import type { PlannedEvent, ReaderContext } from '#lib/import/model'
 import { findUrls, isWebUrl } from '#lib/markdown/urls'

@@ -1,6 +1,6 @@
 import { localDateOf } from '#lib/dates'
 import type { EventMode } from '#lib/events/schema'
-import { eventModeIn } from '#lib/import/formats/location'
+import { eventModeIn } from '#lib/import/formats/event-location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'

@@ -29,7 +29,7 @@ import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { eventModeIn, locationOf } from './location.ts'
+import { eventModeIn, locationOf } from './event-location.ts'
 import {
   type DateLine,
   dateOfFile,
