@@ -5,7 +5,6 @@ import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
-import { isGenericTitle, readMeeting, readMeetings } from './meeting.ts'
 import {
   type DateLine,
   dateOfFile,
@@ -14,6 +13,7 @@ import {
   type Meetings,
   meetingWords,
 } from './meeting-dates.ts'
+import { isGenericTitle, readMeeting, readMeetings } from './meeting-to-event.ts'
 import { readPage } from './page.ts'
 import { isTechnologyPage, readTechnologyPage } from './technology-page.ts'
 
