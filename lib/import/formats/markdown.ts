@@ -4,6 +4,7 @@ import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/impor
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
+import { readPage } from './library-page.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
 import {
   type DateLine,
@@ -14,7 +15,6 @@ import {
   meetingWords,
 } from './meeting-dates.ts'
 import { isGenericTitle, readMeeting, readMeetings } from './meeting-to-event.ts'
-import { readPage } from './page.ts'
 import { isTechnologyPage, readTechnologyPage } from './technology-page.ts'
 
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
