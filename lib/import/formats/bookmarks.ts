@@ -3,7 +3,7 @@ import { isPrivateName } from '#lib/import/content/keep-private-files-unpublishe
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { linkFromFields } from './link-from-record.ts'
-import { resourceOf } from './resource.ts'
+import { resourceOf } from './link-to-resource.ts'
 
 /** Matches the start of an HTML bookmarks file from a browser, a bookmark service, or Pocket. */
 export const bookmarksStart =

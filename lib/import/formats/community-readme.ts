@@ -6,9 +6,9 @@ import { popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { Item, PlannedText } from '#lib/import/model'
 import { textLabels } from '#lib/import/view'
+import { resourceKindOfHeading } from './link-to-resource.ts'
 import type { Meetings } from './meeting-dates.ts'
 import { meetingOfLine, meetingOfSection } from './meeting-to-event.ts'
-import { resourceKindOfHeading } from './resource.ts'
 
 type SitePart = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
 

@@ -1,6 +1,6 @@
 import { findYear } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/model'
-import { type ListedLink, resourceKindOfHeading } from './resource.ts'
+import { type ListedLink, resourceKindOfHeading } from './link-to-resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */
 export const linkFields = {

@@ -2,7 +2,7 @@ import { type Document, type Section, sectionsIn } from '#lib/import/markdown/do
 import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
 import type { PlannedResource } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { resourceKindOfHeading } from './resource.ts'
+import { resourceKindOfHeading } from './link-to-resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */
 const metaHeading = /^(?:(?:table of )?contents|index|contribut.*|licen[cs]e|footnotes)$/i

@@ -2,7 +2,7 @@ import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
 import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
-import { resourceOf } from './resource.ts'
+import { resourceOf } from './link-to-resource.ts'
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from './rules.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)

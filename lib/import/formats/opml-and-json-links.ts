@@ -2,7 +2,7 @@ import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
-import { resourceOf } from './resource.ts'
+import { resourceOf } from './link-to-resource.ts'
 
 const maxDepth = 20
 const chunkSize = 64 * 1024

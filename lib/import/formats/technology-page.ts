@@ -7,7 +7,7 @@ import { escapeMarkdown } from '#lib/markdown/escape'
 import type { ResourceKind } from '#lib/resources/view'
 import { type CurveStage, stageOrder } from '#lib/resources/view-tags'
 import { plannedPageOf, withoutLeadingDescription } from './library-page.ts'
-import { resourceKindOfHeading } from './resource.ts'
+import { resourceKindOfHeading } from './link-to-resource.ts'
 
 const curve = /^(?:(?:position|place) on the )?adoption curve\b:? ?(.*)/i
 

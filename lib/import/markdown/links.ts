@@ -1,5 +1,5 @@
 import type { Nodes, RootContent } from 'mdast'
-import { resourceOf } from '#lib/import/formats/resource'
+import { resourceOf } from '#lib/import/formats/link-to-resource'
 import type { PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
