@@ -2,7 +2,14 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
-import { looksLikeEmail, maxBy, maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from './rules.ts'
+import {
+  looksLikeEmail,
+  maxBy,
+  maxRowsRead,
+  type Row,
+  tooManyRowsError,
+  unreadableFileError,
+} from './rules-table-rows.ts'
 
 const chunkSize = 64 * 1024
 

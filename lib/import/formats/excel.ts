@@ -2,7 +2,7 @@ import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from './rules.ts'
+import { maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from './rules-table-rows.ts'
 
 export type Sheet = { name: string; rows: Row[] }
 

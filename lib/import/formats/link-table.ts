@@ -3,7 +3,7 @@ import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
 import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'
-import { headerSearchRows, looksLikeEmail, maxBy, type Row } from './rules.ts'
+import { headerSearchRows, looksLikeEmail, maxBy, type Row } from './rules-table-rows.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
 const hasEmail = ({ cells }: Row) => cells.some((cell) => looksLikeEmail(cell) && !isUrl(cell))

@@ -1,7 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises'
 import { stripVTControlCharacters } from 'node:util'
 import { type Mailbox, parseEmailAddressList } from '#lib/import/formats/email-addresses'
-import { type Row, tooManyRowsError, unreadableFileError } from '#lib/import/formats/rules'
+import { type Row, tooManyRowsError, unreadableFileError } from '#lib/import/formats/rules-table-rows'
 import type { ImportOptions } from '#lib/import/schema'
 import { type Columns, columnKinds, maxRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'

@@ -1,6 +1,6 @@
 import { readCsv } from '#lib/import/formats/csv'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
-import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/rules'
+import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/rules-table-rows'
 import { decodeText } from '#lib/import/formats/text'
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
