@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { decodeText } from '#lib/import/formats/text'
+import { decodeText } from '#lib/import/formats/decode-text'
 import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { parseDocument } from '#lib/import/markdown/document'

@@ -1,7 +1,7 @@
 import { readCsv } from '#lib/import/formats/csv'
+import { decodeText } from '#lib/import/formats/decode-text'
 import { readExcel, type Sheet } from '#lib/import/formats/excel'
 import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/rules-table-rows'
-import { decodeText } from '#lib/import/formats/text'
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './list.ts'
