@@ -15,7 +15,7 @@ import {
   meetingWords,
 } from './meeting-dates.ts'
 import { isGenericTitle, readMeeting, readMeetings } from './meeting-to-event.ts'
-import { isTechnologyPage, readTechnologyPage } from './technology-page.ts'
+import { isTechnologyPage, readTechnologyPage } from './technology-adoption-page.ts'
 
 const meetingFolder = /(?:^|[/_ -])(?:meet-?ups?|meetings?|minutes|events|sessions)(?:[_ -]\w+)?\//i
 const blogFolder = /(?:^|\/)_?(?:posts|blog|articles|news)\//i
