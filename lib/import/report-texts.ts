@@ -1,5 +1,5 @@
 import { unescape as decode } from 'node:querystring'
-import { picturePlaceholder } from '#lib/import/markdown/convert'
+import { picturePlaceholder } from '#lib/import/markdown/to-site-markdown'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { markdownKindOfSiteText } from '#lib/site/view'
 import { truncateText } from '#lib/text'

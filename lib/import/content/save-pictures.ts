@@ -1,6 +1,6 @@
 import { unescape as decode } from 'node:querystring'
 import type { Tx } from '#lib/db/client'
-import { picturePlaceholder } from '#lib/import/markdown/convert'
+import { picturePlaceholder } from '#lib/import/markdown/to-site-markdown'
 import type { Item, Problem, Source } from '#lib/import/model'
 import { paths } from '#lib/paths'
 import { resizePictureForStorage } from '#lib/site/pictures/queries'

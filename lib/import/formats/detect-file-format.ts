@@ -1,5 +1,5 @@
-import { textFile } from '#lib/import/markdown/convert'
 import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/document'
+import { textFile } from '#lib/import/markdown/to-site-markdown'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { formatMegabytes, limits } from '#lib/import/view'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'

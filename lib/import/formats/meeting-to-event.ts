@@ -12,7 +12,6 @@ import {
   formatMonthAndYear,
   resolveDate,
 } from '#lib/import/find-dates-and-times'
-import { toSiteMarkdown } from '#lib/import/markdown/convert'
 import { coverOf } from '#lib/import/markdown/cover'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import {
@@ -26,6 +25,7 @@ import {
 } from '#lib/import/markdown/document'
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'

@@ -1,6 +1,6 @@
 import { z } from 'zod'
-import { fieldToSiteMarkdown } from '#lib/import/markdown/convert'
 import { textNode } from '#lib/import/markdown/nodes'
+import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { blockToMarkdown } from '#lib/import/markdown/write'
 import type { PlannedTopic, ReaderContext } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'

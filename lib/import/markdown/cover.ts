@@ -1,6 +1,6 @@
-import { toSiteMarkdown } from './convert.ts'
 import type { Document } from './document.ts'
 import { popFrontMatterField } from './front-matter.ts'
+import { toSiteMarkdown } from './to-site-markdown.ts'
 
 /** The picture that the front matter names, as Markdown; empty if there is none. */
 export function coverOf(document: Document): string {

@@ -3,8 +3,8 @@ import { resourceOf } from '#lib/import/formats/link-to-resource'
 import type { PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
-import { externalUrlOf } from './convert.ts'
 import { type Document, lineOf, textOf } from './document.ts'
+import { externalUrlOf } from './to-site-markdown.ts'
 
 /** A span of text and the URL it links to. The URL is empty if the link has none or points to an imported file. */
 type TextSpan = { text: string; url?: string; target?: string }
