@@ -1,6 +1,6 @@
 import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/find-dates-and-times'
-import { coverOf } from '#lib/import/markdown/cover'
+import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/document'
 import { type FrontMatter, formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'

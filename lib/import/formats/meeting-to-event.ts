@@ -12,7 +12,7 @@ import {
   formatMonthAndYear,
   resolveDate,
 } from '#lib/import/find-dates-and-times'
-import { coverOf } from '#lib/import/markdown/cover'
+import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import {
   baseNameOf,
