@@ -1,5 +1,5 @@
-import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import { wikiLink } from '#lib/import/markdown/to-site-markdown'
+import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Item, PlannedEntry } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { entryKinds } from '#lib/resources/view-entry'

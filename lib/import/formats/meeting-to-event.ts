@@ -13,7 +13,6 @@ import {
   resolveDate,
 } from '#lib/import/find-dates-and-times'
 import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
-import { mapOutsideCode } from '#lib/import/markdown/dialects'
 import {
   baseNameOf,
   blocksIn,
@@ -26,6 +25,7 @@ import {
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
+import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Link, PlannedEvent } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'

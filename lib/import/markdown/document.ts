@@ -4,11 +4,11 @@ import { findDate, findMonth } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
-import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './dialects.ts'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
 import { lineOf, textOf } from './nodes.ts'
 import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
+import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './to-standard-markdown.ts'
 
 export { lineOf, nodesIn, textOf } from './nodes.ts'
 

@@ -1,4 +1,4 @@
-import { codePattern } from './dialects.ts'
+import { codePattern } from './to-standard-markdown.ts'
 
 /** How each kind of comment opens and closes: HTML, Obsidian, Liquid, kramdown, MDX and Hugo, Jinja, CriticMarkup, link definitions. */
 const comments: readonly [RegExp, RegExp][] = [
