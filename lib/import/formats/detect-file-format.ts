@@ -1,4 +1,4 @@
-import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/document'
+import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/parse-into-sections'
 import { textFile } from '#lib/import/markdown/to-site-markdown'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { formatMegabytes, limits } from '#lib/import/view'

@@ -1,5 +1,5 @@
-import { type Document, type Section, sectionsIn } from '#lib/import/markdown/document'
 import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
+import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { PlannedResource } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { resourceKindOfHeading } from './link-to-resource.ts'

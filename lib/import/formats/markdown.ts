@@ -1,6 +1,6 @@
 import { localDateOf } from '#lib/dates'
 import { findYear } from '#lib/import/find-dates-and-times'
-import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/document'
+import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { Item, ReaderContext, TextKind } from '#lib/import/model'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'

@@ -17,7 +17,7 @@ import {
   type Section,
   sectionsIn,
   textOf,
-} from '#lib/import/markdown/document'
+} from '#lib/import/markdown/parse-into-sections'
 import { yieldIfBusy } from '#lib/import/yielding'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.

@@ -13,6 +13,8 @@ import {
   resolveDate,
 } from '#lib/import/find-dates-and-times'
 import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
+import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
+import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
 import {
   baseNameOf,
   blocksIn,
@@ -21,9 +23,7 @@ import {
   nodesIn,
   type Section,
   textOf,
-} from '#lib/import/markdown/document'
-import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
+} from '#lib/import/markdown/parse-into-sections'
 import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Link, PlannedEvent } from '#lib/import/model'

@@ -1,6 +1,6 @@
-import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/document'
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
+import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/parse-into-sections'
 import type { Item, PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'

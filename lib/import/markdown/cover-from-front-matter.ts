@@ -1,5 +1,5 @@
-import type { Document } from './document.ts'
 import { popFrontMatterField } from './front-matter.ts'
+import type { Document } from './parse-into-sections.ts'
 import { toSiteMarkdown } from './to-site-markdown.ts'
 
 /** The picture that the front matter names, as Markdown; empty if there is none. */

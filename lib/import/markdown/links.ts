@@ -3,7 +3,7 @@ import { resourceOf } from '#lib/import/formats/link-to-resource'
 import type { PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
-import { type Document, lineOf, textOf } from './document.ts'
+import { type Document, lineOf, textOf } from './parse-into-sections.ts'
 import { externalUrlOf } from './to-site-markdown.ts'
 
 /** A span of text and the URL it links to. The URL is empty if the link has none or points to an imported file. */
