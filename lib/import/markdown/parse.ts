@@ -4,7 +4,7 @@ import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/model'
 import { isTooSlowToParse } from '#lib/markdown/limits'
-import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html.ts'
+import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html-to-markdown.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
 
 /** A chunk of a text, with the number of its first line. */
