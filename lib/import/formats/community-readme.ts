@@ -1,7 +1,13 @@
 import type { List, RootContent } from 'mdast'
 import { findDate } from '#lib/import/find-dates-and-times'
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
+import {
+  hasLink,
+  isInternalLinkLine,
+  linesIn,
+  resourceOfLine,
+  trimmedTextOf,
+} from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/parse-into-sections'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedText } from '#lib/import/model'

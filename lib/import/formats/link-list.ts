@@ -1,4 +1,10 @@
-import { hasLink, isInternalLinkLine, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
+import {
+  hasLink,
+  isInternalLinkLine,
+  linesIn,
+  resourceOfLine,
+  trimmedTextOf,
+} from '#lib/import/markdown/link-lines-to-resources'
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { PlannedResource } from '#lib/import/model'
 import { yieldIfBusy } from '#lib/import/yielding'

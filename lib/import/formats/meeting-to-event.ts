@@ -14,7 +14,7 @@ import {
 } from '#lib/import/find-dates-and-times'
 import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/links'
+import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
 import {
   baseNameOf,
   blocksIn,

@@ -1,5 +1,5 @@
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/links'
+import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/parse-into-sections'
 import type { Item, PlannedResource } from '#lib/import/model'
 import { leadingSentences } from '#lib/import/sentences'
