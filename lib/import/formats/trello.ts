@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { textNode } from '#lib/import/markdown/nodes'
+import { textNode } from '#lib/import/markdown/syntax-tree-helpers'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { blockToMarkdown } from '#lib/import/markdown/write'
 import type { PlannedTopic, ReaderContext } from '#lib/import/model'

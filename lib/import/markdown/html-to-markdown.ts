@@ -4,7 +4,7 @@ import type { RootContent } from 'mdast'
 import rehypeParse from 'rehype-parse'
 import rehypeRemark from 'rehype-remark'
 import { unified } from 'unified'
-import { hasInlineChildren, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import { hasInlineChildren, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 
 const blockTags =
   `address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6

@@ -6,11 +6,11 @@ import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
-import { lineOf, textOf } from './nodes.ts'
 import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
+import { lineOf, textOf } from './syntax-tree-helpers.ts'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './to-standard-markdown.ts'
 
-export { lineOf, nodesIn, textOf } from './nodes.ts'
+export { lineOf, nodesIn, textOf } from './syntax-tree-helpers.ts'
 
 /** A heading, the blocks up to the next one, and the sections below it. The root has no heading. */
 export type Section = {

@@ -5,7 +5,15 @@ import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/model'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html-to-markdown.ts'
-import { hasInlineChildren, lineOf, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './nodes.ts'
+import {
+  hasInlineChildren,
+  lineOf,
+  mergeTextNodes,
+  nodesIn,
+  textNode,
+  textOf,
+  withChildren,
+} from './syntax-tree-helpers.ts'
 
 /** A chunk of a text, with the number of its first line. */
 export type TextChunk = { text: string; line: number }

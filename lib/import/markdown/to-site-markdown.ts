@@ -3,8 +3,8 @@ import type { ReaderContext } from '#lib/import/model'
 import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
-import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './nodes.ts'
 import { baseNameOf, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
+import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 import { blockToMarkdown } from './write.ts'
 
 /**
