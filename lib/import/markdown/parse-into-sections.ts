@@ -6,7 +6,7 @@ import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
-import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse.ts'
+import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse-into-blocks.ts'
 import { lineOf, textOf } from './syntax-tree-helpers.ts'
 import { mapOutsideCode, toStandardMarkdown, withoutTemplateTags } from './to-standard-markdown.ts'
 
