@@ -4,8 +4,8 @@ import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
 import { baseNameOf, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
+import { blockToMarkdown } from './serialize-blocks.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
-import { blockToMarkdown } from './write.ts'
 
 /**
  * How to convert line breaks, depending on how the site will show the text.
