@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { outcomes } from '#lib/import/model'
+import { outcomes } from '#lib/import/planned-item-types'
 import {
   type ColumnChoice,
   columnKinds,

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { Checkbox, Select } from '#components/ui/field.tsx'
 import { cityOfTimeZone, formatDay } from '#lib/date-format'
-import { type TextKind, textKinds } from '#lib/import/model'
+import { type TextKind, textKinds } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, type Report, textKindLabels } from '#lib/import/view'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'

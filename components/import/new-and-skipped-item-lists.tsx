@@ -1,5 +1,5 @@
 import { lazy, type ReactNode, Suspense, useState } from 'react'
-import { outcomes } from '#lib/import/model'
+import { outcomes } from '#lib/import/planned-item-types'
 import {
   formatFileAndLine,
   formatItemCount,

@@ -1,4 +1,4 @@
-import { outcomes } from '#lib/import/model'
+import { outcomes } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import {
   columnKinds,

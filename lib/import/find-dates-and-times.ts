@@ -1,7 +1,7 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
 import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
-import type { PlannedEvent, ReaderContext } from './model.ts'
+import type { PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
 /**
  * A date found in a text. `dates` is empty if no such day exists, and has two entries if day and month can be swapped.

@@ -10,7 +10,7 @@ import { findExportRootFolder } from '#lib/import/formats/quorum-export'
 import type { PeopleList } from '#lib/import/people/list'
 import { readPeople } from '#lib/import/people/read'
 import { ok, type Result } from '#lib/result'
-import type { Problem, Question, Source, SourceFile, Verdict } from './model.ts'
+import type { Problem, Question, Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
 import { type Progress, type Report, unsupportedFormatMessage } from './view.ts'
 

@@ -3,7 +3,7 @@ import { picturePlaceholder } from '#lib/import/markdown/to-site-markdown'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { markdownKindOfSiteText } from '#lib/site/view'
 import { truncateText } from '#lib/text'
-import type { Item } from './model.ts'
+import type { Item } from './planned-item-types.ts'
 import type { ReportText } from './view.ts'
 
 /** The character budget for full texts in one report. Beyond it, only the beginning of each text is included. */

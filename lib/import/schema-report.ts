@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { meanings } from '#lib/import/people/view'
-import { outcomes, textKinds } from './model.ts'
+import { outcomes, textKinds } from './planned-item-types.ts'
 
 const count = z.int().min(0)
 const text = z.string()

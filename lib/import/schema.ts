@@ -3,7 +3,7 @@ import { timeZone } from '#lib/dates'
 import { seatModes } from '#lib/events/schema'
 import { longestValue, meanings } from '#lib/import/people/view'
 import { id, label, optional, prose } from '#lib/text'
-import { textKinds } from './model.ts'
+import { textKinds } from './planned-item-types.ts'
 
 const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
 

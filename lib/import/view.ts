@@ -1,6 +1,6 @@
 import type { z } from 'zod'
 import { formatCount, joinWithAnd } from '#lib/wording'
-import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './model.ts'
+import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
 import type { importReport } from './schema-report.ts'
 
 export const maxRows = 50_000

@@ -2,7 +2,7 @@ import type ical from 'ical.js'
 import { formatLongDate } from '#lib/import/find-dates-and-times'
 import { locationOf } from '#lib/import/formats/event-location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
-import type { PlannedEvent, ReaderContext } from '#lib/import/model'
+import type { PlannedEvent, ReaderContext } from '#lib/import/planned-item-types'
 import { findUrls, isWebUrl } from '#lib/markdown/urls'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'
 

@@ -1,7 +1,7 @@
 import { localDateOf } from '#lib/dates'
 import type { EventMode } from '#lib/events/schema'
 import { eventModeIn } from '#lib/import/formats/event-location'
-import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/model'
+import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { classifyUrl } from './classify-video-call-url.ts'

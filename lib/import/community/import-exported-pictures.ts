@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
-import type { SourceFile } from '#lib/import/model'
+import type { SourceFile } from '#lib/import/planned-item-types'
 import { ok, type Result } from '#lib/result'
 import { type Bytes, convertPicture } from '#lib/site/pictures/queries'
 import { type PictureType, pictureTypeOf } from '#lib/site/pictures/rules'

@@ -1,6 +1,6 @@
 import { makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
 import { readExport } from '#lib/import/formats/quorum-export'
-import type { Problem, Source } from '#lib/import/model'
+import type { Problem, Source } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { fail, ok, type Result } from '#lib/result'
 import { peopleWarningsOf } from './rules.ts'

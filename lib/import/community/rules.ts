@@ -1,7 +1,7 @@
 import { describePattern, patternOf } from '#lib/events/series/rules'
 import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
 import { dayInWords } from '#lib/export/community/view-static-pages'
-import type { ItemKind, Origin, Problem } from '#lib/import/model'
+import type { ItemKind, Origin, Problem } from '#lib/import/planned-item-types'
 import { formatPeopleCount, textLabels } from '#lib/import/view'
 import { type ExportRow, importKeyOf } from './view.ts'
 

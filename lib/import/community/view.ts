@@ -1,5 +1,5 @@
 import type { Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
-import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/model'
+import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/planned-item-types'
 
 /** A row of an export's preview. `detail` is a short description, such as a date or URL. */
 export type ExportRow = ExportedItem & { detail: string }

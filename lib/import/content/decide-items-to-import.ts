@@ -1,5 +1,5 @@
 import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
-import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/model'
+import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'

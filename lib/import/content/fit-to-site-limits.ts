@@ -1,6 +1,6 @@
 import { isValidDateString, localDateOf } from '#lib/dates'
 import { startAndEndInstantsOf } from '#lib/events/rules-event-row'
-import type { EventDetails, Item, PlannedEvent } from '#lib/import/model'
+import type { EventDetails, Item, PlannedEvent } from '#lib/import/planned-item-types'
 import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'

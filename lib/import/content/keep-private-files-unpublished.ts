@@ -1,6 +1,6 @@
 import { localDateOf } from '#lib/dates'
 import type { FrontMatter } from '#lib/import/markdown/front-matter'
-import type { Item, PlannedEvent, Problem } from '#lib/import/model'
+import type { Item, PlannedEvent, Problem } from '#lib/import/planned-item-types'
 
 const falseValue = /^(?:false|no|off|0)$/i
 const trueValue = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i

@@ -1,4 +1,4 @@
-import type { PlannedEvent } from '#lib/import/model'
+import type { PlannedEvent } from '#lib/import/planned-item-types'
 
 const documentWords =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu

@@ -1,5 +1,5 @@
 import { localDateOf } from '#lib/dates'
-import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/model'
+import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/planned-item-types'
 import { paths } from '#lib/paths'
 
 type OldService = { address: RegExp; name: string; ours: string; path: string }

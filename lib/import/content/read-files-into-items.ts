@@ -6,7 +6,7 @@ import { decodeText } from '#lib/import/formats/decode-text'
 import { formatOf, hasKnownExtension } from '#lib/import/formats/detect-file-format'
 import { extractEmbeddedPictures } from '#lib/import/markdown/embedded-pictures'
 import { pictureFile, textFile } from '#lib/import/markdown/to-site-markdown'
-import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/model'
+import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import {
   formatMegabytes,

@@ -1,7 +1,7 @@
 import { unescape as decode } from 'node:querystring'
 import type { Tx } from '#lib/db/client'
 import { picturePlaceholder } from '#lib/import/markdown/to-site-markdown'
-import type { Item, Problem, Source } from '#lib/import/model'
+import type { Item, Problem, Source } from '#lib/import/planned-item-types'
 import { paths } from '#lib/paths'
 import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { maxPictureBytes } from '#lib/site/pictures/rules'

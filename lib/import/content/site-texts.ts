@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import type { PlannedText, Verdict } from '#lib/import/model'
+import type { PlannedText, Verdict } from '#lib/import/planned-item-types'
 import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readSiteTexts, saveSite, saveSiteText } from '#lib/site/store'
 import { defaultSite, markdownKindOfSiteText } from '#lib/site/view'

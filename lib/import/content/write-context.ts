@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
-import type { Item } from '#lib/import/model'
+import type { Item } from '#lib/import/planned-item-types'
 import type { Result } from '#lib/result'
 
 export type WriteContext = { tx: Tx; now: Date; draft: boolean }

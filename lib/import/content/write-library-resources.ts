@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import type { PlannedResource, Verdict } from '#lib/import/model'
+import type { PlannedResource, Verdict } from '#lib/import/planned-item-types'
 import { guessResourceKind } from '#lib/resources/rules-guess-kind'
 import { urlBody } from '#lib/resources/schema'
 import { addManyResources, type NewResource } from '#lib/resources/store-batch'

@@ -1,4 +1,4 @@
-import type { Problem, Source, SourceFile } from '#lib/import/model'
+import type { Problem, Source, SourceFile } from '#lib/import/planned-item-types'
 import { formatMegabytes, limits } from '#lib/import/view'
 import { UnreadableError } from './unreadable-file-errors.ts'
 

@@ -1,6 +1,6 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import type { Source } from '#lib/import/model'
+import type { Source } from '#lib/import/planned-item-types'
 import { maxBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { FileListing } from './collect-file-list.ts'

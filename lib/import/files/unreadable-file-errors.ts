@@ -1,4 +1,4 @@
-import type { Problem } from '#lib/import/model'
+import type { Problem } from '#lib/import/planned-item-types'
 import { formatFileAndLine } from '#lib/import/view'
 import { type Failure, fail, type Result } from '#lib/result'
 

@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/keep-private-files-unpublished'
-import type { PlannedResource, ReaderContext } from '#lib/import/model'
+import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { linkFromFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'

@@ -2,7 +2,7 @@ import ical from 'ical.js'
 import { type CalendarEntry, isPrivateEntry, makeEventBuilder, propertyText } from '#lib/import/calendar/entry-to-event'
 import { readRecurringEntry } from '#lib/import/calendar/recurring-entry-to-series'
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
-import type { Item, ReaderContext } from '#lib/import/model'
+import type { Item, ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 

@@ -10,7 +10,7 @@ import {
 } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/import/markdown/parse-into-sections'
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
-import type { Item, PlannedText } from '#lib/import/model'
+import type { Item, PlannedText } from '#lib/import/planned-item-types'
 import { textLabels } from '#lib/import/view'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 import type { Meetings } from './meeting-dates.ts'

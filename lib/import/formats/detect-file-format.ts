@@ -1,6 +1,6 @@
 import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/parse-into-sections'
 import { textFile } from '#lib/import/markdown/to-site-markdown'
-import type { Item, ReaderContext, TextKind } from '#lib/import/model'
+import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { formatMegabytes, limits } from '#lib/import/view'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'

@@ -1,6 +1,6 @@
 import type { EventMode } from '#lib/events/schema'
 import { classifyUrl } from '#lib/import/calls/classify-video-call-url'
-import type { EventDetails } from '#lib/import/model'
+import type { EventDetails } from '#lib/import/planned-item-types'
 import { findUrls } from '#lib/markdown/urls'
 
 const online = /\b(?:virtual|online|remote|zoom|google meet|microsoft teams|jitsi|discord|webinar)\b/i

@@ -5,7 +5,7 @@ import { type FrontMatter, formatUnusedFrontMatter, popFrontMatterField } from '
 import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/parse-into-sections'
 import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
-import type { Item, PlannedEntry } from '#lib/import/model'
+import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
 import { leadingSentences } from '#lib/import/sentences'
 import { truncateText } from '#lib/text'
 

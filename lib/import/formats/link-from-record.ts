@@ -1,5 +1,5 @@
 import { findYear } from '#lib/import/find-dates-and-times'
-import type { ReaderContext } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/planned-item-types'
 import { type ListedLink, resourceKindOfHeading } from './link-to-resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */

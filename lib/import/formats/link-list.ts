@@ -6,7 +6,7 @@ import {
   trimmedTextOf,
 } from '#lib/import/markdown/link-lines-to-resources'
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
-import type { PlannedResource } from '#lib/import/model'
+import type { PlannedResource } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 

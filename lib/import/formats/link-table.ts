@@ -1,4 +1,4 @@
-import type { PlannedResource, ReaderContext } from '#lib/import/model'
+import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { readCsv } from './csv.ts'
 import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'

@@ -1,4 +1,4 @@
-import type { Origin, PlannedResource } from '#lib/import/model'
+import type { Origin, PlannedResource } from '#lib/import/planned-item-types'
 import type { ResourceKind } from '#lib/resources/view'
 
 const kindPatterns: readonly [RegExp, ResourceKind][] = [

@@ -1,7 +1,7 @@
 import { localDateOf } from '#lib/dates'
 import { findYear } from '#lib/import/find-dates-and-times'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/parse-into-sections'
-import type { Item, ReaderContext, TextKind } from '#lib/import/model'
+import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { textKindLabels } from '#lib/import/view'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { readPage } from './library-page.ts'

@@ -26,7 +26,7 @@ import {
 } from '#lib/import/markdown/parse-into-sections'
 import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
-import type { Link, PlannedEvent } from '#lib/import/model'
+import type { Link, PlannedEvent } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { eventModeIn, locationOf } from './event-location.ts'

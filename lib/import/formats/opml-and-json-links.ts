@@ -1,5 +1,5 @@
 import { Parser } from 'htmlparser2'
-import type { PlannedResource, ReaderContext } from '#lib/import/model'
+import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'

@@ -14,7 +14,7 @@ import {
 import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/community/rules'
 import type { CommunityPlan } from '#lib/import/community/view'
 import { refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
-import type { Origin, SourceFile } from '#lib/import/model'
+import type { Origin, SourceFile } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { ok, type Result } from '#lib/result'
 

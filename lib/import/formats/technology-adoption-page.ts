@@ -1,7 +1,7 @@
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/parse-into-sections'
-import type { Item, PlannedResource } from '#lib/import/model'
+import type { Item, PlannedResource } from '#lib/import/planned-item-types'
 import { leadingSentences } from '#lib/import/sentences'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import type { ResourceKind } from '#lib/resources/view'

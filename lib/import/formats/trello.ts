@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { blockToMarkdown } from '#lib/import/markdown/serialize-blocks'
 import { textNode } from '#lib/import/markdown/syntax-tree-helpers'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
-import type { PlannedTopic, ReaderContext } from '#lib/import/model'
+import type { PlannedTopic, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { escapeMarkdown } from '#lib/markdown/escape'
 

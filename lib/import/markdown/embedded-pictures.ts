@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import type { SourceFile } from '#lib/import/model'
+import type { SourceFile } from '#lib/import/planned-item-types'
 import { mapOutsideCode } from './to-standard-markdown.ts'
 
 const dataUrl = /(?<=\]\(<?|\]: {0,9}<?|src=["']?)data:image\/(\w+)[\w+.;=-]{0,60};base64,([\w+/=%]+)/gi

@@ -1,5 +1,5 @@
 import { parseDocument } from 'yaml'
-import type { ReaderContext } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/planned-item-types'
 
 /** A file's front matter by lowercase key, each with its line. A single value is stored as a list of one. */
 export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>

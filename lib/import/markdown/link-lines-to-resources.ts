@@ -1,6 +1,6 @@
 import type { Nodes, RootContent } from 'mdast'
 import { resourceOf } from '#lib/import/formats/link-to-resource'
-import type { PlannedResource } from '#lib/import/model'
+import type { PlannedResource } from '#lib/import/planned-item-types'
 import { leadingSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
 import { type Document, lineOf, textOf } from './parse-into-sections.ts'

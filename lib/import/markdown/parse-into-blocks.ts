@@ -2,7 +2,7 @@ import type { Link, RootContent } from 'mdast'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
-import type { ReaderContext } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/planned-item-types'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html-to-markdown.ts'
 import {

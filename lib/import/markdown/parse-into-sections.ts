@@ -1,7 +1,7 @@
 import type { Heading, RootContent } from 'mdast'
 import { extractPrivacyReason } from '#lib/import/content/keep-private-files-unpublished'
 import { findDate, findMonth } from '#lib/import/find-dates-and-times'
-import type { ReaderContext } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yielding'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'

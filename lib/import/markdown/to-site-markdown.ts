@@ -1,5 +1,5 @@
 import type { Image, Link, RootContent } from 'mdast'
-import type { ReaderContext } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'

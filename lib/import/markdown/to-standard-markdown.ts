@@ -1,5 +1,5 @@
 import { findDate } from '#lib/import/find-dates-and-times'
-import type { ReaderContext } from '#lib/import/model'
+import type { ReaderContext } from '#lib/import/planned-item-types'
 
 /** Matches fenced code, also within a list or a quotation, and inline code. */
 export const codePattern = [

@@ -1,4 +1,4 @@
-import type { Outcome } from '#lib/import/model'
+import type { Outcome } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatPeopleCount, type ReportRow } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'

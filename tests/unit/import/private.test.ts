@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Item } from '#lib/import/model'
+import type { Item } from '#lib/import/planned-item-types'
 import { calendarOf, type Files, readFiles, readme } from '#tests/support/imports'
 
 const kinds = ['text', 'event', 'series', 'entry', 'resource', 'tag', 'topic'] as const
