@@ -4,9 +4,9 @@ import { countPeopleWithUnmappedStatus, type PersonEntry } from '#lib/import/peo
 import { entryKinds } from '#lib/resources/view-entry'
 import { formatCount } from '#lib/wording'
 import { formatLongDate } from './find-dates-and-times.ts'
-import type { Plan } from './plan.ts'
 import type { Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'
 import { outcomes } from './planned-item-types.ts'
+import type { Plan } from './read-files-into-plan.ts'
 import { createPreviewTextLister } from './report-texts.ts'
 import { itemKinds, maxListedRows, type Report, type ReportItem } from './view.ts'
 
