@@ -4,7 +4,7 @@ import { readExcel, type Sheet } from '#lib/import/formats/excel'
 import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/rules-table-rows'
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
-import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './list.ts'
+import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { undecidedStatusWarning } from './rules.ts'
 import { findHeader, isHeaderlessTable } from './rules-columns.ts'
 
