@@ -8,7 +8,7 @@ import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect-file
 import { isCsvOfLinks } from '#lib/import/formats/link-table'
 import { findExportRootFolder } from '#lib/import/formats/quorum-export'
 import type { PeopleList } from '#lib/import/people/people-from-table-or-text'
-import { readPeople } from '#lib/import/people/read'
+import { readPeople } from '#lib/import/people/read-people-file'
 import { ok, type Result } from '#lib/result'
 import type { Problem, Question, Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
