@@ -7,7 +7,7 @@ import {
   type Meaning,
   type StatusColumn,
   type StatusValue,
-} from '#lib/import/people/view'
+} from '#lib/import/people/view-status-meanings'
 import { formatPeopleCount } from '#lib/import/view'
 
 const others = { unconfirmed: 'Only if asked first', no: 'Leave out' }

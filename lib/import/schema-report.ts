@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { meanings } from '#lib/import/people/view'
+import { meanings } from '#lib/import/people/view-status-meanings'
 import { outcomes, textKinds } from './planned-item-types.ts'
 
 const count = z.int().min(0)

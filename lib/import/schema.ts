@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { seatModes } from '#lib/events/schema'
-import { longestValue, meanings } from '#lib/import/people/view'
+import { longestValue, meanings } from '#lib/import/people/view-status-meanings'
 import { id, label, optional, prose } from '#lib/text'
 import { textKinds } from './planned-item-types.ts'
 

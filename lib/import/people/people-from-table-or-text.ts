@@ -16,7 +16,7 @@ import {
   normalizeCellValue,
   readColumnStatuses,
 } from './rules-statuses.ts'
-import type { StatusColumn } from './view.ts'
+import type { StatusColumn } from './view-status-meanings.ts'
 
 /** The people in a file, before they are compared with the site. */
 export type PeopleList = { headers: string[]; columns: Columns; statusColumns: StatusColumn[]; entries: PersonEntry[] }

@@ -1,4 +1,4 @@
-import type { Meaning } from './view.ts'
+import type { Meaning } from './view-status-meanings.ts'
 
 // This file lists the words that mark a person's status in an imported list. A word that is missing here never gets
 // someone imported by mistake, since the organizer is asked about unknown statuses.

@@ -5,7 +5,7 @@ import {
   type Status,
   yesOrNoIn,
 } from './rules-status-keywords.ts'
-import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view.ts'
+import { anyDate, anyOther, type Decision, longestValue, type StatusValue } from './view-status-meanings.ts'
 
 /** The most values that the preview lists for a column. Beyond that, unknown values are grouped as one. */
 const maxListed = 12

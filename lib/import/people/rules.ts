@@ -4,7 +4,7 @@ import { formatPeopleCount, type ReportRow } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 import type { Status } from './rules-status-keywords.ts'
-import type { StatusColumn } from './view.ts'
+import type { StatusColumn } from './view-status-meanings.ts'
 
 /** A person in a file, with their outcome. Initially, `note` quotes the cell that their status came from. */
 export type PersonEntry = ReportRow & {
