@@ -8,7 +8,7 @@ import { personName } from '#lib/people/schema'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
 import type { PersonEntry } from './rules.ts'
-import { findHeader, guessColumns } from './rules-columns.ts'
+import { findHeader, guessColumns } from './rules-guess-columns.ts'
 import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-status-keywords.ts'
 import {
   type ColumnStatuses,

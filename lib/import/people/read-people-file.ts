@@ -6,7 +6,7 @@ import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { undecidedStatusWarning } from './rules.ts'
-import { findHeader, isHeaderlessTable } from './rules-columns.ts'
+import { findHeader, isHeaderlessTable } from './rules-guess-columns.ts'
 
 /** The people in a file. `warnings` are about the whole file. */
 type PeopleFile = { people: PeopleList; warnings: string[] }
