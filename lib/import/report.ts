@@ -6,8 +6,8 @@ import { formatCount } from '#lib/wording'
 import { formatLongDate } from './find-dates-and-times.ts'
 import type { Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'
 import { outcomes } from './planned-item-types.ts'
+import { createPreviewTextLister } from './preview-item-texts.ts'
 import type { Plan } from './read-files-into-plan.ts'
-import { createPreviewTextLister } from './report-texts.ts'
 import { itemKinds, maxListedRows, type Report, type ReportItem } from './view.ts'
 
 const maxProblems = 1000
