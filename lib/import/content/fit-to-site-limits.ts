@@ -1,7 +1,7 @@
 import { isValidDateString, localDateOf } from '#lib/dates'
 import { startAndEndInstantsOf } from '#lib/events/rules-event-row'
+import { leadingSentences } from '#lib/import/leading-sentences'
 import type { EventDetails, Item, PlannedEvent } from '#lib/import/planned-item-types'
-import { leadingSentences } from '#lib/import/sentences'
 import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'

@@ -1,12 +1,12 @@
 import type { RootContent } from 'mdast'
 import { findDate, findDateInPath, findLabeledDate, resolveDate } from '#lib/import/find-dates-and-times'
+import { leadingSentences } from '#lib/import/leading-sentences'
 import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { type FrontMatter, formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
 import { hasLink, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, textOf } from '#lib/import/markdown/parse-into-sections'
 import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
-import { leadingSentences } from '#lib/import/sentences'
 import { truncateText } from '#lib/text'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */

@@ -1,7 +1,7 @@
 import type { Nodes, RootContent } from 'mdast'
 import { resourceOf } from '#lib/import/formats/link-to-resource'
+import { leadingSentences } from '#lib/import/leading-sentences'
 import type { PlannedResource } from '#lib/import/planned-item-types'
-import { leadingSentences } from '#lib/import/sentences'
 import type { ResourceKind } from '#lib/resources/view'
 import { type Document, lineOf, textOf } from './parse-into-sections.ts'
 import { externalUrlOf } from './to-site-markdown.ts'
