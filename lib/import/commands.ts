@@ -15,7 +15,7 @@ import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
 import { beginImport } from './store.ts'
 import { formatFileAndLine, type Progress, type Report } from './view.ts'
-import { runAbortablePreview } from './yielding.ts'
+import { runAbortablePreview } from './yield-to-event-loop.ts'
 
 type OnProgress = (progress: Progress) => void
 

@@ -2,7 +2,7 @@ import ical from 'ical.js'
 import { recurrenceDays } from '#lib/calendar/recurrence'
 import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
 import { limits } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 
 class EndlessRuleError extends Error {}
 

@@ -3,7 +3,7 @@ import type { EventMode } from '#lib/events/schema'
 import { eventModeIn } from '#lib/import/formats/event-location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { classifyUrl } from './classify-video-call-url.ts'
 import {
   type CallClues,

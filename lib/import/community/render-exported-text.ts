@@ -1,5 +1,5 @@
 import { h } from 'hastscript'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { renderArticle } from '#lib/markdown/article'
 import { type Rendered, renderMarkdown } from '#lib/markdown/render'
 import { markdownKindOfSiteText, type SiteTextKey } from '#lib/site/view'

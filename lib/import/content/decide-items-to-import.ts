@@ -2,7 +2,7 @@ import { extractCallDetails } from '#lib/import/calls/extract-video-call-details
 import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, kindNames } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { fitToSiteLimits } from './fit-to-site-limits.ts'
 import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
 import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'

@@ -1,7 +1,7 @@
 import { wikiLink } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { entryKinds } from '#lib/resources/view-entry'
 import { truncateText } from '#lib/text'
 

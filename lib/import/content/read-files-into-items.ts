@@ -18,7 +18,7 @@ import {
   type Report,
   tooManyBytes,
 } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 
 export type SiteContext = { now: Date; timeZone: string }
 

@@ -1,7 +1,7 @@
 import { Parser } from 'htmlparser2'
 import { isPrivateName } from '#lib/import/content/keep-private-files-unpublished'
 import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { linkFromFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'
 

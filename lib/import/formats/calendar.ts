@@ -4,7 +4,7 @@ import { readRecurringEntry } from '#lib/import/calendar/recurring-entry-to-seri
 import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: ReaderContext): Promise<Item[]> {

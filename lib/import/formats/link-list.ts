@@ -7,7 +7,7 @@ import {
 } from '#lib/import/markdown/link-lines-to-resources'
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { PlannedResource } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */

@@ -1,5 +1,5 @@
 import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { readCsv } from './csv.ts'
 import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'

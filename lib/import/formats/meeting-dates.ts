@@ -18,7 +18,7 @@ import {
   sectionsIn,
   textOf,
 } from '#lib/import/markdown/parse-into-sections'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 

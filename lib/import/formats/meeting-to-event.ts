@@ -28,7 +28,7 @@ import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Link, PlannedEvent } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { eventModeIn, locationOf } from './event-location.ts'
 import {
   type DateLine,

@@ -1,6 +1,6 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'
 

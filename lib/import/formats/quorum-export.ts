@@ -15,7 +15,7 @@ import { emailsIn, findIntegrityError, previewRowsOf } from '#lib/import/communi
 import type { CommunityPlan } from '#lib/import/community/view'
 import { refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
 import type { Origin, SourceFile } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { ok, type Result } from '#lib/result'
 
 // Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.

@@ -3,7 +3,7 @@ import { blockToMarkdown } from '#lib/import/markdown/serialize-blocks'
 import { textNode } from '#lib/import/markdown/syntax-tree-helpers'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { PlannedTopic, ReaderContext } from '#lib/import/planned-item-types'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { escapeMarkdown } from '#lib/markdown/escape'
 
 const text = z.string().catch('')

@@ -3,7 +3,7 @@ import { extractPrivacyReason } from '#lib/import/content/keep-private-files-unp
 import { findDate, findMonth } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
-import { yieldIfBusy } from '#lib/import/yielding'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
 import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse-into-blocks.ts'
