@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { type BackupState, Prisma } from '#lib/db/generated/client'
 import { attemptedMailIdsSql, queueStatsSql } from '#lib/db/job-queue-sql'
-import { livenessLockNamespace } from '#lib/jobs/liveness'
+import { livenessLockNamespace } from '#lib/jobs/dead-worker-detection'
 import type { MailFailureGroup, Problem } from './rules.ts'
 
 /**
@@ -21,7 +21,7 @@ export type QueueRow = {
 }
 
 export function readQueueStats(): Promise<QueueRow[]> {
-  // Count the workers by their advisory locks: every live worker, in any process, holds one (lib/jobs/liveness.ts).
+  // Count the workers by their advisory locks: every live worker, in any process, holds one (lib/jobs/dead-worker-detection.ts).
   return db().$queryRaw<QueueRow[]>`
     SELECT (SELECT count(*)::int FROM pg_locks WHERE locktype = 'advisory' AND classid = ${livenessLockNamespace}::oid AND objsubid = 2 AND granted
               AND database = (SELECT oid FROM pg_database WHERE datname = current_database())) AS "workers", stats.*

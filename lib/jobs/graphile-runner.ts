@@ -4,7 +4,7 @@ import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'g
 import type pg from 'pg'
 import { unlockJobsOfWorkers } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
-import type { LivenessLocks } from './liveness.ts'
+import type { LivenessLocks } from './dead-worker-detection.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */
 export type WorkerRun = {

@@ -4,8 +4,8 @@ import { newPool } from '#lib/db/connection'
 import { addRetryJitter } from '#lib/db/job-queue-sql'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
+import { LivenessLocks, unlockJobsOfDeadWorkers } from './dead-worker-detection.ts'
 import { startGraphileRunner, type WorkerRun } from './graphile-runner.ts'
-import { LivenessLocks, unlockJobsOfDeadWorkers } from './liveness.ts'
 import type { TaskName, Tasks } from './queue.ts'
 
 export type Attempt = { attempt: number; last: boolean }

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { livenessLockNamespace, unlockJobsOfDeadWorkers } from '#lib/jobs/liveness'
+import { livenessLockNamespace, unlockJobsOfDeadWorkers } from '#lib/jobs/dead-worker-detection'
 import { enqueueJob } from '#lib/jobs/queue'
 import { type RunningWorker, startWorker, type Workers } from '#lib/jobs/worker'
 import { databaseUrl } from '#tests/support/database'
