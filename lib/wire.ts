@@ -23,8 +23,8 @@ import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-crea
 import { seatRegulars } from '#lib/events/series/commands-regulars'
 import { alertMails } from '#lib/health/alert-organizers'
 import type { Workers } from '#lib/jobs/worker'
-import type { MailTemplates } from '#lib/mail/kinds'
 import { testMails } from '#lib/mail/mail'
+import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { sendQueuedMail } from '#lib/mail/send'
 import {
   draftNotesFromBoard,

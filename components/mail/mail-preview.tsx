@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
-import type { RenderedMail } from '#lib/mail/kinds'
+import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 
 type Props = { mail: Pick<RenderedMail, 'subject' | 'html'>; live?: boolean; children?: ReactNode }
 

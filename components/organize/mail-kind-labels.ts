@@ -1,4 +1,4 @@
-import type { MailKind } from '#lib/mail/kinds'
+import type { MailKind } from '#lib/mail/payload-and-template-types'
 
 const mailKindLabels: Record<MailKind, string> = {
   'sign-in': 'Sign-in link and code',

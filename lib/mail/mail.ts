@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { getSite } from '#lib/site/queries'
-import type { MailTemplates } from './kinds.ts'
 import { isolateBidi, organizerFooter, renderMail } from './layout.ts'
+import type { MailTemplates } from './payload-and-template-types.ts'
 
 export const testMails: Pick<MailTemplates, 'test'> = {
   test: async () => {

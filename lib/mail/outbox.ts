@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { enqueueJob, enqueueJobs } from '#lib/jobs/queue'
-import type { MailKind, MailPayloads } from './kinds.ts'
+import type { MailKind, MailPayloads } from './payload-and-template-types.ts'
 
 /** The hourly limits per email address. Each is counted separately. */
 export type MailLimit = 'request' | 'sign-in' | 'sign-in-known' | 'address' | 'report' | 'offer' | 'event-role' | 'test'

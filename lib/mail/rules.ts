@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
-import type { MailKind } from './kinds.ts'
+import type { MailKind } from './payload-and-template-types.ts'
 
 /** The links in these emails sign someone in or confirm an address. They are never resent; people request new ones. */
 export const signInKinds: readonly string[] = ['sign-in', 'address-from', 'address-to'] satisfies MailKind[]

@@ -5,7 +5,12 @@ import { env } from '#lib/env'
 import { retryJobsNow } from '#lib/jobs/queue'
 import type { Attempt } from '#lib/jobs/worker'
 import { log } from '#lib/log'
-import { kindsAfterDeletion, type MailKind, type MailTemplates, type RenderedMail } from './kinds.ts'
+import {
+  kindsAfterDeletion,
+  type MailKind,
+  type MailTemplates,
+  type RenderedMail,
+} from './payload-and-template-types.ts'
 import { sampleGuestDomain } from './rules.ts'
 import { redactSmtpResponse } from './rules-bounce.ts'
 import {

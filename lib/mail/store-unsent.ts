@@ -1,5 +1,5 @@
 import type { Tx } from '#lib/db/client'
-import type { MailKind, MailPart, MailPayloads } from './kinds.ts'
+import type { MailKind, MailPart, MailPayloads } from './payload-and-template-types.ts'
 
 /**
  * Finds the emails about an RSVP that were queued since the last one was sent, oldest first and only of `kinds`. A new

@@ -1,6 +1,6 @@
 import { createTransport, type Transporter } from 'nodemailer'
 import { env } from '#lib/env'
-import type { RenderedMail } from './kinds.ts'
+import type { RenderedMail } from './payload-and-template-types.ts'
 import { parseNameAndAddress } from './rules.ts'
 import type { MailSetting } from './rules-delivery.ts'
 import { addToLocalMailbox, type LocalAttachment } from './store.ts'

@@ -1,6 +1,6 @@
 import ICAL from 'ical.js'
 import { db } from '#lib/db/client'
-import type { MailPart } from '#lib/mail/kinds'
+import type { MailPart } from '#lib/mail/payload-and-template-types'
 import type { Person, World } from '#tests/season/world'
 
 /** An event as a calendar program reads it from an attachment. */

@@ -1,6 +1,6 @@
 import { type APIRequestContext, chromium, type Page } from '@playwright/test'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { MailKind } from '#lib/mail/kinds'
+import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { mailTemplates } from '#lib/wire'
 import { chromiumArgs, findChromium } from '#tests/support/chromium'
 import { aMeeting, fingerprint, siteDatabase } from '#tests/support/dump'

@@ -1,6 +1,6 @@
 import { db } from '#lib/db/client'
 import type { OutgoingMail } from '#lib/db/generated/client'
-import type { MailKind } from '#lib/mail/kinds'
+import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { getLocalMail } from '#lib/mail/queries'
 import { workers } from '#lib/wire'
 

@@ -20,8 +20,14 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import { meetingUrlOf } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
-import type { EventBefore, MailPart, MailPayloads, MailTemplates, RenderedMail } from '#lib/mail/kinds'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
+import type {
+  EventBefore,
+  MailPart,
+  MailPayloads,
+  MailTemplates,
+  RenderedMail,
+} from '#lib/mail/payload-and-template-types'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeButtonAndFooter } from './mail-to-invitees.ts'

@@ -3,8 +3,8 @@ import { type Reminder, reminders, resendAfterDelayMs } from '#lib/events/remind
 import { nextCalendarSequenceIfInvited } from '#lib/events/rules'
 import { isPostponed } from '#lib/events/rules-reschedule-and-cancel'
 import type { EventRow } from '#lib/events/store'
-import type { EventBefore } from '#lib/mail/kinds'
 import type { UnlimitedMail } from '#lib/mail/outbox'
+import type { EventBefore } from '#lib/mail/payload-and-template-types'
 import type { Failure } from '#lib/result'
 import type { WebhookKind } from '#lib/site/webhooks/view'
 import {

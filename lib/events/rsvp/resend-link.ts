@@ -10,9 +10,9 @@ import {
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
-import type { RenderedMail } from '#lib/mail/kinds'
 import { renderMail } from '#lib/mail/layout'
 import { enqueueMail } from '#lib/mail/outbox'
+import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
