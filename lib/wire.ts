@@ -23,7 +23,7 @@ import { createMissingEventsOfAllSeries } from '#lib/events/series/commands-crea
 import { seatRegulars } from '#lib/events/series/commands-regulars'
 import { alertMails } from '#lib/health/alert-organizers'
 import type { Workers } from '#lib/jobs/worker'
-import { testMails } from '#lib/mail/mail'
+import { testMails } from '#lib/mail/mail-test-message'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { sendQueuedMail } from '#lib/mail/send'
 import {
