@@ -1,6 +1,6 @@
 import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
 import { db } from '#lib/db/client'
-import { isolateBidi, type MailBlock } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock } from '#lib/mail/render-html-and-text'
 
 const maxNamedTopics = 3
 

@@ -1,6 +1,6 @@
 import { env } from '#lib/env'
 import { qrPng } from '#lib/images/qr-png'
-import type { MailBlock } from '#lib/mail/layout'
+import type { MailBlock } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { mapUrl } from './api-venue.ts'
 import { joinDetailsOf } from './rules.ts'

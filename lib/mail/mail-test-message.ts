@@ -1,7 +1,7 @@
 import { visitor } from '#lib/auth/actor'
 import { getSite } from '#lib/site/queries'
-import { isolateBidi, organizerFooter, renderMail } from './layout.ts'
 import type { MailTemplates } from './payload-and-template-types.ts'
+import { isolateBidi, organizerFooter, renderMail } from './render-html-and-text.ts'
 
 export const testMails: Pick<MailTemplates, 'test'> = {
   test: async () => {

@@ -2,7 +2,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
-import { isolateBidi, type MailBlock } from '#lib/mail/layout'
+import { isolateBidi, type MailBlock } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getPreviousEventHighlights, type Highlights } from './queries-highlights.ts'
 

@@ -10,7 +10,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { peopleCountText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
-import { isolateBidi } from '#lib/mail/layout'
+import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 
 type Props = {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { TopicTeaser } from '#lib/events/mail-parts'
-import type { MailBlock } from '#lib/mail/layout'
+import type { MailBlock } from '#lib/mail/render-html-and-text'
 
 // Emails show only topic titles that an organizer has previewed, since anyone can propose or reword a topic while the
 // emails are queued. Previewed titles are stored as hashes, so a deleted topic leaves no copy of its text.

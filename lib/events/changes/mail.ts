@@ -20,7 +20,6 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import { meetingUrlOf } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
-import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/layout'
 import type {
   EventBefore,
   MailPart,
@@ -28,6 +27,7 @@ import type {
   MailTemplates,
   RenderedMail,
 } from '#lib/mail/payload-and-template-types'
+import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { readInviteeButtonAndFooter } from './mail-to-invitees.ts'

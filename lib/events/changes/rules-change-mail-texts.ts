@@ -2,8 +2,8 @@ import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
 import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
-import { isolateBidi } from '#lib/mail/layout'
 import type { EventBefore } from '#lib/mail/payload-and-template-types'
+import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { joinWithAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */

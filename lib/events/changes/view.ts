@@ -1,6 +1,6 @@
 import type { HourCycle } from '#lib/date-format'
 import { peopleCountText } from '#lib/events/seats/view'
-import { isolateBidi } from '#lib/mail/layout'
+import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-change-mail-texts.ts'

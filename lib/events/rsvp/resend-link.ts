@@ -10,9 +10,9 @@ import {
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
-import { renderMail } from '#lib/mail/layout'
 import { enqueueMail } from '#lib/mail/outbox'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
+import { renderMail } from '#lib/mail/render-html-and-text'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 
