@@ -6,7 +6,7 @@ import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { enqueueMail } from './outbox.ts'
 import { checkMayResend } from './rules.ts'
 import * as store from './store.ts'
-import { unsuppressAddress } from './store-suppressed.ts'
+import { unsuppressAddress } from './store-suppressed-addresses.ts'
 
 /**
  * Sends a failed email again, with the same Message-ID and current data. If it is out of date by then, it is dropped.

@@ -4,7 +4,12 @@ import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
-import { findBouncedMailId, listFailuresSinceLastDelivery, markBounced, suppressRecipient } from './store-suppressed.ts'
+import {
+  findBouncedMailId,
+  listFailuresSinceLastDelivery,
+  markBounced,
+  suppressRecipient,
+} from './store-suppressed-addresses.ts'
 
 /** Records when the mail provider last called the webhook for incoming email. The Organize pages show this. */
 export async function recordInboundWebhookCall(tx: Tx, posted: InboundPost): Promise<void> {

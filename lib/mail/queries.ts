@@ -21,7 +21,7 @@ import {
   listLocalMail,
   type MailCount,
 } from './store.ts'
-import { listSuppressedAddresses, type SuppressedRecipient } from './store-suppressed.ts'
+import { listSuppressedAddresses, type SuppressedRecipient } from './store-suppressed-addresses.ts'
 
 export type FailedMail = FailedRow & { mayResend: boolean }
 
@@ -49,7 +49,7 @@ export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMai
   return isOrganizer(actor) ? ok(await countRetryingMails()) : organizersOnly('see this')
 }
 
-export type { SuppressedRecipient } from './store-suppressed.ts'
+export type { SuppressedRecipient } from './store-suppressed-addresses.ts'
 
 /** The addresses that we no longer email. For organizers. */
 export async function getSuppressedAddresses(actor: Actor): Promise<SuppressedRecipient[]> {

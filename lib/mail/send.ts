@@ -22,7 +22,7 @@ import {
   type MailSetting,
 } from './rules-delivery.ts'
 import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
-import { isUserRequestedMail, suppressRecipient } from './store-suppressed.ts'
+import { isUserRequestedMail, suppressRecipient } from './store-suppressed-addresses.ts'
 import { deliverMail, mailServerFor } from './transport.ts'
 
 /**
