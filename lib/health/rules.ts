@@ -1,4 +1,4 @@
-import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery'
+import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery-failures'
 import { formatCount } from '#lib/wording'
 
 /** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */

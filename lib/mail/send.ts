@@ -20,7 +20,7 @@ import {
   isPermanentFailure,
   type MailFailure,
   type MailSetting,
-} from './rules-delivery.ts'
+} from './rules-delivery-failures.ts'
 import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isUserRequestedMail, suppressRecipient } from './store-suppressed-addresses.ts'
 import { deliverMail, mailServerFor } from './transport.ts'

@@ -1,7 +1,7 @@
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import { isId } from '#lib/ids'
 import type { FailedDelivery } from './rules-bounce.ts'
-import type { MailFailure } from './rules-delivery.ts'
+import type { MailFailure } from './rules-delivery-failures.ts'
 import { noFailure } from './store.ts'
 
 /** The kinds of email that a person requests. They are sent even to blocked addresses, which may work again. */

@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { type OutgoingMail, Prisma } from '#lib/db/generated/client'
 import { signInKinds } from './rules.ts'
-import type { MailFailure } from './rules-delivery.ts'
+import type { MailFailure } from './rules-delivery-failures.ts'
 
 export const noFailure = {
   lastError: null,

@@ -2,7 +2,7 @@ import { createTransport, type Transporter } from 'nodemailer'
 import { env } from '#lib/env'
 import type { RenderedMail } from './payload-and-template-types.ts'
 import { parseNameAndAddress } from './rules.ts'
-import type { MailSetting } from './rules-delivery.ts'
+import type { MailSetting } from './rules-delivery-failures.ts'
 import { addToLocalMailbox, type LocalAttachment } from './store.ts'
 
 const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: Transporter }

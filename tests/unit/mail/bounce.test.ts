@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { bouncedMailIds, isDeadAddress, readBounce, redactSmtpResponse } from '#lib/mail/rules-bounce'
-import { deliveryFailureCauseOf } from '#lib/mail/rules-delivery'
+import { deliveryFailureCauseOf } from '#lib/mail/rules-delivery-failures'
 import { damaged, fuzz, promptly } from '#tests/support/fuzz'
 
 const report = (status: string, action = 'failed') =>
