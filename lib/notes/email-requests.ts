@@ -18,7 +18,7 @@ import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { notesRequestTokenScope } from './api-requests.ts'
+import { notesRequestTokenScope } from './api-email-requests.ts'
 import { notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 

@@ -1,4 +1,4 @@
-import { notesRequestWaitDays } from '#lib/notes/api-requests'
+import { notesRequestWaitDays } from '#lib/notes/api-email-requests'
 import { importRequestDays } from '#lib/people/subscriptions/rules'
 
 /** The privacy page shows these rules and the hourly cleanup applies them, so the two always agree. */

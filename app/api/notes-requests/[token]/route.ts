@@ -1,5 +1,5 @@
 import { handleForm } from '#lib/http/handler/handle-form'
-import { confirmNotesLink } from '#lib/notes/api-requests'
+import { confirmNotesLink } from '#lib/notes/api-email-requests'
 import { confirmNotesRequest } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { ok } from '#lib/result'
