@@ -32,7 +32,7 @@ import {
   redraftNotesAfterRename,
   updateNotesDraft,
 } from '#lib/notes/commands'
-import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#lib/notes/commands-thanks'
+import { emailNotesToGuests, sendQueuedThankYouEmailsNow } from '#lib/notes/commands-thank-you-emails'
 import { notesRequestMails, sendRequestedNotes } from '#lib/notes/email-requests'
 import { notesMails } from '#lib/notes/mail'
 import { thanksMails } from '#lib/notes/mail-thanks'

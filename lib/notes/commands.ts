@@ -12,7 +12,7 @@ import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteVersionsUnlessBeingEdited, saveVersion } from '#lib/site/store-text-versions'
 import { saveBoardPrivacy } from './board-privacy.ts'
-import { scheduleThankYouEmails } from './commands-thanks.ts'
+import { scheduleThankYouEmails } from './commands-thank-you-emails.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-editors.ts'
 import {

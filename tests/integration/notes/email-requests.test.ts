@@ -5,7 +5,7 @@ import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { countUnthankedGuests } from '#lib/events/store-feedback'
 import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
-import { emailNotesToGuests } from '#lib/notes/commands-thanks'
+import { emailNotesToGuests } from '#lib/notes/commands-thank-you-emails'
 import {
   confirmNotesRequest,
   getNextEventSlugAndTime,
