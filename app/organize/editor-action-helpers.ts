@@ -6,7 +6,13 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
-import { clearAutosaves, getTextVersion, mergeTypedWithSavedText, previewText, restoreVersion } from '#lib/notes/editor'
+import {
+  clearAutosaves,
+  getTextVersion,
+  mergeTypedWithSavedText,
+  previewText,
+  restoreVersion,
+} from '#lib/notes/autosave-and-history'
 import { autosaveBody, autosaveIds, markdownBody, type TextRef } from '#lib/notes/rules-editor'
 import { type Failure, ok, type Result } from '#lib/result'
 import { compareTexts, mergeListFields } from '#lib/site/rules-text-versions'

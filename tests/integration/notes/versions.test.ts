@@ -7,14 +7,6 @@ import { renderArticleOrThrow } from '#lib/markdown/article'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { setActionDone } from '#lib/notes/action-items'
 import {
-  draftNotesFromBoard,
-  publishNotes,
-  saveNotes,
-  saveNotesDraft,
-  startNotes,
-  upsertManyNotes,
-} from '#lib/notes/commands'
-import {
   autosaveText,
   clearAutosaves,
   getTextHistory,
@@ -22,7 +14,15 @@ import {
   mergeTypedWithSavedText,
   previewText,
   restoreVersion,
-} from '#lib/notes/editor'
+} from '#lib/notes/autosave-and-history'
+import {
+  draftNotesFromBoard,
+  publishNotes,
+  saveNotes,
+  saveNotesDraft,
+  startNotes,
+  upsertManyNotes,
+} from '#lib/notes/commands'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { textRefOfLibraryPage } from '#lib/notes/view-editor'
 import { purgeExpiredData } from '#lib/privacy/clean-up'

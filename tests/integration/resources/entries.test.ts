@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
-import { previewText } from '#lib/notes/editor'
+import { previewText } from '#lib/notes/autosave-and-history'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
