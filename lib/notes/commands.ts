@@ -14,7 +14,7 @@ import { createVersions, deleteVersionsUnlessBeingEdited, saveVersion } from '#l
 import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThankYouEmails } from './commands-thank-you-emails.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
-import { checkMayEditNotes } from './queries-editors.ts'
+import { checkMayEditNotes } from './queries-edit-permission.ts'
 import {
   buildNotesDraftMarkdown,
   checkMayPublishNotes,

@@ -7,7 +7,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
-import { checkMayEditAsNoteTaker } from './queries-editors.ts'
+import { checkMayEditAsNoteTaker } from './queries-edit-permission.ts'
 import { readEventWithNotes } from './store.ts'
 
 const draftReadyTexts = {
