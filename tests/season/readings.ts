@@ -19,7 +19,7 @@ import { getNotes, getNotesForEditor, getPublishedNotesList } from '#lib/notes/q
 import { getFeed, getSitemap } from '#lib/notes/queries-feeds'
 import { getCarryOversAndLastHighlights } from '#lib/notes/queries-from-earlier-events'
 import { getHighlights } from '#lib/notes/queries-highlights'
-import { getFrequentTopics } from '#lib/notes/queries-similar'
+import { getFrequentTopics } from '#lib/notes/queries-similar-topics'
 import { getOwnData } from '#lib/privacy/queries'
 import type { Result } from '#lib/result'
 import { searchSite } from '#lib/search/queries'
