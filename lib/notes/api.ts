@@ -1,6 +1,6 @@
 import { boardParams } from '#lib/board/model/schema'
 import { operation } from '#lib/http/handler/api-operation'
-import { similarQuery, similarTopics } from './schema-similar.ts'
+import { similarQuery, similarTopics } from './schema-similar-topics.ts'
 
 export const findSimilarTopics = operation({
   method: 'GET',

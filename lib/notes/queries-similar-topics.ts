@@ -4,7 +4,7 @@ import { paths } from '#lib/paths'
 import { getSimilarInLibrary } from '#lib/resources/queries-similar'
 import { fail, ok, type Result } from '#lib/result'
 import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules'
-import type { SimilarTopics } from './schema-similar.ts'
+import type { SimilarTopics } from './schema-similar-topics.ts'
 import * as store from './store-similar.ts'
 
 const maxShown = 3
