@@ -5,7 +5,7 @@ import { getSimilarInLibrary } from '#lib/resources/queries-similar'
 import { fail, ok, type Result } from '#lib/result'
 import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules'
 import type { SimilarTopics } from './schema-similar-topics.ts'
-import * as store from './store-similar.ts'
+import * as store from './store-similar-topics.ts'
 
 const maxShown = 3
 const maxTopicsScanned = 600
