@@ -4,7 +4,7 @@ import { getEventNewsFeedItems, getEventSitemapEntries } from '#lib/events/feeds
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
-import { listLatestNotes, listNotesForSitemap, listTopicsForSitemap } from './store-feed.ts'
+import { listLatestNotes, listNotesForSitemap, listTopicsForSitemap } from './store-feed-and-sitemap.ts'
 import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
 
