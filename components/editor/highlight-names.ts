@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state'
 import { Decoration, EditorView } from '@codemirror/view'
-import { findNameRanges } from '#lib/notes/rules-names'
+import { findNameRanges } from '#lib/notes/rules-find-person-names'
 
 const mark = Decoration.mark({ tagName: 'mark', attributes: { title: 'This may name someone who took part' } })
 

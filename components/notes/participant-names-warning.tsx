@@ -4,7 +4,7 @@ import { type ReactNode, useDeferredValue, useState } from 'react'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
-import { namesIn } from '#lib/notes/rules-names'
+import { namesIn } from '#lib/notes/rules-find-person-names'
 import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
