@@ -16,7 +16,7 @@ import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { checkMayStartNotes } from './rules.ts'
 import { missingBoardItems } from './rules-missing-items.ts'
-import { socialMediaRecapOf } from './rules-recap.ts'
+import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
 import {
   filterPhrasesQuotedInNotes,
