@@ -13,7 +13,7 @@ import {
   makeItemInNotesTest,
   textOfMissingItem,
   withMissingItems,
-} from '#lib/notes/rules-missing-items'
+} from '#lib/notes/rules-missing-board-items'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 

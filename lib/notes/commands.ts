@@ -22,7 +22,7 @@ import {
   type DraftTopic,
   defaultDraftStyle,
 } from './rules.ts'
-import { missingBoardItems } from './rules-missing-items.ts'
+import { missingBoardItems } from './rules-missing-board-items.ts'
 import type { NotesInput } from './schema.ts'
 import * as store from './store.ts'
 import { markNotesUnpublished } from './store.ts'

@@ -15,7 +15,7 @@ import { storedSlug } from '#lib/slugs'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { checkMayStartNotes } from './rules.ts'
-import { missingBoardItems } from './rules-missing-items.ts'
+import { missingBoardItems } from './rules-missing-board-items.ts'
 import { socialMediaRecapOf } from './rules-social-media-recap.ts'
 import * as store from './store.ts'
 import {

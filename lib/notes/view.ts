@@ -4,7 +4,7 @@ import type { EventView } from '#lib/events/view'
 import { textOf } from '#lib/markdown/excerpt'
 import { topicSectionsOf } from '#lib/notes/topics/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
-import type { MissingItem } from './rules-missing-items.ts'
+import type { MissingItem } from './rules-missing-board-items.ts'
 import { filterTextsContainedIn } from './rules-text-matching.ts'
 
 export { excerptOf } from '#lib/markdown/excerpt'
