@@ -11,7 +11,7 @@ import { TextPreview } from '#components/editor/text-preview.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
-import { textRefOfLibraryPage } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
 import type { TextHistory } from '#lib/site/rules-text-versions'
 

@@ -11,7 +11,7 @@ import { publishNotes, saveNotes, startNotes, unpublishNotes } from '#lib/notes/
 import { getNotes, getNotesForEditor } from '#lib/notes/queries'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { notesBody } from '#lib/notes/schema'
-import { textRefOfLibraryPage } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { aMeeting } from '#tests/support/closed-meeting'

@@ -24,7 +24,7 @@ import {
   upsertManyNotes,
 } from '#lib/notes/commands'
 import type { TextRef } from '#lib/notes/rules-editor'
-import { textRefOfLibraryPage } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
 import { purgeExpiredData } from '#lib/privacy/clean-up'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'

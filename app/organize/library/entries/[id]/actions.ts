@@ -13,7 +13,7 @@ import { entryFormValuesOf, mergeLibraryEdit } from '#components/resources/libra
 import { currentActor } from '#lib/auth/current-request'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
-import { textRefOfLibraryPage } from '#lib/notes/view-editor'
+import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
 import { paths } from '#lib/paths'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'
 import { getEntryForEditor } from '#lib/resources/queries'
