@@ -1,7 +1,7 @@
 import type { Root, RootContent } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { subjectMatchCriteria } from './rules-subject.ts'
+import { subjectMatchCriteria } from './rules-same-subject-match.ts'
 import type { TopicItem } from './view.ts'
 
 const topicItemColumns = Prisma.sql`t."id", t."slug", t."title", t."day", json_build_object('id', e."id", 'slug', e."slug", 'title', e."title") AS "event"`
