@@ -13,7 +13,7 @@ import {
   type NotesPart,
   partKindOfLabel,
   takeawaysIn,
-} from './view-parts.ts'
+} from './view-group-blocks-by-label.ts'
 
 export type LibraryItemsByHref = ReadonlyMap<string, LibraryItem>
 

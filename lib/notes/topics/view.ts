@@ -7,7 +7,7 @@ import { linksIn, replaceLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import type { Backlinks, LibraryLink } from '#lib/resources/mentions/view'
 import { truncateText } from '#lib/text'
-import { groupBlocksByLabel, takeawaysIn } from './view-parts.ts'
+import { groupBlocksByLabel, takeawaysIn } from './view-group-blocks-by-label.ts'
 
 /** A topic of published notes. `day` is the date of its event, `YYYY-MM-DD`. */
 export type TopicItem = {
