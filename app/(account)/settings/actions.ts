@@ -16,7 +16,6 @@ import { limitEmailRequests } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
-import { resetCalendarUrl } from '#lib/people/calendar'
 import {
   endOtherSessions,
   endSession,
@@ -25,6 +24,7 @@ import {
   signOutEverywhere,
 } from '#lib/people/commands'
 import { cancelAddressChange, requestAddressChange } from '#lib/people/email-change'
+import { resetCalendarUrl } from '#lib/people/personal-calendar-url'
 import { addressBody, findableBody, profileBody, sessionBody } from '#lib/people/schema'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { subscriptionSwitch } from '#lib/people/subscriptions/schema'
