@@ -36,7 +36,7 @@ import {
 } from '#lib/mail/commands'
 import { publishNotes, saveNotes, saveNotesDraft, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { addOrganizer, setRole } from '#lib/people/commands'
-import { setPersonTags } from '#lib/people/commands-tags'
+import { setPersonTags } from '#lib/people/commands-person-tags'
 import { saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import {
   addOfferNote,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { setPersonTags } from '#lib/people/commands-tags'
+import { setPersonTags } from '#lib/people/commands-person-tags'
 import { getPeople, getPersonDetails } from '#lib/people/queries'
 import { peopleQuery, tagsBody } from '#lib/people/schema-organizers'
 import { getOwnData } from '#lib/privacy/queries'
