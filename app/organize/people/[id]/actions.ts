@@ -12,7 +12,7 @@ import { setRole } from '#lib/people/commands'
 import { setPersonTags } from '#lib/people/commands-person-tags'
 import { getPersonDetails } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
-import { removalBody, tagsBody } from '#lib/people/schema-organizers'
+import { removalBody, tagsBody } from '#lib/people/schema-manage-people'
 
 /** Makes a person an organizer or a member. An organizer who steps down is redirected out of Organize. */
 export async function changeRole(_before: FormState, form: FormData): Promise<FormState> {
