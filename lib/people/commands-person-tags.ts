@@ -4,7 +4,7 @@ import { transaction } from '#lib/db/client'
 import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
 import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
-import { saveTags } from './store-organizers.ts'
+import { saveTags } from './store-manage-people.ts'
 
 /** Saves a person's tags, unless they changed since the form showed them as `seen` (comma-joined). Idempotent. */
 export async function setPersonTags(

@@ -11,7 +11,7 @@ import { paths } from '#lib/paths'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import type { ReportAnswer, ReportBody } from './schema-conduct-reports.ts'
-import { listOrganizerEmails } from './store-organizers.ts'
+import { listOrganizerEmails } from './store-manage-people.ts'
 
 /**
  * Files an anonymous report under the code of conduct, and notifies organizers by email without quoting it. Once the

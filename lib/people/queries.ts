@@ -6,7 +6,7 @@ import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
 import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
-import { readPersonDetails, searchPeople } from './store-organizers.ts'
+import { readPersonDetails, searchPeople } from './store-manage-people.ts'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */

@@ -8,7 +8,7 @@ import { enqueueMails } from '#lib/mail/outbox'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
-import { listOrganizerEmails } from '#lib/people/store-organizers'
+import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
