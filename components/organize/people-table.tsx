@@ -4,7 +4,7 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { ListedPerson } from '#lib/people/view-organizers'
+import type { ListedPerson } from '#lib/people/view-people-list'
 import { Timestamp } from './timestamp.tsx'
 import { WithAvatar } from './with-avatar.tsx'
 

@@ -3,7 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
-import type { ManagedPerson } from '#lib/people/view-organizers'
+import type { ManagedPerson } from '#lib/people/view-people-list'
 import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'
 import { useForm } from './use-form.ts'

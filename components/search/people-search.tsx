@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { paths } from '#lib/paths'
-import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-organizers'
+import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-people-list'
 import { ListSearchForm } from './list-search-form.tsx'
 
 const filterLabels: Record<PeopleFilter, string> = {

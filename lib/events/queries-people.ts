@@ -3,7 +3,7 @@ import type { PastSeat } from '#lib/events/guests/store'
 import { listPastEventsOfGuest } from '#lib/events/guests/store'
 import { countReportReaders } from '#lib/people/conduct-reports'
 import { getPersonDetails } from '#lib/people/queries'
-import type { ManagedPerson } from '#lib/people/view-organizers'
+import type { ManagedPerson } from '#lib/people/view-people-list'
 import { ok, type Result } from '#lib/result'
 import { listMyRsvps, type MyRsvp } from './store-read.ts'
 

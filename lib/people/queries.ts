@@ -7,7 +7,7 @@ import { ok, organizersOnly, type Result } from '#lib/result'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
 import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readPersonDetails, searchPeople } from './store-manage-people.ts'
-import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-organizers.ts'
+import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-people-list.ts'
 
 /** The person that a sign-in link is for. `name` is null for someone new. Null if the link no longer works. */
 export async function getPersonBySignInLink(

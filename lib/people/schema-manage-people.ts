@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '#lib/text'
-import { peopleFilters } from './view-organizers.ts'
+import { peopleFilters } from './view-people-list.ts'
 
 /** The query string of the list of people. Invalid values are ignored. */
 export const peopleQuery = z

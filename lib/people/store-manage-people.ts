@@ -1,7 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
-import type { ListedPerson, ManagedPerson, PeopleFilter, PeoplePage, PeopleQuery } from './view-organizers.ts'
+import type { ListedPerson, ManagedPerson, PeopleFilter, PeoplePage, PeopleQuery } from './view-people-list.ts'
 
 const pageSize = 50
 
