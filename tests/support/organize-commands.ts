@@ -44,7 +44,7 @@ import {
   emailTalkMatchToBothSides,
   publishTalkTopic,
   replyToOfferByEmail,
-} from '#lib/people/offers/commands-organizers'
+} from '#lib/people/offers/commands-manage-offers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
 import { createEntry, saveEntry } from '#lib/resources/commands-entries'

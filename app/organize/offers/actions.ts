@@ -5,7 +5,7 @@ import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { paths } from '#lib/paths'
-import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-organizers'
+import { emailTalkMatchToBothSides } from '#lib/people/offers/commands-manage-offers'
 import { offerChange, offerListQuery, offerPair } from '#lib/people/offers/schema'
 
 /** Changes an offer's state, then returns to the list with the same filter (the field `shown`) and page number. */

@@ -3,7 +3,7 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
 import { newId } from '#lib/ids'
-import { publishTalkTopic } from '#lib/people/offers/commands-organizers'
+import { publishTalkTopic } from '#lib/people/offers/commands-manage-offers'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { aMember, codeOf, fromNow, valued } from '#tests/support/factories'
 

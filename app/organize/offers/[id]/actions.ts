@@ -14,7 +14,7 @@ import {
   emailTalkMatchToBothSides,
   publishTalkTopic,
   replyToOfferByEmail,
-} from '#lib/people/offers/commands-organizers'
+} from '#lib/people/offers/commands-manage-offers'
 import {
   offerAnswer,
   offerChange,
