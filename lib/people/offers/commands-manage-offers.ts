@@ -15,7 +15,7 @@ import {
   offerEditConflictError,
 } from './rules.ts'
 import * as store from './store.ts'
-import { recordTalkMatch } from './store-matches.ts'
+import { recordTalkMatch } from './store-talk-matches.ts'
 import { setPublicTopic } from './store-talk-topics.ts'
 
 /** Runs an organizer's command on a confirmed offer, which is locked until commit. */

@@ -2,7 +2,7 @@ import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { offerStateOf, type StoredState, storedStates } from './rules-states.ts'
 import type { OfferFilter, OfferListQuery } from './schema.ts'
-import { isTalkRequestSql } from './store-matches.ts'
+import { isTalkRequestSql } from './store-talk-matches.ts'
 import type { ListedOffer, OfferPage } from './view.ts'
 
 const pageSize = 50
