@@ -42,7 +42,7 @@ import { reportMails } from '#lib/people/conduct-reports'
 import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'
 import { subscriptionMails } from '#lib/people/subscriptions/mail'
-import { purgeExpiredData } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { checkLinks } from '#lib/resources/link-check'
 import { deliverWebhookMessage } from '#lib/site/webhooks/commands'
 

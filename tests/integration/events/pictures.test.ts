@@ -10,7 +10,7 @@ import { eventBody } from '#lib/events/schema'
 import { createSeries, editSeries } from '#lib/events/series/commands'
 import { readEventsJson } from '#lib/events/store-read'
 import { saveVenue } from '#lib/events/venue'
-import { purgeExpiredData } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
 import { seriesInput } from '#tests/support/series'
 

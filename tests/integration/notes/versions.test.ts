@@ -25,7 +25,7 @@ import {
 } from '#lib/notes/commands'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
-import { purgeExpiredData } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { aMember, codeOf, valued } from '#tests/support/factories'

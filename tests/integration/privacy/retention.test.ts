@@ -12,7 +12,7 @@ import {
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { createSession } from '#lib/people/store'
-import { purgeExpiredData } from '#lib/privacy/clean-up'
+import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { formatRetention, keptBackups, retentionRules } from '#lib/privacy/rules-retention'
 import { anEvent, aPerson, fromNow } from '#tests/support/factories'
 
