@@ -7,7 +7,7 @@ import type { Person } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
-import { notify } from '#lib/realtime/port'
+import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { formatCount } from '#lib/wording'
 import {

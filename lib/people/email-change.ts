@@ -7,7 +7,7 @@ import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
 import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { moveSubscription } from '#lib/people/subscriptions/store'
-import { notify } from '#lib/realtime/port'
+import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import {
   type AddressSide,

@@ -3,7 +3,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Person, SignInRequest } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
-import { notify } from '#lib/realtime/port'
+import { notify } from '#lib/realtime/notify-and-listen'
 
 type LockedPerson = { person: Person; isNew: boolean }
 

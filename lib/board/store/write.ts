@@ -5,7 +5,7 @@ import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { newShortCode } from '#lib/ids'
-import { notifySql } from '#lib/realtime/port'
+import { notifySql } from '#lib/realtime/notify-and-listen'
 import { defaultBoard as unset } from '#lib/site/view'
 import type { Answer } from './read.ts'
 import {

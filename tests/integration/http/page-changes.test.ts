@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { db } from '#lib/db/client'
-import { hasReceivedAllNotifications, listen } from '#lib/realtime/port'
+import { hasReceivedAllNotifications, listen } from '#lib/realtime/notify-and-listen'
 import { anEvent } from '#tests/support/factories'
 import { allowOutageLog } from '#tests/support/strict-log'
 
