@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { listener } from './listener.ts'
+import { listener } from './postgres-listener.ts'
 
 /**
  * The PostgreSQL NOTIFY channels. `quorum_board`: a board changed (payload `id:version`). `quorum_person`: a person's

@@ -2,7 +2,7 @@ import { Client } from 'pg'
 import { afterAll, beforeEach, inject } from 'vitest'
 import type { Hub } from '#lib/board/live/broadcaster-registry'
 import { readEnv, setEnv } from '#lib/env'
-import type { listener } from '#lib/realtime/listener'
+import type { listener } from '#lib/realtime/postgres-listener'
 import { emptyTables } from '#tests/support/rows'
 
 // Setup of each integration test file: gives the worker its own database, emptied before each test. The files of a worker
