@@ -2,7 +2,7 @@ import { isEqualInConstantTime, signWithSiteKey } from '#lib/auth/site-key'
 import { connectionPoolsByName, db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { type Meters, sharedMetrics } from '#lib/metrics/prometheus-metrics'
-import { countOpenStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/open-stream-registry'
 import { runHealthChecks } from './queries.ts'
 import { checkNames } from './rules.ts'
 

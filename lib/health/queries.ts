@@ -5,7 +5,7 @@ import { measureDiskSpace } from '#lib/db/disk-space'
 import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/shutdown-flag'
-import { countOpenStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/open-stream-registry'
 import {
   type BackupFacts,
   findHealthProblems,

@@ -7,7 +7,7 @@ import type { StreamPosition } from '#lib/board/view/stream-position'
 import type { Presence } from '#lib/board/write/presence-tracker'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
 import { log } from '#lib/log'
-import { countOpenStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/open-stream-registry'
 import { CachedBoard } from './cached-board.ts'
 import { isModerator, Reader, type Sink, type Viewer, viewerAccessOf } from './connected-client.ts'
 import {

@@ -1,5 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
-import { countOpenStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/open-stream-registry'
 import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */

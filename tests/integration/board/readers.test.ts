@@ -5,7 +5,7 @@ import { openBoardStream } from '#lib/board/stream'
 import { Presence } from '#lib/board/write/presence-tracker'
 import { db, transaction } from '#lib/db/client'
 import { listen, notify } from '#lib/realtime/notify-and-listen'
-import { closeStreams } from '#lib/realtime/streams'
+import { closeStreams } from '#lib/realtime/open-stream-registry'
 import { aBoard, accepted, aGuest, aMember, aTopic, run, stranger, watch } from '#tests/support/board'
 import { waitingForLocks } from '#tests/support/statements'
 

@@ -8,7 +8,7 @@ import type { BoardView } from '#lib/board/view/view'
 import { BoardQueues } from '#lib/board/write/command-queue'
 import { boardDb, db } from '#lib/db/client'
 import { cancelEvent, restoreEvent } from '#lib/events/commands'
-import { countOpenStreams } from '#lib/realtime/streams'
+import { countOpenStreams } from '#lib/realtime/open-stream-registry'
 import {
   aBoard,
   aCommand,

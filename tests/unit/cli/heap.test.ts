@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { keepHeapSmall } from '#lib/cli/serve/heap'
-import { trackStream } from '#lib/realtime/streams'
+import { trackStream } from '#lib/realtime/open-stream-registry'
 import { minimumNodeVersion } from '../../../lib/programs/install.mjs'
 
 vi.mock('node:v8', () => ({ setFlagsFromString: vi.fn() }))
