@@ -4,7 +4,7 @@ import { db, type Tx, transaction } from '#lib/db/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external-page'
 import { enqueueJob } from '#lib/jobs/queue'
 import { ok, type Result } from '#lib/result'
-import { libraryEditRefusal } from './commands-entries.ts'
+import { libraryEditRefusal } from './commands-library-pages.ts'
 import { mayEditLibrary } from './policy.ts'
 import {
   classifyLinkProblem,

@@ -9,7 +9,7 @@ import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mention
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { withoutTrackingParameters } from '#lib/tracking'
-import { libraryEditRefusal } from './commands-entries.ts'
+import { libraryEditRefusal } from './commands-library-pages.ts'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
 import { guessResourceKind } from './rules-guess-kind.ts'

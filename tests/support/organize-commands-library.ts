@@ -2,7 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
-import { createEntry, saveEntry } from '#lib/resources/commands-entries'
+import { createEntry, saveEntry } from '#lib/resources/commands-library-pages'
 import {
   addResource,
   dismissSuggestedUrl,

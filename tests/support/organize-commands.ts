@@ -47,7 +47,7 @@ import {
 } from '#lib/people/offers/commands-manage-offers'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { deletePersonAsOrganizer } from '#lib/privacy/commands'
-import { createEntry, saveEntry } from '#lib/resources/commands-entries'
+import { createEntry, saveEntry } from '#lib/resources/commands-library-pages'
 import { addResource, editResource, removeResource } from '#lib/resources/commands-resources'
 import { entryBody, resourceBody } from '#lib/resources/schema'
 import type { Result } from '#lib/result'

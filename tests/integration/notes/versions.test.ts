@@ -26,7 +26,7 @@ import {
 import type { TextRef } from '#lib/notes/rules-editor'
 import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
-import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-entries'
+import { createEntry, saveEntry, upsertEntry } from '#lib/resources/commands-library-pages'
 import { aClosedMeeting, aMeeting } from '#tests/support/closed-meeting'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { anEntry } from '#tests/support/organize-commands-library'
