@@ -9,7 +9,7 @@ import { saveVersion } from '#lib/site/store-text-versions'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
-import * as store from './store-entries.ts'
+import * as store from './store-library-pages.ts'
 import type { EntryForEditor, EntryStatus } from './view-entry.ts'
 
 export const libraryEditRefusal = () => organizersOnly('edit the library')
