@@ -1,7 +1,7 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import type { SavedResource } from '#lib/resources/view'
-import type { EntryForEditor } from '#lib/resources/view-entry'
+import type { EntryForEditor } from '#lib/resources/view-library-page'
 
 /** The form’s values for a library page. Sources and questions are one per line. */
 export function entryFormValuesOf(entry: EntryForEditor): FormValues {

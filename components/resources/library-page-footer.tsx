@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
-import type { EntrySource, EntryView } from '#lib/resources/view-entry'
+import type { EntrySource, EntryView } from '#lib/resources/view-library-page'
 
 export function LibraryPageSources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null

@@ -12,7 +12,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
-import { type EntryStatus, entryKinds } from '#lib/resources/view-entry'
+import { type EntryStatus, entryKinds } from '#lib/resources/view-library-page'
 import type { TextHistory } from '#lib/site/rules-text-versions'
 
 const scope = 'entry'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { TableOfContentsItems } from '#lib/resources/view-entry'
+import type { TableOfContentsItems } from '#lib/resources/view-library-page'
 
 /** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
 export function EntryTableOfContents({ contents }: { contents: TableOfContentsItems }): ReactNode {

@@ -1,7 +1,7 @@
 import type { EventMode } from '#lib/events/schema'
 import type { Pattern } from '#lib/events/series/rules'
 import type { ResourceKind } from '#lib/resources/view'
-import type { EntryKind } from '#lib/resources/view-entry'
+import type { EntryKind } from '#lib/resources/view-library-page'
 import type { CurveStage } from '#lib/resources/view-tags'
 import type { SiteTextKey } from '#lib/site/view'
 

@@ -1,7 +1,7 @@
 import { describePattern } from '#lib/events/series/rules'
 import type { ExportRow } from '#lib/import/community/view'
 import { countPeopleWithUnmappedStatus, type PersonEntry } from '#lib/import/people/rules'
-import { entryKinds } from '#lib/resources/view-entry'
+import { entryKinds } from '#lib/resources/view-library-page'
 import { formatCount } from '#lib/wording'
 import { formatLongDate } from './find-dates-and-times.ts'
 import type { Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'

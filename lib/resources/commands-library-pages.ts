@@ -10,7 +10,7 @@ import { librarySlugOf, numberedSlug } from '#lib/slugs'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
 import * as store from './store-library-pages.ts'
-import type { EntryForEditor, EntryStatus } from './view-entry.ts'
+import type { EntryForEditor, EntryStatus } from './view-library-page.ts'
 
 export const libraryEditRefusal = () => organizersOnly('edit the library')
 const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')

@@ -10,7 +10,7 @@ import * as store from './store.ts'
 import * as entries from './store-library-pages.ts'
 import { readAdjacentEntries } from './store-library-pages.ts'
 import type { SavedResource } from './view.ts'
-import type { EntryForEditor, EntryItem, EntryView } from './view-entry.ts'
+import type { EntryForEditor, EntryItem, EntryView } from './view-library-page.ts'
 
 /** Library pages without their text, latest first. Only organizers get drafts. */
 export async function listEntries(actor: Actor): Promise<EntryItem[]> {

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
 import { hasVisibleText, label, optional, prose, tagList, truncateText, webAddress } from '#lib/text'
 import { type ResourceKind, resourceKindOrder } from './view.ts'
-import { type EntryKind, entryKinds } from './view-entry.ts'
+import { type EntryKind, entryKinds } from './view-library-page.ts'
 
 const linesOf = (text: string) =>
   text

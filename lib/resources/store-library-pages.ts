@@ -12,7 +12,7 @@ import {
   type EntrySource,
   type EntryView,
   isEntryKind,
-} from './view-entry.ts'
+} from './view-library-page.ts'
 
 const itemColumns = {
   id: true,

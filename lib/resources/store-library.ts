@@ -1,8 +1,8 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { resourceKindOf } from './view.ts'
-import { isEntryKind } from './view-entry.ts'
 import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
+import { isEntryKind } from './view-library-page.ts'
 
 /** The filters for reading resources and library pages. `ids` limits the result to the matches of a search. */
 export type Selection = Pick<LibraryFilters, 'tag' | 'year' | 'discussed'> & {

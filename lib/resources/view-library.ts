@@ -1,6 +1,6 @@
 import { paths } from '#lib/paths'
 import { type ResourceKind, resourceKinds } from './view.ts'
-import { type EntryKind, entryKinds } from './view-entry.ts'
+import { type EntryKind, entryKinds } from './view-library-page.ts'
 
 /** The kinds of item in the library: pages (our own, or imported from other authors), and each kind of resource. */
 export const libraryKinds = { page: { one: 'Page', many: 'Pages' }, ...resourceKinds } as const

@@ -9,7 +9,7 @@ import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema
 import { maxEventsAhead } from '#lib/events/series/rules'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { resourceKindOrder } from '#lib/resources/view'
-import { type EntryKind, entryKinds } from '#lib/resources/view-entry'
+import { type EntryKind, entryKinds } from '#lib/resources/view-library-page'
 import { stageOrder } from '#lib/resources/view-tags'
 import { boardRules } from '#lib/site/schema-board'
 import { siteTextKeys } from '#lib/site/view'

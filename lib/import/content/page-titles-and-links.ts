@@ -2,7 +2,7 @@ import { wikiLink } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
-import { entryKinds } from '#lib/resources/view-entry'
+import { entryKinds } from '#lib/resources/view-library-page'
 import { truncateText } from '#lib/text'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
