@@ -16,7 +16,7 @@ import { guessResourceKind } from './rules-guess-kind.ts'
 import { type PageMetadata, parsePageMetadata, type Suggestion, type UrlLookup } from './rules-suggestions.ts'
 import { type SuggestionInput, urlBody } from './schema.ts'
 import { deleteSuggestionsByUrl } from './store.ts'
-import type { NewResource } from './store-batch.ts'
+import type { NewResource } from './store-bulk-add.ts'
 import { resourceKindOf } from './view.ts'
 
 /** The most pending suggestions that one member can have. */

@@ -2,7 +2,7 @@ import type { Tx } from '#lib/db/client'
 import type { PlannedResource, Verdict } from '#lib/import/planned-item-types'
 import { guessResourceKind } from '#lib/resources/rules-guess-kind'
 import { urlBody } from '#lib/resources/schema'
-import { addManyResources, type NewResource } from '#lib/resources/store-batch'
+import { addManyResources, type NewResource } from '#lib/resources/store-bulk-add'
 import { addManySuggestions, deleteSuggestionsNowInLibrary } from '#lib/resources/suggestions'
 
 export function toResourceInput({ title, url, type, author, year, description, tags }: PlannedResource): NewResource {

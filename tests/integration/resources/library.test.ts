@@ -11,7 +11,7 @@ import {
   getResourceByUrl,
 } from '#lib/resources/queries-library'
 import { resourceBody } from '#lib/resources/schema'
-import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-batch'
+import { addManyResources, findExistingResources, type NewResource } from '#lib/resources/store-bulk-add'
 import type { LibraryFilters } from '#lib/resources/view-library'
 import { aMember, codeOf, valued } from '#tests/support/factories'
 import { aPage, aPaper, notesOn } from '#tests/support/mentions'
