@@ -1,7 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
-import { getSimilarInLibrary } from '#lib/resources/queries-similar'
+import { getSimilarInLibrary } from '#lib/resources/queries-similar-titles'
 import { fail, ok, type Result } from '#lib/result'
 import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules'
 import type { SimilarTopics } from './schema-similar-topics.ts'
