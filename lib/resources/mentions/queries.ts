@@ -13,7 +13,7 @@ import { getSiteTexts } from '#lib/site/queries'
 import type { SiteTexts } from '#lib/site/view'
 import * as store from './store.ts'
 import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
-import { listLibraryItemsLinkedByTopic, listRelatedLibraryItems } from './store-related.ts'
+import { listLibraryItemsLinkedByTopic, listRelatedLibraryItems } from './store-related-items.ts'
 import {
   type Backlinks,
   type BrokenLink,
