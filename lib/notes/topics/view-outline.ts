@@ -1,7 +1,7 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { linksIn } from '#lib/markdown/wiki'
-import { bareUrlOf } from '#lib/resources/mentions/view-links'
+import { bareUrlOf } from '#lib/resources/mentions/view-link-targets'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
 import {

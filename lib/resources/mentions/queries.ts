@@ -25,7 +25,7 @@ import {
   type ResourcePage,
   toLinkSuggestion,
 } from './view.ts'
-import { bareUrlOf, withLinkTitles } from './view-links.ts'
+import { bareUrlOf, withLinkTitles } from './view-link-targets.ts'
 
 const listLimits = { backlinks: 10, related: 6, linked: 30, broken: 200 }
 

@@ -5,7 +5,7 @@ import { withHeadingLinks } from '#lib/markdown/headings'
 import { linksIn, wikiNameOf } from '#lib/markdown/wiki'
 import { formerKeyRank, mergedKeyRank } from './rules.ts'
 import type { LinkNotInLibrary, LinkSource, LinkTarget } from './view.ts'
-import { withLinkTargets } from './view-links.ts'
+import { withLinkTargets } from './view-link-targets.ts'
 
 /** The normalized key of each URL, in the same order, or null if it isn't a web URL. Variants of a URL share a key. */
 export async function readNormalizedUrlKeys(tx: Tx, urls: readonly string[]): Promise<(string | null)[]> {
