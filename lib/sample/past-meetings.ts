@@ -11,7 +11,7 @@ import { resources } from '#prisma/seed/resources'
 import { cafe, sampleEventNotice } from '#prisma/seed/site'
 import type { SeedDiscussion, SeedMeeting } from '#prisma/seed/types'
 import { buildPastEventRsvpRows, ensureSampleGuests } from './guests.ts'
-import { seedNotes, seedPastEvents } from './past-event.ts'
+import { seedNotes, seedPastEvents } from './insert-past-events.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
 

@@ -15,7 +15,7 @@ import { cafe, site as sampleSite } from '#prisma/seed/site'
 import { adoptionCurve, definitions, tagsOf } from '#prisma/seed/tags'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
 import { createEmptySite, renderTexts } from './empty-site.ts'
-import { seedNotes, seedPastEvents } from './past-event.ts'
+import { seedNotes, seedPastEvents } from './insert-past-events.ts'
 import { seedPastMeetings } from './past-meetings.ts'
 import * as store from './store.ts'
 
