@@ -16,7 +16,7 @@ import { adoptionCurve, definitions, tagsOf } from '#prisma/seed/tags'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
 import { createEmptySite, renderTexts } from './empty-site.ts'
 import { seedNotes, seedPastEvents } from './insert-past-events.ts'
-import { seedPastMeetings } from './past-meetings.ts'
+import { seedPastMeetings } from './simulate-past-meetings.ts'
 import * as store from './store.ts'
 
 /** Loads the sample community, but never in production. Rows that exist stay unchanged, so it can run again. */
