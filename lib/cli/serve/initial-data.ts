@@ -15,7 +15,7 @@ export async function ensureInitialData(env: Env): Promise<void> {
     const folder = backupFolder(env.mode)
     setBackupSaver({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // These imports are dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
-    const { scheduleUpcomingSampleEvents } = await import('#lib/sample/next-meeting')
+    const { scheduleUpcomingSampleEvents } = await import('#lib/sample/schedule-upcoming-events')
     const { hasNoCommunity } = await import('#lib/sample/queries')
     if (await hasNoCommunity()) {
       // Loaded lazily, because it imports all languages of the code highlighter.

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
-import { scheduleUpcomingSampleEvents } from '#lib/sample/next-meeting'
+import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
 import { seedSample } from '#lib/sample/seed'
 import { searchSite } from '#lib/search/queries'
 import { accepted } from '#tests/support/board'
