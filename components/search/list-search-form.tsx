@@ -4,7 +4,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
-import { maxQueryLength } from '#lib/search/rules'
+import { maxQueryLength } from '#lib/search/rules-title-similarity'
 
 /** A search form that works without JavaScript and keeps `otherFilters`. `all` is the list's URL without a search. */
 export function ListSearchForm({

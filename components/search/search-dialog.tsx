@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
-import { maxQueryLength } from '#lib/search/rules'
+import { maxQueryLength } from '#lib/search/rules-title-similarity'
 import { formatCount } from '#lib/wording'
 import { ItemKindIcon } from './item-kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'

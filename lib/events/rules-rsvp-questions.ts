@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
-import { isCommonWord } from '#lib/search/rules'
+import { isCommonWord } from '#lib/search/rules-title-similarity'
 import { normalizeSearchText } from '#lib/search/rules-words'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */

@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { paths } from '#lib/paths'
 import { getSimilarInLibrary } from '#lib/resources/queries-similar-titles'
 import { fail, ok, type Result } from '#lib/result'
-import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules'
+import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules-title-similarity'
 import type { SimilarTopics } from './schema-similar-topics.ts'
 import * as store from './store-similar-topics.ts'
 

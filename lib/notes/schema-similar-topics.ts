@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { maxSimilarityInputLength } from '#lib/search/rules'
+import { maxSimilarityInputLength } from '#lib/search/rules-title-similarity'
 import { prose } from '#lib/text'
 
 export const similarQuery = z.object({ q: prose('Your search', maxSimilarityInputLength, 'one').default('') })

@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import type { DiscussedTitle } from '#lib/search/rules'
+import type { DiscussedTitle } from '#lib/search/rules-title-similarity'
 import { forceTrigramIndex, isSimilarTitle, titleSimilaritySql } from '#lib/search/store'
 
 export async function readBoardEventStatus(

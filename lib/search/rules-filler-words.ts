@@ -1,7 +1,7 @@
 // Filler words, which people type around what they are looking for: “that paper somebody mentioned”.
 
-import { isCommonWord } from './rules.ts'
 import { indexKindValuesOf, itemKinds, kinds } from './rules-kinds.ts'
+import { isCommonWord } from './rules-title-similarity.ts'
 
 const fillers = new Set(
   `again ago am anybody anyone anything because before after being between but during find forget forgot guess he her here

@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
-import { maxQueryLength } from './rules.ts'
 import { kindsForWord, withoutFillerWords } from './rules-filler-words.ts'
 import { type Calendar, extractTimeExpressions, scoredDateTokensOf, type TimeExpression } from './rules-time.ts'
+import { maxQueryLength } from './rules-title-similarity.ts'
 import {
   acronymTokensOf,
   anyWordQuery,

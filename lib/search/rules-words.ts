@@ -1,6 +1,6 @@
 // Turns typed words into queries for the search index. The SQL function `search_words` builds the index to match.
 
-import { isCommonWord } from './rules.ts'
+import { isCommonWord } from './rules-title-similarity.ts'
 
 /** Metadata tokens of the search index (`marks`), such as `kind:paper`, and the score for having one (`worth`). */
 export type Hint = { marks: readonly string[]; worth: number }

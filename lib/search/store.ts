@@ -1,6 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { commonWords } from './rules.ts'
+import { commonWords } from './rules-title-similarity.ts'
 import { typoCandidates } from './rules-words.ts'
 
 /**

@@ -3,7 +3,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
-import { isSameTopic } from '#lib/search/rules'
+import { isSameTopic } from '#lib/search/rules-title-similarity'
 import { useFrequentTopics } from './frequent-topics-context.tsx'
 
 const maxSuggestions = 5

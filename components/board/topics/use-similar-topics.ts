@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar-topics'
 import { paths } from '#lib/paths'
-import { similarityKeywordsOf } from '#lib/search/rules'
+import { similarityKeywordsOf } from '#lib/search/rules-title-similarity'
 import { formatCount } from '#lib/wording'
 
 const debounceMs = 350

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest'
-import { type DiscussedTitle, findRecurringTopics, isSameTopic, similarityKeywordsOf } from '#lib/search/rules'
+import {
+  type DiscussedTitle,
+  findRecurringTopics,
+  isSameTopic,
+  similarityKeywordsOf,
+} from '#lib/search/rules-title-similarity'
 
 it('searches for the keywords in lower case, without punctuation', () => {
   expect(similarityKeywordsOf('How do we TEST our micro-services?')).toBe('test micro services')
