@@ -1,6 +1,11 @@
 import { fail, ok, type Result } from '#lib/result'
 import { kindsForWord, withoutFillerWords } from './rules-filler-words.ts'
-import { type Calendar, extractTimeExpressions, scoredDateTokensOf, type TimeExpression } from './rules-time.ts'
+import {
+  type Calendar,
+  extractTimeExpressions,
+  scoredDateTokensOf,
+  type TimeExpression,
+} from './rules-time-expressions.ts'
 import { maxQueryLength } from './rules-title-similarity.ts'
 import {
   acronymTokensOf,

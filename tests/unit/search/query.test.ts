@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseSearchQuery, type Query, resolveTimeExpressions } from '#lib/search/rules-query'
-import type { Calendar } from '#lib/search/rules-time'
+import type { Calendar } from '#lib/search/rules-time-expressions'
 import { createHighlightMatcher, markMatches } from '#lib/search/view'
 
 function read(typed: string): Query {
