@@ -23,7 +23,7 @@ import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { ResourceKind } from '#lib/resources/view'
-import type { ItemKind } from '#lib/search/rules-kinds'
+import type { ItemKind } from '#lib/search/rules-searchable-kinds'
 
 export type IconKind = ResourceKind | Exclude<ItemKind, 'resource'> | 'tag'
 

@@ -3,7 +3,7 @@ import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
-import { kinds } from '#lib/search/rules-kinds'
+import { kinds } from '#lib/search/rules-searchable-kinds'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
 import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kinds'
 

@@ -1,6 +1,6 @@
 // Filler words, which people type around what they are looking for: “that paper somebody mentioned”.
 
-import { indexKindValuesOf, itemKinds, kinds } from './rules-kinds.ts'
+import { indexKindValuesOf, itemKinds, kinds } from './rules-searchable-kinds.ts'
 import { isCommonWord } from './rules-title-similarity.ts'
 
 const fillers = new Set(

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { pageNumber } from '#lib/text'
-import { itemKinds } from './rules-kinds.ts'
+import { itemKinds } from './rules-searchable-kinds.ts'
 
 /** The parameters of a search. Accepts any text; `parseSearchQuery` validates it. */
 export const searchQuery = z.object({ q: z.string().default(''), page: pageNumber.default(1) })

@@ -1,7 +1,7 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { filterSearchableKinds, type ItemKind, indexKindValuesOf } from './rules-kinds.ts'
 import type { Query } from './rules-query.ts'
+import { filterSearchableKinds, type ItemKind, indexKindValuesOf } from './rules-searchable-kinds.ts'
 import type { Calendar } from './rules-time-expressions.ts'
 import { anyWordQuery, type Hint, type Term } from './rules-words.ts'
 import type { FoundItem } from './view.ts'

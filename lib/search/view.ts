@@ -1,5 +1,5 @@
 import { paths } from '#lib/paths'
-import type { ItemKind } from './rules-kinds.ts'
+import type { ItemKind } from './rules-searchable-kinds.ts'
 import { normalizeSearchText, unspacedScripts } from './rules-words.ts'
 import type { Excerpt, SearchResult } from './schema.ts'
 

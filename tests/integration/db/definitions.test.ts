@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { diffSchema } from '#lib/db/migrate/diff'
 import { buildMigration, readSqlDefinitions, type Script } from '#lib/db/migrate/sql-functions-and-triggers'
-import { indexKindValuesOf, itemKinds } from '#lib/search/rules-kinds'
+import { indexKindValuesOf, itemKinds } from '#lib/search/rules-searchable-kinds'
 import { databaseUrl } from '#tests/support/database'
 import { emptyDatabase } from '#tests/support/other-database'
 import { rowsOf } from '#tests/support/rows'
