@@ -5,8 +5,8 @@ import { ok, type Result } from '#lib/result'
 import { parseSearchQuery, type Query, resolveTimeExpressions, restrictToKinds, withoutFilters } from './rules-query.ts'
 import type { ItemKind } from './rules-searchable-kinds.ts'
 import type { SearchAnswer } from './schema.ts'
+import * as store from './store-find-and-rank.ts'
 import { findClosestMatches } from './store-fuzzy-matches.ts'
-import * as store from './store-items.ts'
 import { createHighlightMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20

@@ -22,7 +22,7 @@ import {
   type Searcher,
   termScoreSql,
   tsqueryOfTerm,
-} from './store-items.ts'
+} from './store-find-and-rank.ts'
 
 /** How many terms of a search are looked up at most, and how many of them are checked for typos. */
 const maxTerms = 12
