@@ -5,7 +5,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import { kinds } from '#lib/search/rules-searchable-kinds'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
-import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kinds'
+import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kind-filter'
 
 const filters = [
   ['', 'Everything'] as const,
