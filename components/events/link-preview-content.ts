@@ -2,7 +2,7 @@ import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
 import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { isFull, peopleCountText, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
-import { accentShades } from '#lib/site/rules-accent'
+import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
 
 type PreviewEvent = Pick<

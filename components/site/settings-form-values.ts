@@ -1,7 +1,7 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import type { HourCycle } from '#lib/date-format'
-import { defaultAccent } from '#lib/site/rules-accent'
+import { defaultAccent } from '#lib/site/rules-accent-color'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import { boardCheckboxes } from './board-settings-checkboxes.ts'
 import { admissionLabels } from './board-settings-fields.tsx'

@@ -2,7 +2,7 @@ import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-for
 import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { escapeHtml } from '#lib/html'
 import { paths } from '#lib/paths'
-import { accentShades } from '#lib/site/rules-accent'
+import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
 import { type EventView, formatShortPlace } from './view.ts'
 

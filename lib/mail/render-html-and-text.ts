@@ -3,7 +3,7 @@ import { escapeHtml } from '#lib/html'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import type { PictureView } from '#lib/site/pictures/rules'
-import { accentShades, type Shades } from '#lib/site/rules-accent'
+import { accentShades, type Shades } from '#lib/site/rules-accent-color'
 import type { MailPicture, RenderedMail } from './payload-and-template-types.ts'
 
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */

@@ -15,7 +15,7 @@ import {
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import type { Bytes } from '#lib/site/pictures/queries'
 import { convertLogo } from '#lib/site/queries-logo'
-import { customAccentOf } from '#lib/site/rules-accent'
+import { customAccentOf } from '#lib/site/rules-accent-color'
 import { readSite, saveLogo } from '#lib/site/store'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'

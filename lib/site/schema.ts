@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
-import { defaultAccent } from './rules-accent.ts'
+import { defaultAccent } from './rules-accent-color.ts'
 import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board.ts'
 import { defaultBoard } from './view.ts'
 

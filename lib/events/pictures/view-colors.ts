@@ -1,4 +1,4 @@
-import { defaultAccent } from '#lib/site/rules-accent'
+import { defaultAccent } from '#lib/site/rules-accent-color'
 
 /** A color in OKLCH: lightness from 0 to 1, chroma, and hue in degrees. */
 type Oklch = readonly [lightness: number, chroma: number, hue: number]

@@ -1,7 +1,7 @@
 import { editionNumberOf } from '#lib/events/rules-title-numbers'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
-import { defaultAccent } from '#lib/site/rules-accent'
+import { defaultAccent } from '#lib/site/rules-accent-color'
 
 /** The inputs of a generated cover, besides the title: the site's accent color, and a seed that Shuffle changes. */
 export type GeneratedCover = { accent: string | null; seed: number }

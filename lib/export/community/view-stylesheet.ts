@@ -1,4 +1,4 @@
-import { accentShades } from '#lib/site/rules-accent'
+import { accentShades } from '#lib/site/rules-accent-color'
 
 /** The stylesheet of the static site, in the community's color. It loads no fonts. */
 export function staticStylesheetOf(accent: string | null): string {
