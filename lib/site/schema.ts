@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { defaultAccent } from './rules-accent-color.ts'
-import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board.ts'
+import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board-defaults.ts'
 import { defaultBoard } from './view.ts'
 
 const maxTopics = 40

@@ -1,8 +1,8 @@
 import type { Root } from 'hast'
 import type { HourCycle } from '#lib/date-format'
-import type { BoardDefaults } from './schema-board.ts'
+import type { BoardDefaults } from './schema-board-defaults.ts'
 
-export type { BoardDefaults } from './schema-board.ts'
+export type { BoardDefaults } from './schema-board-defaults.ts'
 export type Admission = BoardDefaults['admission']
 
 /** The site's setup state: the sample community, not set up yet, showing the checklist of first steps, or ready. */

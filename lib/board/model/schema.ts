@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
-import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board'
+import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board-defaults'
 import { hasVisibleText, id, label, prose } from '#lib/text'
 import { MAX_TABLES } from './state.ts'
 

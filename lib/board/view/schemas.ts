@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import type { Carried, Current, PhaseClock } from '#lib/board/model/state'
 import type { Tally } from '#lib/board/rules/thumb-vote'
-import { boardRules } from '#lib/site/schema-board'
+import { boardRules } from '#lib/site/schema-board-defaults'
 
 // The schemas of the board's views, for the OpenAPI document, and the types that are inferred from them. Code that
 // runs in browsers must use `import type`, so that Zod stays out of its bundle.

@@ -9,7 +9,7 @@ import type { CommandDraft } from '#components/board/live/live-board.ts'
 import { boardCommand } from '#lib/board/model/schema'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { newId } from '#lib/ids'
-import { boardRules } from '#lib/site/schema-board'
+import { boardRules } from '#lib/site/schema-board-defaults'
 import { aBoard, settings } from '#tests/unit/board/boards'
 import { shownTo } from './cards.ts'
 
