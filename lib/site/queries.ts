@@ -4,7 +4,7 @@ import { env } from '#lib/env'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import * as store from './store.ts'
 import { defaultSite, markdownKindOfSiteText, type SiteTexts, type SiteView } from './view.ts'
-import { defaultConduct } from './view-conduct.ts'
+import { defaultConduct } from './view-default-code-of-conduct.ts'
 
 export type { SiteView } from './view.ts'
 
