@@ -114,7 +114,7 @@ describe('the checks', () => {
     ['lib/events/commands.ts', "import { site } from '#prisma/seed/site'"],
     ['lib/http/handler/handle-json-route.ts', "import { getSite } from '../../site/queries.ts'"],
     ['lib/http/handler/handle-json-route.ts', "import { Button } from '#components/ui/button.tsx'"],
-    ['lib/db/client.ts', "import { currentContext } from '../http/context.ts'"],
+    ['lib/db/client.ts', "import { currentContext } from '../http/request-context.ts'"],
     ['lib/jobs/worker.ts', "import { workers } from '../wire.ts'"],
     ['lib/jobs/worker.ts', "import { anEvent } from '#tests/support/factories'"],
     ['lib/cli/seed.ts', "import { anEvent } from '#tests/support/factories'"],

@@ -25,7 +25,7 @@ export type StreamRequest = {
 }
 
 /**
- * Opens a live view of a board as Server-Sent Events (live/frames.ts). Subscribes first, then sends the whole view or
+ * Opens a live view of a board as Server-Sent Events (live/server-sent-events.ts). Subscribes first, then sends the whole view or
  * the changes since the client's position, so that no change is lost. The stream ends with the request. Retries if the
  * viewer's session or role changes while it opens.
  */

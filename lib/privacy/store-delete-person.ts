@@ -28,7 +28,7 @@ export async function deleteRsvp(tx: Tx, id: string): Promise<void> {
   await tx.rsvp.delete({ where: { id } })
 }
 
-/** Deletes all rows with a person's id or addresses, except those in `afterDeletion` (rules-after-deletion.ts). */
+/** Deletes all rows with a person's id or addresses, except those in `afterDeletion` (rules-data-kept-after-deletion.ts). */
 export async function deletePersonRows(tx: Tx, { id, email }: Person): Promise<void> {
   const addresses = await listEmailAddressesOfPerson(tx, id, email)
   await tx.localMail.deleteMany({ where: { recipient: { in: addresses } } })

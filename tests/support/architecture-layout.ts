@@ -39,7 +39,7 @@ export type FileKind = 'pure' | 'store' | 'queries' | 'commands' | 'mail' | 'inn
 /** Names that say nothing about a subject. */
 export const vagueName = /^(?:helpers?|utils?|common|shared|misc|index|types)$/
 
-/** The kind of a file by its name, or by the part before a hyphen, as in commands-tags.ts. */
+/** The kind of a file by its name, or by the part before a hyphen, as in commands-person-tags.ts. */
 export const fileKinds: Readonly<Record<string, FileKind>> = {
   schema: 'pure',
   api: 'pure',
@@ -58,11 +58,17 @@ const all = (room: FileKind, names: string): Record<string, FileKind> =>
 /** File names that only some domains allow, with their kind. */
 export const extraFileKinds: Readonly<Partial<Record<Domain, Readonly<Record<string, FileKind>>>>> = {
   site: { current: 'queries' },
-  import: { model: 'pure' },
+  import: { 'planned-item-types': 'pure' },
 
-  mail: { kinds: 'pure', layout: 'pure', outbox: 'commands', send: 'inner', transport: 'inner' },
-  board: all('queries', 'identity server-time stream'),
-  sample: all('inner', 'seed next-meeting'),
+  mail: {
+    'payload-and-template-types': 'pure',
+    'render-html-and-text': 'pure',
+    outbox: 'commands',
+    send: 'inner',
+    transport: 'inner',
+  },
+  board: all('queries', 'guest-cookie server-time stream'),
+  sample: all('inner', 'seed schedule-upcoming-events'),
 }
 
 /**
@@ -74,7 +80,7 @@ export const layerFolders: Readonly<Partial<Record<Domain, Readonly<Record<strin
 }
 
 /** Files outside the layer folders that every layer may import. */
-export const sharedByLayers = /^lib\/board\/(?:identity|server-time)\.ts$/
+export const sharedByLayers = /^lib\/board\/(?:guest-cookie|server-time)\.ts$/
 
 /** Files and folders of lib/ that belong to the kernel. */
 export const kernel =
@@ -82,13 +88,14 @@ export const kernel =
 
 /** The part of the kernel that also runs in browsers: no clock, no IO. */
 export const browserKernel =
-  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|tracking|auth\/actor|markdown\/(?:as-typed|comments|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki)|http\/(?:handler\/operation|themes))\.ts$/
+  /^lib\/(?:result|ids|dates|date-format|zone-places|paths|html|wording|text|slugs|tracking|auth\/actor|markdown\/(?:as-typed|comments|escape|excerpt|footnotes|headings|limits|links|mail-html|plain-text|render|segments|urls|wiki)|http\/(?:handler\/api-operation|color-themes))\.ts$/
 
 /**
  * Files of domains that all domains may use: the mail outbox, and the search SQL for pg_trgm. Sending and mail queries are
  * not included.
  */
-export const kernelLike = /^lib\/(?:mail\/(?:outbox|kinds|layout)|search\/store)\.ts$/
+export const kernelLike =
+  /^lib\/(?:mail\/(?:outbox|payload-and-template-types|render-html-and-text)|search\/store)\.ts$/
 
 /** Parts of the kernel that app/ must not import; it uses queries and commands. */
 export const notForApp = /^lib\/(?:db|jobs|realtime|cli)\//
@@ -114,6 +121,8 @@ export const exemptFiles = {
     // People with a role, and the viewer's own name.
     'lib/events/roles/store.ts',
     'lib/board/store/read.ts',
+    // Compares a name, and returns none.
+    'lib/board/store/anonymize.ts',
   ],
 }
 

@@ -36,7 +36,7 @@ export const integrationCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => testWebhook(actor, id)
     return { run, act: 'webhook-tested', subjectId: null, again: 'ok, again' }
   },
-  resendWebhook: async () => {
+  resendWebhookMessage: async () => {
     const [id, webhookId] = [newId(), await aWebhook()]
     const message = { messageId: 'msg_1', kind: 'event.published', body: '{}' }
     await db().webhookDelivery.create({ data: { id, webhookId, ...message, failedAt: new Date() } })

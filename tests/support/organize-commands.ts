@@ -259,7 +259,7 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const run = (actor: Actor) => setPersonTags(actor, { personId: id, tags: ['speaker'] })
     return { run, act: 'person-tagged', subjectId: id, again: 'ok' }
   },
-  answerOffer: async () => {
+  replyToOfferByEmail: async () => {
     const id = await anOffer()
     const run = (actor: Actor) => replyToOfferByEmail(actor, { id, text: 'Gladly.' })
     return { run, act: 'offer-answered', subjectId: id, again: 'ok' }

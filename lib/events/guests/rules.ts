@@ -27,7 +27,7 @@ export type StateColumns = {
 type Blockable = { removedAt: Date | null }
 
 /**
- * Derives a guest's state from their RSVP. store-state.ts has the SQL version, and a test checks that both agree. A
+ * Derives a guest's state from their RSVP. store-guest-state-sql.ts has the SQL version, and a test checks that both agree. A
  * blocked person stays `going` at past events, because blocking cancels only upcoming RSVPs.
  */
 export function guestState(rsvp: StateColumns, person: Blockable): RsvpState {
