@@ -34,7 +34,8 @@ export type BoardEvent = {
   logoUrl: string | null
 }
 
-export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
+/** `children` are more buttons, beside the one that joins the call. */
+export function BoardHeader({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const present = useBoard((state) => state.present)
   const mayPropose = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
@@ -75,6 +76,7 @@ export function BoardHeader({ event }: { event: BoardEvent }): ReactNode {
         </button>
         <InviteButton address={event.joinAddress} slug={event.slug} />
         {event.callUrl && phase !== 'closed' ? <JoinCallButton url={event.callUrl} /> : null}
+        {children}
         <span className="needs-script">
           <ConnectionStatus />
         </span>

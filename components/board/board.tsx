@@ -122,7 +122,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   useJoinDialog(first.slug, idea)
   return (
     <div ref={board} className="board">
-      <BoardHeader event={event} />
+      <BoardHeader event={event}>{call ? <call.CallHeaderButton /> : null}</BoardHeader>
       <ScriptsNotStartedNotice />
       {notice}
       {cancelled ? (

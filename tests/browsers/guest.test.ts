@@ -99,6 +99,22 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   await browser.press('Thumb up: more time')
   await expect.poll(async () => (await board()).round?.tally, patience).toEqual({ up: 1, sideways: 0, down: 0 })
 
+  // The pop-out is a plain window here, or one that stays on top where the browser has that.
+  await browser.run(() => {
+    const open = window.open.bind(window)
+    window.open = (...args) => Object.assign(window, { popOut: open(...args) }).popOut
+  })
+  await browser.press('Pop out')
+  const popOutLook = () => {
+    const popOut: Window | undefined =
+      Reflect.get(window, 'popOut') ?? Reflect.get(window, 'documentPictureInPicture')?.window
+    const main = popOut?.document.querySelector('main')
+    return main && [main.querySelector('h1')?.textContent, popOut?.getComputedStyle(main).display]
+  }
+  await expect.poll(() => browser.run(popOutLook), patience).toEqual(['Backpressure', 'flex'])
+  expect(await browser.run(() => document.title)).toMatch(/^Time’s up · /)
+  await browser.press('Close pop-out')
+
   // A note
   await moderate({ type: 'continue-topic', timeboxId })
   await browser.press('Add a note')

@@ -6,6 +6,7 @@ const packages = {
   'webkit2gtk-driver': ['WebKitWebDriver'],
   xvfb: ['xvfb-run'],
   xauth: ['xauth'],
+  chromium: ['chromium'],
   'firefox-esr': ['firefox-esr', 'firefox'],
 }
 type Package = keyof typeof packages

@@ -4,7 +4,7 @@ import { ensureOtherBrowsers } from '#tests/commands/testing/other-browsers'
 import { vitest } from '#tests/commands/testing/suites'
 import { clearSiteSettings, newTally, printSummary } from '#tests/commands/testing/tally'
 
-// npm run test:browsers: plays a guest's path in WebKit and Firefox, on the production build.
+// npm run test:browsers: plays a guest's path in WebKit and Firefox, and hidden tabs in Chromium, on the production build.
 
 await runCommand(async (lifecycle) => {
   clearSiteSettings()
@@ -12,6 +12,6 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   await lifecycle.open(ensureBuild)
   const tally = newTally()
-  await lifecycle.open(() => tally.run('WebKit and Firefox', () => vitest('browsers')))
+  await lifecycle.open(() => tally.run('WebKit, Firefox and hidden tabs', () => vitest('browsers')))
   process.exitCode = printSummary(tally) ? 0 : 1
 })

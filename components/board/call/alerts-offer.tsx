@@ -3,10 +3,16 @@
 import { type ReactNode, useState } from 'react'
 import { hasBackgroundAlerts, isAlertSupported, playAlerts, setAlertEnabled } from '#components/board/live/alerts.ts'
 import { Button } from '#components/ui/button.tsx'
-import { Notice } from '#components/ui/notice.tsx'
+import { cx } from '#components/ui/cx.ts'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 
 const storageKey = 'quorum board alerts offered'
+
+const texts = {
+  asked: 'Don’t miss a vote or your turn.',
+  on: 'Sound and notifications are on.',
+  'sound-only': 'Sound is on. Your browser didn’t allow notifications.',
+}
 
 /** True also if the browser stores nothing, since it could not remember the alerts either. */
 function wasAnswered(): boolean {
@@ -18,9 +24,9 @@ function wasAnswered(): boolean {
 }
 
 /** Offers sound and notifications to someone whose board will be behind a call. Each browser is asked once. */
-export function AlertsOffer(): ReactNode {
+export function AlertsOffer({ className }: { className?: string }): ReactNode {
   const hydrated = useHydrated()
-  const [answer, setAnswer] = useState<'no' | 'on' | 'sound-only' | null>(null)
+  const [answer, setAnswer] = useState<'closed' | 'on' | 'sound-only' | null>(null)
 
   function remember(given: NonNullable<typeof answer>): void {
     setAnswer(given)
@@ -35,24 +41,18 @@ export function AlertsOffer(): ReactNode {
     remember((await notifications) ? 'on' : 'sound-only')
   }
 
-  if (answer === 'on' || answer === 'sound-only')
-    return (
-      <p role="status" className="fact text-muted">
-        {answer === 'on' ? 'Sound and notifications are on.' : 'Sound is on. Your browser didn’t allow notifications.'}
-      </p>
-    )
-  if (answer || !hydrated || wasAnswered()) return null
+  if (answer === 'closed' || (!answer && (!hydrated || wasAnswered()))) return null
   return (
-    <Notice silent title="Don’t miss a vote or your turn.">
-      <p>The board can alert you while you’re looking at the call.</p>
-      <p className="mt-2 flex flex-wrap gap-2">
+    <div className={cx('flex flex-wrap items-center gap-x-3 gap-y-1', className)}>
+      <p role="status">{texts[answer ?? 'asked']}</p>
+      {answer ? null : (
         <Button size="small" variant="secondary" onClick={() => void turnOn()}>
           Turn on sound and notifications
         </Button>
-        <Button size="small" variant="quiet" onClick={() => remember('no')}>
-          No thanks
-        </Button>
-      </p>
-    </Notice>
+      )}
+      <Button size="small" variant="quiet" onClick={() => remember('closed')}>
+        {answer ? 'OK' : 'No thanks'}
+      </Button>
+    </div>
   )
 }

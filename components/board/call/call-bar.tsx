@@ -20,19 +20,21 @@ export function CallBar({ event }: { event: BoardEvent }): ReactNode {
   const isOnCall = event.mode === 'online' || Boolean(event.callUrl)
   return (
     <>
-      {underway && isOnCall ? <AlertsOffer /> : null}
-      <div className="call-bar needs-script">
-        {moderator ? <ShareButtons event={event} /> : null}
-        {underway ? <PopOutButton /> : null}
-      </div>
+      {moderator ? <ShareButtons event={event} /> : null}
+      {underway && isOnCall ? <AlertsOffer className="board-offer not-on-phones" /> : null}
     </>
   )
+}
+
+/** The button for the board's header. */
+export function CallHeaderButton(): ReactNode {
+  return useBoard((state) => state.underway) ? <PopOutButton /> : null
 }
 
 function ShareButtons({ event: { slug, joinAddress } }: { event: BoardEvent }): ReactNode {
   const code = useBoard(({ me }) => me?.code)
   return (
-    <>
+    <div className="call-bar not-on-phones needs-script">
       <p className="fact text-muted">This page isn’t for sharing: it shows your votes and what’s hidden.</p>
       <ButtonLink href={paths.wallScreen(slug)} plain target="_blank" size="small" variant="quiet">
         <Icon of={MonitorUp} />
@@ -43,6 +45,6 @@ function ShareButtons({ event: { slug, joinAddress } }: { event: BoardEvent }): 
           Copy link for the chat
         </CopyLinkButton>
       ) : null}
-    </>
+    </div>
   )
 }

@@ -3,7 +3,6 @@
 import { PictureInPicture2 } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { PopOut } from './pop-out.tsx'
 
@@ -56,15 +55,14 @@ export function PopOutButton(): ReactNode {
 
   return (
     <>
-      <Button
-        size="small"
-        variant="quiet"
-        className="pop-out-button"
+      <button
+        type="button"
+        className="people-button touch not-on-phones needs-script"
         onClick={() => (shown ? show(null) : void open())}
       >
         <Icon of={PictureInPicture2} />
-        {shown ? 'Close pop-out' : 'Pop out'}
-      </Button>
+        <span className="wide-word">{shown ? 'Close pop-out' : 'Pop out'}</span>
+      </button>
       {shown ? <shown.Content target={shown.target} /> : null}
     </>
   )
