@@ -17,7 +17,6 @@ import { AllTopicsContext } from '#components/board/parts/render-all-topics-cont
 import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-started-notice.tsx'
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
-import { ActingModeratorNotice } from '#components/board/stage/acting-moderator-notice.tsx'
 import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
 import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
@@ -51,6 +50,11 @@ import { PrivacyNote } from './privacy-note.tsx'
 const useClosedSummaryModule = createLazyModuleHook(
   () => import('#components/board/closing/closed-summary.tsx'),
   ({ view }) => view.phase === 'closed',
+)
+
+const useActingModeratorModule = createLazyModuleHook(
+  () => import('#components/board/stage/acting-moderator-notice.tsx'),
+  ({ view, away }) => !view.cancelled && (away || view.deputyId !== null),
 )
 
 /** The board of an event, rendered on the server and live after hydration. */
@@ -110,6 +114,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   const moderation = useModeratorControls()
   const closing = useClosedSummaryModule()
   const tables = useTableComponents()
+  const acting = useActingModeratorModule()
   const alerts = useMeetingAlerts()
   const call = useCallBar()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
@@ -137,7 +142,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
         <div className="board-top">
           {call ? <call.CallBar event={event} /> : null}
           {cancelled || !moderation ? null : <moderation.PhaseBar event={event} />}
-          {cancelled ? null : <ActingModeratorNotice />}
+          {acting ? <acting.ActingModeratorNotice /> : null}
           <MissedChangesNotice />
           <UnsentNote />
           <RefusalMessage place="board" />
