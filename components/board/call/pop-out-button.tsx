@@ -6,7 +6,7 @@ import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { PopOut } from './pop-out.tsx'
 
-const size = { width: 360, height: 400 }
+const size = { width: 380, height: 440 }
 
 type PictureInPicture = { requestWindow(options: typeof size): Promise<Window> }
 

@@ -32,7 +32,7 @@ export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZon
     <TopicList
       status="open"
       title="To discuss"
-      empty="No topics left. Propose one."
+      empty={tables ? 'No topics left at this table.' : 'No topics left. Propose one.'}
       aside={
         line && line.waiting > 0 ? `Time for ${all ? 'all of these' : `${fitting} of ${line.waiting}`}` : undefined
       }
