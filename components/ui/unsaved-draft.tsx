@@ -75,8 +75,8 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
 }
 
 /**
- * Deletes the draft if the URL says `?done=discarded`. A click handler would miss a Discard before hydration. A reload
- * has the same URL, so the URL's `at` is remembered, and each discard deletes the draft only once.
+ * Deletes the draft if the URL says `?done=discarded`. A click handler would miss a Discard before hydration. The URL
+ * also has the time of the Discard (`at`). It is remembered, so that reloading doesn't delete a newer draft.
  */
 function deleteDraftIfDiscarded(key: string): void {
   const query = new URLSearchParams(location.search)

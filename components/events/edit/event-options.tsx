@@ -19,7 +19,7 @@ function joinSummaryParts(parts: readonly (string | false | undefined)[], none =
 
 type Props = { fields: EventFormFields; live: FormValues; photo: PictureView | null }
 
-/** Collapsible sections whose summaries show the form's `live` values. The form must have the class `group/event`. */
+/** Collapsible sections whose summaries show the values being typed (`live`). The form must have the class `group/event`. */
 export function EventOptions({ fields, live, photo }: Props): ReactNode {
   const { field, typed, hasError } = fields
   const deadline = live.rsvpHours ?? 'end'

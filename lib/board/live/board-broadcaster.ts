@@ -26,7 +26,7 @@ import { Channel } from './view-patch-channel.ts'
 const readDelayMs = 5
 const retryMs = 1_000
 const presenceDelayMs = 1_000
-/** If this process stalls, all clients miss the heartbeat and reconnect. `spreadMs` spreads them out to this rate. */
+/** If this process stalls, all its clients reconnect. They are told to spread out, so that only this many come a second. */
 const reconnectsPerSecond = 200
 
 type Timer = 'flush' | 'read' | 'count'

@@ -34,7 +34,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   const [pid, , , port] = readLines(file).map(Number)
   if (!pid || !isProcessAlive(pid)) return undefined
   const processIds = processesWorkingInFolder(cluster)
-  // Check the command line too, because in a container even root may not see another account's working directory.
+  // In a container even root may not see a process's working directory, so also look for our folder in its arguments.
   const isOurs =
     !processIds || processIds.includes(pid) || findPostmastersByDataFolder(clusterFolderOf(launchConfig)).includes(pid)
   if (isOurs) return port ? { pid, port } : undefined

@@ -19,7 +19,7 @@ export async function notifyOrganizersOfRoles(
 }
 
 /**
- * Removes the roles of someone who can't come, at one event or at all that are not over, and emails the organizers.
+ * Removes the roles of someone who can't come, at one event or at every upcoming one, and emails the organizers.
  * Returns the removed roles. Accepted moderators keep their role, since it needs no seat.
  */
 export async function releaseRoles(

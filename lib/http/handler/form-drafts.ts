@@ -7,8 +7,8 @@ import type { Failure } from '#lib/result'
 export type Draft = { values: Record<string, string>; failure: Failure }
 
 /**
- * The key that ties a form draft to a browser: normally the browser's hash. Sign-in requests store that hash next to an
- * email address, so drafts of code-of-conduct reports hash it a second time to keep the reporter anonymous.
+ * The owner of a form draft: a hash of the browser's cookie. Sign-in requests store the same hash beside an email
+ * address, which would identify the author of a code-of-conduct report. So a report's draft gets a different hash.
  */
 const ownerOf = (browser: string, form: string) =>
   form === 'report' ? createHash('sha256').update(`${form} ${browser}`).digest('base64url') : browser
