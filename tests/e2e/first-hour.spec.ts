@@ -43,10 +43,10 @@ test('a guest on a phone votes before giving a name, finds the new topic, and lo
 
   await command({ type: 'set-phase', phase: 'discussing' })
   await expect(phone.locator('#stage')).toBeInViewport()
-  await expect(phone.getByText('Voting is closed while we discuss.')).toBeVisible()
+  await expect(phone.locator('.vote')).toHaveCount(0)
   const timeboxId = newId()
   await command({ id: timeboxId, type: 'start-topic', topicId: ids[0] })
-  await phone.getByRole('button', { name: 'Turn on sound' }).click()
+  await phone.getByRole('button', { name: 'Turn on sound', exact: true }).click()
   await expect(phone.getByRole('button', { name: 'Turn off sound' })).toBeVisible()
   await phone.reload()
   await expect(phone.getByRole('button', { name: 'Turn off sound' })).toBeVisible()

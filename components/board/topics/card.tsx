@@ -105,7 +105,7 @@ function topicCardMetadataText(
   { author, intro }: { author: string; intro: string },
   phase: Phase,
 ): string {
-  const { status, spentMs, continued, interest, paperVotes, guestVotes, dropped, pending } = topic
+  const { status, spentMs, continued, interest, paperVotes, dropped, pending } = topic
   const table = topic.table ?? topic.elsewhere
   const facts = [
     table && `table ${table}`,
@@ -116,7 +116,6 @@ function topicCardMetadataText(
     dropped && 'dropped',
     !votingHasEnded(phase) && interest && formatCount(interest, 'earlier vote'),
     paperVotes && `${paperVotes} on paper`,
-    guestVotes && `${formatCount(guestVotes, 'vote')} by ${guestVotes === 1 ? 'a guest' : 'guests'}`,
     pending && 'saving',
   ]
   const shown = facts

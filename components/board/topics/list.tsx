@@ -13,7 +13,6 @@ import type { BoardView, TopicView } from '#lib/board/view/view'
 import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { useMyTopicsFilter } from './my-topics-filter.tsx'
-import { mayVolunteerToIntroduce } from './topic-introducer.tsx'
 import { useReorderAnimation } from './use-reorder-animation.ts'
 
 /** The server renders this many topics, enough for a large window. The rest load after hydration, or by a link. */
@@ -59,9 +58,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
           {placed ? manualOrderSuffix : ''}
         </span>
       </div>
-      {status === 'open' && ids.length > 0 ? <VotingClosedHint /> : null}
       {status === 'open' ? <HiddenTopicsHint /> : null}
-      {status === 'open' ? <IntroduceButtonHint /> : null}
       {chips}
       {ids.length === 0 ? <EmptyState className="py-6">{empty}</EmptyState> : null}
       <ul ref={list} className={cx('topics', grid && 'topics-grid', renderedCount >= longListLength && 'topics-many')}>
@@ -107,26 +104,6 @@ function HiddenTopicsHint(): ReactNode {
         : `${others > 0 ? `${formatCount(others, 'topic')} from other people. ` : ''}You’ll see each other’s topics when voting starts.`}
     </p>
   )
-}
-
-/** Explains the "Introduce" button, which appears on topics without a known author. */
-function IntroduceButtonHint(): ReactNode {
-  const offered = useBoard(
-    (state) =>
-      state.view.stage !== 'closed' && state.view.topics.some((topic) => mayVolunteerToIntroduce(state, topic)),
-  )
-  if (!offered) return null
-  return (
-    <p className="column-word needs-script text-muted">
-      “Introduce” means that you’ll say a few words to open a topic.
-    </p>
-  )
-}
-
-/** Tells people who arrive during the discussion why there are no vote buttons. */
-function VotingClosedHint(): ReactNode {
-  const over = useBoard(({ view }) => view.phase === 'discussing' && !view.voting && !view.cancelled)
-  return over ? <p className="column-word text-muted">Voting is closed while we discuss.</p> : null
 }
 
 /** Delays the first paint until everything before this element is parsed (HTML's `rel="expect"`), so that the list does not grow visibly. */

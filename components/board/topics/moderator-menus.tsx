@@ -10,6 +10,7 @@ import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
+import { formatCount } from '#lib/wording'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import type { Move } from './reorder-topics.ts'
 import { TopicDragHandle } from './topic-drag-handle.tsx'
@@ -34,13 +35,18 @@ export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
 }
 
 function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
-  const { id, title, status } = topic
+  const { id, title, status, guestVotes } = topic
   const waits = status === 'open' || status === 'parked'
   const withdraws = useBoard(({ me }) => waits && me?.topics.includes(id) === true)
   const closed = useBoard((state) => state.view.stage === 'closed')
   const place = `topic ${id}`
   return (
     <>
+      {guestVotes ? (
+        <p className="fact text-muted px-3.5 py-1">
+          {formatCount(guestVotes, 'vote')} by {guestVotes === 1 ? 'a guest' : 'guests'}
+        </p>
+      ) : null}
       {closed ? null : <OwnTopicButtons topic={topic} />}
       {status === 'open' && !closed ? <OpenTopicMenuItems topic={topic} /> : null}
       <HideButton what="topic" targetId={id} hidden={topic.hidden === true} name={title} place={place} />

@@ -42,6 +42,7 @@ export function IntroduceTopicButton({ topic }: { topic: TopicView }): ReactNode
       className="needs-script"
       place={`topic ${topicId}`}
       command={{ type: mine ? 'withdraw-intro' : 'offer-intro', topicId }}
+      title={mine ? undefined : 'Say a few words to open this topic'}
       aria-label={mine ? `Don’t introduce ${title}` : `Introduce ${title}`}
     >
       {mine ? 'Don’t introduce' : 'Introduce'}

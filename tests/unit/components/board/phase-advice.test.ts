@@ -29,9 +29,11 @@ it('tells a visitor what will happen, or which topic they are about to propose',
   expect(joining(withTopics(), 'Tea again')).toContain('Join to propose “Tea again”.')
 })
 
-it('explains Introduce only where a topic has that button', () => {
-  const list = (board: Board) => wordsOf(drawn(board, 'bo', createElement(TopicList, { status: 'open', title: '' })))
+it('explains Introduce on its button, and puts no sentence above the topics', () => {
+  const list = (board: Board) => drawn(board, 'bo', createElement(TopicList, { status: 'open', title: '' }))
   const quiet = act(aBoard(), by('ana'), { type: 'propose', id: 'tea', title: 'Tea', details: '', anonymous: true })
-  expect(list(quiet)).toContain('“Introduce” means')
+  expect(list(quiet)).toContain('title="Say a few words to open this topic"')
+  const discussing = act(quiet, by('mo'), { type: 'set-phase', phase: 'discussing' })
+  expect(wordsOf(list(discussing))).toMatch(/^1 Tea /)
   expect(list(withTopics())).not.toContain('Introduce')
 })
