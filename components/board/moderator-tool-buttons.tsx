@@ -1,9 +1,12 @@
 'use client'
 
-import { LayoutGrid, Settings } from 'lucide'
-import type { ReactNode } from 'react'
+import { LayoutGrid } from 'lucide'
+import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import type { BoardState } from '#components/board/live/store.ts'
+import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
+import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { PhaseTimerMenu } from '#components/board/stage/phase-timer-menu.tsx'
 import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
@@ -14,53 +17,98 @@ import type { BoardEvent } from './board-header.tsx'
 /** The "Split into tables" button appears only if the board has more participants than this. */
 const maxPeopleAtOneTable = 10
 
+const quiet = { size: 'small', variant: 'quiet' } as const
+
+const isChoosing = ({ view }: BoardState) => view.phase === 'collecting' || view.phase === 'voting'
+
+/** The moderator's tools. They are in a menu, except the one that a big room needs. */
 export function ModeratorToolButtons({
   event,
 }: {
   event?: Pick<BoardEvent, 'slug' | 'joinAddress'> | undefined
 }): ReactNode {
-  const choosing = useBoard(({ view }) => view.phase === 'collecting' || view.phase === 'voting')
+  const choosing = useBoard(isChoosing)
+  const isCrowded = useBoard(({ view }) => !view.tables && view.counts.people > maxPeopleAtOneTable)
+  const [setsTimer, setSetsTimer] = useState(false)
+  const tools = useRef<HTMLDivElement>(null)
+  const openDialog = useDialog()
+  const openTables = () => openDialog({ kind: 'tables', address: event?.joinAddress ?? null, slug: event?.slug ?? '' })
+  const closeTimer = (): void => {
+    setSetsTimer(false)
+    tools.current?.querySelector('button')?.focus()
+  }
+  return (
+    <>
+      {isCrowded ? (
+        <Button {...quiet} className="split-tables" onClick={openTables}>
+          <Icon of={LayoutGrid} />
+          <span>Split into tables…</span>
+        </Button>
+      ) : null}
+      <div ref={tools} className="board-tools">
+        <MoreMenu name="this board" labeled>
+          <ToolMenuItems onSetTimer={() => setSetsTimer(true)} onTables={openTables} />
+        </MoreMenu>
+        {/* A shortcut can't press a button in a closed menu, so it presses this one. */}
+        <button
+          type="button"
+          className="sr-only"
+          aria-hidden="true"
+          tabIndex={-1}
+          data-key="settings"
+          onClick={() => openDialog({ kind: 'settings' })}
+        />
+      </div>
+      {setsTimer && choosing ? <PhaseTimerMenu onClose={closeTimer} /> : null}
+    </>
+  )
+}
+
+export function ToolMenuItems({ onSetTimer, onTables }: { onSetTimer: () => void; onTables: () => void }): ReactNode {
+  const choosing = useBoard(isChoosing)
+  const clockId = useBoard((state) => state.view.clock?.id)
   const voting = useBoard((state) => state.view.voting)
   // Whether any votes were cast. Hidden votes cannot be counted here, so assume that there are some.
   const votes = useBoard((state) => state.view.votesHidden || visibleVoteCount(state) > 0)
   const before = useBoard((state) => state.view.stage === 'before')
   const split = useBoard(({ view }) => view.tables !== undefined)
-  const many = useBoard(({ view }) => view.counts.people > maxPeopleAtOneTable)
   const { practice } = useBoardLive()
   const openDialog = useDialog()
   return (
-    <div className="board-tools">
-      {choosing ? <PhaseTimerMenu /> : null}
+    <>
+      {choosing ? (
+        <Button {...quiet} onClick={onSetTimer}>
+          {clockId ? 'Change timer…' : 'Set a timer…'}
+        </Button>
+      ) : null}
+      {choosing && clockId ? (
+        <CommandButton {...quiet} place="phase" command={{ type: 'stop-clock', clockId }}>
+          Stop timer
+        </CommandButton>
+      ) : null}
       {voting ? (
-        <Button size="small" variant="quiet" onClick={() => openDialog({ kind: 'paper' })}>
+        <Button {...quiet} onClick={() => openDialog({ kind: 'paper' })}>
           Enter paper votes…
         </Button>
       ) : null}
       {votes ? (
-        <Button size="small" variant="quiet" className="reset-votes" onClick={() => openDialog({ kind: 'fresh' })}>
+        <Button {...quiet} onClick={() => openDialog({ kind: 'fresh' })}>
           Reset votes…
         </Button>
       ) : null}
-      {split || many ? (
-        <Button
-          size="small"
-          variant="quiet"
-          className="split-tables"
-          onClick={() => openDialog({ kind: 'tables', address: event?.joinAddress ?? null, slug: event?.slug ?? '' })}
-        >
-          <Icon of={LayoutGrid} />
-          <span>{split ? 'Tables…' : 'Split into tables…'}</span>
+      {split ? (
+        <Button {...quiet} onClick={onTables}>
+          Tables…
         </Button>
       ) : null}
-      <Button size="small" variant="quiet" data-key="settings" onClick={() => openDialog({ kind: 'settings' })}>
-        <Icon of={Settings} />
-        <span>Settings…</span>
+      <Button {...quiet} onClick={() => openDialog({ kind: 'settings' })}>
+        Settings…
       </Button>
       {before && !practice ? (
-        <ButtonLink href={paths.practiceBoard()} size="small" variant="quiet" className="touch">
+        <ButtonLink href={paths.practiceBoard()} {...quiet}>
           Practice first
         </ButtonLink>
       ) : null}
-    </div>
+    </>
   )
 }

@@ -121,6 +121,7 @@ test('a board from the first topic to the end, for a guest and a moderator', asy
   await expect(guest.getByText('Time to vote')).toBeVisible()
   await lookAtBoth('voting')
   for (const name of ['Settings…', 'Enter paper votes…', 'Reset votes…', /^Shortcuts/]) {
+    if (typeof name === 'string') await page.getByRole('button', { name: 'More for this board' }).click()
     await page.getByRole('button', { name }).click()
     await lookAtDialog(page, `the dialog ${name}`)
     await page.keyboard.press('Escape')

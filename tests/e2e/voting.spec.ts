@@ -10,6 +10,11 @@ async function moderate(page: Page, title: string): Promise<void> {
   await page.getByRole('button', { name: `More for ${title}` }).click()
 }
 
+async function useTool(page: Page, name: string): Promise<void> {
+  await moderate(page, 'this board')
+  await page.getByRole('button', { name }).click()
+}
+
 test('a moderator configures the vote, people stack votes by keyboard, and topics are sorted, merged and parked', async ({
   page,
   browser,
@@ -27,7 +32,7 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
     await expect(one.locator('.connection.on')).toBeVisible()
   }
 
-  await page.getByRole('button', { name: 'Settings…' }).click()
+  await useTool(page, 'Settings…')
   await page.getByLabel('Votes per person').fill('4')
   await page.getByText('More options').click()
   await page.getByLabel('People can put several votes on one topic').check()
@@ -37,13 +42,15 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
 
   await guest.getByRole('button', { name: 'Vote for Cherries' }).click()
   await expect(page.getByRole('img', { name: '1 vote', exact: true })).toBeVisible()
-  await page.getByRole('button', { name: 'Reset votes…' }).click()
+  await useTool(page, 'Reset votes…')
   await page.getByRole('button', { name: 'Reset votes', exact: true }).click()
   await expect(guest.getByText('1 earlier vote')).toBeVisible()
   await page.getByRole('button', { name: 'Start voting' }).click()
   await expect(guest.getByText('4 votes left')).toBeVisible()
-  await page.getByText('Set a timer').click()
+  await useTool(page, 'Set a timer…')
+  await expect(page.getByRole('button', { name: '1 min' })).toBeFocused()
   await page.getByRole('button', { name: '2 min' }).click()
+  await expect(page.getByRole('button', { name: 'More for this board' })).toBeFocused()
   await expect(guest.getByText('Time to vote')).toBeVisible()
 
   await guest.locator('#list-open').focus()
@@ -56,14 +63,14 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
   await guest.keyboard.press('d')
   await expect(page.getByText('1 of 2 done voting')).toBeVisible()
 
-  await page.getByRole('button', { name: 'Settings…' }).click()
+  await useTool(page, 'Settings…')
   await page.getByLabel('Votes per person').fill('1')
   await page.getByRole('button', { name: 'Save' }).click()
   await expect(page.getByLabel('Votes per person')).toHaveAttribute('aria-invalid', 'true')
   await expect(page.getByLabel('Votes per person')).toBeFocused()
   await expect(page.getByText('Someone has used more votes than that.').last()).toBeVisible()
   await page.keyboard.press('Escape')
-  await page.getByRole('button', { name: 'Enter paper votes…' }).click()
+  await useTool(page, 'Enter paper votes…')
   await page.getByLabel('People voting on paper').fill('2')
   await page.getByRole('textbox', { name: 'Berries' }).fill('1')
   await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click()
@@ -78,9 +85,11 @@ test('a moderator configures the vote, people stack votes by keyboard, and topic
   await page.getByRole('button', { name: 'Move Berries' }).press('ArrowUp')
   await expect(titles(guest, 'open')).toHaveText(['Cherries', 'Berries', 'Apples'])
   await expect(page.getByRole('button', { name: 'Move Berries' })).toBeFocused()
-  await expect(page.locator('[role=status]')).toContainText(/Berries.* is now 2 of 3\./)
+  await expect(page.locator('[role=status][aria-live]')).toContainText(/Berries.* is now 2 of 3\./)
 
+  await expect(page.getByText('2 votes by guests')).toHaveCount(0)
   await moderate(page, 'Apples')
+  await expect(page.getByText('2 votes by guests')).toBeVisible()
   await page.getByRole('button', { name: 'Merge Apples with another topic' }).click()
   await page.getByRole('radio', { name: /Berries/ }).check()
   await page.getByRole('button', { name: 'Merge', exact: true }).click()

@@ -4,8 +4,15 @@ import { Ellipsis } from 'lucide'
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 
+type Props = {
+  name: string
+  /** Shows the word "More" beside the dots. */
+  labeled?: boolean
+  children: ReactNode
+}
+
 /** A dropdown menu. It avoids native popovers, which need iOS 17, and iOS 18.3 to close on an outside tap. */
-export function MoreMenu({ name, children }: { name: string; children: ReactNode }): ReactNode {
+export function MoreMenu({ name, labeled, children }: Props): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
@@ -44,6 +51,7 @@ export function MoreMenu({ name, children }: { name: string; children: ReactNode
     <div ref={menu} className="more needs-script">
       <button ref={button} type="button" aria-label={`More for ${name}`} aria-expanded={open} onClick={toggle}>
         <Icon of={Ellipsis} size={20} />
+        {labeled ? <span>More</span> : null}
       </button>
       {side ? (
         <div

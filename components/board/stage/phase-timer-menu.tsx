@@ -1,8 +1,7 @@
 'use client'
 
-import { type FormEvent, type ReactNode, useId, useRef, useState } from 'react'
-import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { CommandButton } from '#components/board/parts/command-button.tsx'
+import { type FormEvent, type ReactNode, useState } from 'react'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
@@ -17,46 +16,11 @@ export function parseTimerLength(text: string): number | null {
 }
 
 /** A moderator's timer for proposing or voting, which everyone sees. The phase does not change when it ends. */
-export function PhaseTimerMenu(): ReactNode {
-  const running = useBoard((state) => state.view.clock?.id)
-  const [open, setOpen] = useState(false)
-  const opener = useRef<HTMLButtonElement>(null)
-  const panel = useId()
-  const collapse = (): void => {
-    setOpen(false)
-    opener.current?.focus()
-  }
-  return (
-    <>
-      <Button
-        ref={opener}
-        size="small"
-        variant="quiet"
-        aria-expanded={open}
-        aria-controls={open ? panel : undefined}
-        onClick={() => setOpen(!open)}
-      >
-        {running ? 'Change timer…' : 'Set a timer…'}
-      </Button>
-      {running ? (
-        <CommandButton size="small" variant="quiet" place="phase" command={{ type: 'stop-clock', clockId: running }}>
-          Stop timer
-        </CommandButton>
-      ) : null}
-      {open ? (
-        <div id={panel} className="clock-fold">
-          <TimerLengthPicker onSet={collapse} />
-        </div>
-      ) : null}
-    </>
-  )
-}
-
-function TimerLengthPicker({ onSet }: { onSet: () => void }): ReactNode {
+export function PhaseTimerMenu({ onClose }: { onClose: () => void }): ReactNode {
   const { run, store } = useBoardLive()
   const [error, setError] = useState<string | null>(null)
   const start = (seconds: number): void => {
-    onSet()
+    onClose()
     void run({ type: 'start-clock', seconds }, 'phase')
   }
   const submitCustomLength = (event: FormEvent<HTMLFormElement>): void => {
@@ -74,9 +38,9 @@ function TimerLengthPicker({ onSet }: { onSet: () => void }): ReactNode {
     start(seconds)
   }
   return (
-    <div className="clock-lengths">
-      {presetMinutes.map((minutes) => (
-        <Button key={minutes} size="small" variant="secondary" onClick={() => start(minutes * 60)}>
+    <fieldset className="clock-lengths" aria-label="Set a timer">
+      {presetMinutes.map((minutes, at) => (
+        <Button key={minutes} size="small" variant="secondary" autoFocus={at === 0} onClick={() => start(minutes * 60)}>
           {minutes} min
         </Button>
       ))}
@@ -93,6 +57,9 @@ function TimerLengthPicker({ onSet }: { onSet: () => void }): ReactNode {
           Start
         </Button>
       </form>
-    </div>
+      <Button size="small" variant="quiet" onClick={onClose}>
+        Cancel
+      </Button>
+    </fieldset>
   )
 }

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { diffPaperVotesToCommands, paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
+import { ToolMenuItems } from '#components/board/moderator-tool-buttons.tsx'
 import { PhaseBar } from '#components/board/phase-bar.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import type { Board } from '#lib/board/model/state'
@@ -127,7 +128,7 @@ it('has one button for the next phase, and Undo after it was pressed', () => {
 })
 
 it('offers moderators to reset votes, enter paper votes and change settings where each is possible', () => {
-  const bar = (board: Board, who = 'mo') => wordsOf(shownTo(who, board, PhaseBar, {}))
+  const bar = (board: Board) => wordsOf(shownTo('mo', board, ToolMenuItems, { onSetTimer() {}, onTables() {} }))
   expect(bar(aBoard())).toContain('Enter paper votes…')
   expect(bar(aBoard())).not.toContain('Reset votes…')
   const voted = act(withTopics(), by('ana'), { type: 'vote', topicId: 'tea' })
@@ -138,5 +139,5 @@ it('offers moderators to reset votes, enter paper votes and change settings wher
   expect(discussing).not.toContain('Enter paper votes…')
   expect(discussing).not.toContain('Set a timer')
   expect(discussing).toContain('Settings…')
-  expect(bar(voted, 'ana')).toBe('')
+  expect(shownTo('ana', voted, PhaseBar, {})).toBe('')
 })
