@@ -40,6 +40,7 @@ test('a moderator hides a topic from everyone but its author, and restores it, a
   await organizer.getByRole('button', { name: 'Close…' }).click()
   await organizer.getByRole('button', { name: 'Close board' }).click()
   await expect(reader.getByRole('heading', { name: 'This board is closed.' })).toBeVisible()
+  for (const page of [organizer, reader]) await page.getByText('All topics and notes').click()
   await more.click()
   await organizer.getByRole('button', { name: 'Hide A rude word' }).click()
   await expect(reader.getByRole('heading', { name: 'Hidden by a moderator' })).toBeVisible()

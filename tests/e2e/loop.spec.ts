@@ -97,6 +97,7 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await expect(watcher.getByRole('heading', { name: 'This board is closed.' })).toBeVisible()
   await watcher.getByRole('radio', { name: '4 of 5' }).check()
   await expect(organizer.getByText('1 rating so far')).toBeVisible()
+  await watcher.getByText('All topics and notes').click()
   await organizer.getByRole('button', { name: 'Drop For another hour' }).click()
   await expect(watcher.getByText('dropped')).toBeVisible()
   await organizer.getByRole('button', { name: 'Carry over For another hour' }).click()

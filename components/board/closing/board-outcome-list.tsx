@@ -5,36 +5,49 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { TextWithLinks } from '#components/board/parts/text-with-links.tsx'
 import { OwnerAndDueDateLabel } from '#components/board/topics/action-owner-and-due.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
 
+/** The discussed topics with their takeaways and decisions, any other topic that has some, and the actions. */
 export function BoardOutcomeList(): ReactNode {
-  const lines = useBoard(({ view }) => view.lines)
-  const { topics } = takeawaysOf({ lines, topics: useBoard(({ view }) => view.topics) })
-  const actions = lines.filter(({ kind, hidden }) => kind === 'action' && !hidden)
+  const view = useBoard((state) => state.view)
+  const takeaways = new Map(takeawaysOf(view).topics.map(({ topicId, lines }) => [topicId, lines]))
+  const topics = view.topics
+    .filter(({ id, status, hidden }) => takeaways.has(id) || (status === 'discussed' && !hidden))
+    .toSorted((a, b) => (a.discussedOrder ?? Number.MAX_SAFE_INTEGER) - (b.discussedOrder ?? Number.MAX_SAFE_INTEGER))
+  const actions = view.lines.filter(({ kind, hidden }) => kind === 'action' && !hidden)
   if (topics.length === 0 && actions.length === 0) return null
   return (
     <Card as="section" tone="remember" size="roomy" aria-labelledby="outcomes-title">
       <h2 id="outcomes-title" className="text-title">
         From the discussion
       </h2>
-      <div className="outcomes">
-        {topics.map(({ topicId, title, lines }) => (
-          <OutcomeGroup key={topicId} title={title} lines={lines} />
+      <ul className="outcomes">
+        {topics.map(({ id, title, table }) => (
+          <OutcomeGroup
+            key={id}
+            title={title}
+            table={table ? tableLabelOf(view, table) : ''}
+            lines={takeaways.get(id)}
+          />
         ))}
         {actions.length > 0 ? <OutcomeGroup title="Actions" lines={actions} /> : null}
-      </div>
+      </ul>
     </Card>
   )
 }
 
-function OutcomeGroup({ title, lines }: { title: string; lines: readonly LineView[] }): ReactNode {
+type OutcomeGroupProps = { title: string; table?: string; lines: readonly LineView[] | undefined }
+
+function OutcomeGroup({ title, table, lines }: OutcomeGroupProps): ReactNode {
   return (
-    <dl className="wrap-anywhere">
-      <dt dir="auto" className="font-semibold">
+    <li className="wrap-anywhere">
+      <p dir="auto" className="font-semibold">
         {title}
-      </dt>
-      <dd>
+      </p>
+      {table ? <p className="fact">{table}</p> : null}
+      {lines ? (
         <ul className="mt-1 grid list-disc gap-1 ps-5">
           {lines.map((line) => (
             <li key={line.id}>
@@ -46,7 +59,7 @@ function OutcomeGroup({ title, lines }: { title: string; lines: readonly LineVie
             </li>
           ))}
         </ul>
-      </dd>
-    </dl>
+      ) : null}
+    </li>
   )
 }

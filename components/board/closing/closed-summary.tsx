@@ -1,9 +1,10 @@
 'use client'
 
-import type { ReactNode } from 'react'
+import { type ReactNode, use } from 'react'
 import type { BoardEvent } from '#components/board/board-header.tsx'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { AllTopicsContext } from '#components/board/parts/render-all-topics-context.ts'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { TopicList } from '#components/board/topics/list.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
@@ -26,6 +27,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const open = useBoard((state) => state.view.topics.some(({ status }) => status === 'open'))
   const parked = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
   const { pageTime, practice } = useBoardLive()
+  const askedForAll = use(AllTopicsContext)
   const isEarly = !practice && pageTime < Date.parse(event.startsAt)
   const wasHeld = !isEarly || discussed.length > 0
   const next = wasHeld ? event.next : null
@@ -35,10 +37,10 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
       {isEarly ? <ClosedEarlyNotice /> : null}
       {wasHeld ? <ClosingRound /> : null}
       <BoardOutcomeList />
-      {wasHeld ? <EventRatingCard /> : null}
-      <Card size="roomy" className="closed-card">
-        <div>
-          <h2 className="heading-tight text-display">This board is closed.</h2>
+      <div className="closed-cards">
+        {wasHeld ? <EventRatingCard /> : null}
+        <Card size="roomy">
+          <h2 className="heading-tight text-title">This board is closed.</h2>
           <LabeledDetailsList
             className="mt-5"
             items={[
@@ -50,29 +52,36 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
                 : []),
             ]}
           />
-          {wasHeld ? <NotesButtons event={event} /> : null}
+          {wasHeld && !practice ? <NotesButtons event={event} /> : null}
           {isEarly ? null : <ReopenBoardButton className="mt-4" until={event.hasNotes ? event.endsAt : undefined} />}
-          {children && wasHeld ? <div className="mt-4 max-lg:mb-8">{children}</div> : null}
-        </div>
-        <DiscussedTopicsChart event={event} />
-      </Card>
+          {children && wasHeld ? <div className="mt-4">{children}</div> : null}
+          {discussed.length > 0 ? (
+            <details className="fold mt-4">
+              <summary>Where the hour went</summary>
+              <DiscussedTopicsChart event={event} />
+            </details>
+          ) : null}
+        </Card>
+      </div>
       <CarryOverList />
-      <TopicList status="discussed" title="Discussed" grid empty="We didn’t discuss any topics." />
-      {open ? <TopicList status="open" title="Not reached" grid /> : null}
-      {parked ? <TopicList status="parked" title="Parked" grid /> : null}
+      <details className="fold" open={askedForAll}>
+        <summary>All topics and notes</summary>
+        <div className="mt-3 grid grid-cols-1 gap-6">
+          <TopicList status="discussed" title="Discussed" grid empty="We didn’t discuss any topics." />
+          {open ? <TopicList status="open" title="Not reached" grid /> : null}
+          {parked ? <TopicList status="parked" title="Parked" grid /> : null}
+        </div>
+      </details>
     </div>
   )
 }
 
 function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
-  const { practice } = useBoardLive()
   const writes = useBoard(({ viewer }) => viewer.writesNotes === true)
   const publishes = useBoard(({ viewer }) => viewer.organizer === true)
   const hasNoTakeaway = useBoard(({ me }) => !me?.takeaway)
   // A screen has only one primary button, and "Add takeaway" has priority over the notes buttons.
   const buttonVariant = useMayWriteTakeaway() && hasNoTakeaway ? 'secondary' : 'primary'
-  if (practice)
-    return <p className="mt-5 text-muted">On a real board, we’d draft the notes now. Practice boards aren’t saved.</p>
   return (
     <div className="mt-5 flex flex-wrap items-center gap-3">
       {event.hasNotes ? (

@@ -22,11 +22,10 @@ const hasSameJson = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.strin
 
 export function OwnVotesSummary(): ReactNode {
   const receipt = useBoard(ownVotesByTopicOf, hasSameJson)
-  const closed = useBoard((state) => state.view.stage === 'closed')
   if (!receipt) return null
   const all = receipt.reduce((sum, { votes }) => sum + votes, 0)
   return (
-    <details className="fold receipt" open={closed}>
+    <details className="fold receipt">
       <summary>Your votes: {all}</summary>
       <ul>
         {receipt.map(({ id, title, votes }) => (

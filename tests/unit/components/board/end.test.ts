@@ -1,5 +1,6 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
+import { BoardOutcomeList } from '#components/board/closing/board-outcome-list.tsx'
 import { CarryOverList } from '#components/board/closing/carry-over-list.tsx'
 import { ClosedSummary } from '#components/board/closing/closed-summary.tsx'
 import { ClosingRound } from '#components/board/closing/closing-round.tsx'
@@ -105,4 +106,20 @@ it('asks for no takeaway and no rating if the board was closed before its meetin
     )
   expect(asks('1970-01-01T00:00:00Z')).toHaveLength(2)
   expect(asks('2999-01-01T00:00:00Z')).toBeNull()
+})
+
+it('names each topic once, and folds the rest away', () => {
+  const noted = act(discussingTea(), by('ana'), { type: 'add-line', topicId: 'tea', kind: 'decision', text: 'Green' })
+  for (const board of [closed(noted), closed()]) {
+    const page = drawn(board, 'mo', createElement(ClosedSummary, { event }))
+    const unfolded = wordsOf(page.replace(/<details.*?<\/details>/g, ''))
+    expect(unfolded.match(/Tea|Naps/g)).toEqual(['Tea', 'Naps'])
+    expect(wordsOf(page)).toMatch(/All topics and notes Discussed 1 Tea .* Not reached 1 Naps/)
+  }
+})
+
+it('names the table that discussed a topic', () => {
+  const split = act(discussingTea(), by('mo'), { type: 'set-tables', count: 2 })
+  const named = act(split, by('mo'), { type: 'name-table', table: 1, name: 'Online' })
+  expect(wordsOf(shownTo('ana', closed(named), BoardOutcomeList, {}))).toBe('From the discussion Tea Table 1: Online')
 })

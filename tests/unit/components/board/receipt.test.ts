@@ -20,7 +20,7 @@ it('shows people their own votes once voting is over, also on the closed board',
   expect(receipt(discussing)).not.toContain('open=""')
   const closed = receipt(phase(discussing, 'closed'))
   expect(wordsOf(closed)).toContain('Naps 2 votes Tea 1 vote')
-  expect(closed).toContain('open=""')
+  expect(closed).not.toContain('open=""')
 })
 
 it('shows nothing to people who have not voted, nor before the meeting', () => {
