@@ -1,14 +1,15 @@
 'use client'
 
 import type { ReactNode } from 'react'
-import { useBoard } from '#components/board/live/board-provider.tsx'
+import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { Settings } from '#lib/board/model/state'
 
 export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
   const words = useBoard(({ view }) => noteVisibilityText(view.settings, view.locked))
+  const { practice } = useBoardLive()
   return (
     <p id={id} className="col-span-full text-fine text-muted">
-      {words}
+      {practice ? 'Practice notes aren’t saved. Only you see them.' : words}
     </p>
   )
 }
