@@ -6,6 +6,7 @@ import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
+import { submitOnEnter } from '#components/board/topics/topic-title-field.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 export const takeawayErrorKey = 'takeaway'
@@ -53,7 +54,7 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
         onInput={(event) => saveDraft(event.currentTarget.value)}
         onKeyDown={(event) => {
           if (event.key === 'Escape' && editing) onDone()
-          if (event.key === 'Enter' && !event.nativeEvent.isComposing) void send(event)
+          submitOnEnter(event)
         }}
       />
       <div className="flex flex-wrap gap-2">

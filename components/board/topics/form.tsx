@@ -7,10 +7,12 @@ import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { checkedDraftValue, useDraft } from '#components/board/parts/use-draft.ts'
 import { Button } from '#components/ui/button.tsx'
-import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
+import { cx } from '#components/ui/cx.ts'
+import { Checkbox, TextArea } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { PopularTopicSuggestions } from './popular-topic-suggestions.tsx'
 import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
+import { TopicTitleField } from './topic-title-field.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
 
 type Props = {
@@ -29,7 +31,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
   const topic = useBoard((state) => (topicId ? state.index.topics.get(topicId) : undefined))
   const proposing = useBoard((state) => state.view.proposing)
   const [offered, offer] = useState(idea)
-  const [typed, type] = useState(idea)
+  const [typed, type] = useState(topic?.title ?? idea)
   const found = useSimilarTopics(topicId ? '' : typed)
   const element = useRef<HTMLFormElement>(null)
   const [refusal, setRefusal] = useState<Refusal | null>(null)
@@ -38,7 +40,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
   const shown = refusal && (refusal.code === missingTitleCode || refusalStillApplies) ? refusal : null
-  const [titleField, detailsField] = [useRef<HTMLInputElement>(null), useRef<HTMLTextAreaElement>(null)]
+  const [titleField, detailsField] = [useRef<HTMLTextAreaElement>(null), useRef<HTMLTextAreaElement>(null)]
   const saveTitle = useDraft(topicId ? null : `topic ${boardId} title`, titleField, type)
   const saveDetails = useDraft(topicId ? null : `topic ${boardId} details`, detailsField)
   const isChathamHouse = useBoard(({ view }) => view.settings.chathamHouse)
@@ -120,23 +122,19 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
   return (
     <form
       ref={element}
-      className={topicId ? 'grid gap-4' : 'proposes grid gap-4'}
+      className={cx('grid grid-cols-1 gap-4 wrap-anywhere', !topicId && 'proposes')}
       noValidate
       onInput={topicId ? undefined : live.joinOnTyping}
       onSubmit={(event) => void send(event)}
     >
       <div className="relative">
-        <TextInput
+        <TopicTitleField
           ref={titleField}
           scope={scope}
-          name="title"
-          label="What should we talk about?"
-          maxLength={140}
-          {...(scope === 'side' && { 'data-key': 'propose' })}
-          autoComplete="off"
-          onInput={({ currentTarget: { value } }) => {
-            type(value)
-            saveTitle(value)
+          text={typed}
+          onType={(text) => {
+            type(text)
+            saveTitle(text)
           }}
           defaultValue={topic?.title ?? offered}
           errors={shown ? (shown.fields?.title ?? (shown.fields ? [] : [shown.message])) : []}
@@ -197,7 +195,7 @@ const emptyValues: TopicFormValues = { title: '', details: '', anonymous: false 
 function readTopicForm(form: HTMLFormElement): TopicFormValues {
   const data = new FormData(form)
   const text = (name: string) => String(data.get(name) ?? '').trim()
-  return { title: text('title'), details: text('details'), anonymous: data.get('anonymous') !== null }
+  return { title: text('title').replaceAll('\n', ' '), details: text('details'), anonymous: data.get('anonymous') !== null }
 }
 
 /** Focuses a field, unless the user has moved on to something else. */
@@ -209,6 +207,5 @@ function focusField(form: HTMLFormElement, name: string): void {
 
 function restoreFieldIfEmpty(form: HTMLFormElement, name: string, text: string): void {
   const field = form.elements.namedItem(name)
-  if ((field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement) && field.value === '')
-    field.value = text
+  if (field instanceof HTMLTextAreaElement && field.value === '') field.value = text
 }

@@ -1,0 +1,58 @@
+'use client'
+
+import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
+import { Field } from '#components/ui/field.tsx'
+
+type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue'> & {
+  scope: string
+  errors: string[]
+  /** What the field holds now. An invisible copy of it sets the height, as some browsers lack `field-sizing`. */
+  text: string
+  onType: (text: string) => void
+}
+
+/** The field for a topic's title. It wraps and grows, but holds one line of text: Enter sends its form. */
+export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props): ReactNode {
+  const box = useRef<HTMLDivElement>(null)
+  // A dialog opens after this effect, and focuses only an `input`.
+  useEffect(() => queueMicrotask(() => box.current?.closest('dialog')?.querySelector('textarea')?.focus()), [])
+  return (
+    <Field scope={scope} name="title" label="What should we talk about?" errors={errors}>
+      {(control) => (
+        <div ref={box} className="growing-field">
+          <div className="input" data-text={text} />
+          <textarea
+            {...rest}
+            {...control}
+            dir="auto"
+            className="input"
+            maxLength={140}
+            autoComplete="off"
+            enterKeyHint="send"
+            {...(scope === 'side' && { 'data-key': 'propose' })}
+            // The keyboard shortcut clicks anything but an `input`.
+            onClick={({ currentTarget }) => currentTarget.focus()}
+            onKeyDown={submitOnEnter}
+            onInput={({ currentTarget: field }) => {
+              if (field.value.includes('\n')) joinLines(field)
+              onType(field.value)
+            }}
+          />
+        </div>
+      )}
+    </Field>
+  )
+}
+
+export function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  // Safari ends a composition before it reports the Enter that ended it. Only the key code gives it away.
+  if (event.key !== 'Enter' || event.nativeEvent.isComposing || event.keyCode === 229) return
+  event.preventDefault()
+  event.currentTarget.form?.requestSubmit()
+}
+
+function joinLines(field: HTMLTextAreaElement): void {
+  const caret = field.selectionEnd
+  field.value = field.value.replaceAll('\n', ' ')
+  field.setSelectionRange(caret, caret)
+}
