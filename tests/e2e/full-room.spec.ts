@@ -158,6 +158,92 @@ test('the queue shows six readable titles on a laptop', async ({ page, room }) =
   expect(await axeFindings(page)).toEqual([])
 })
 
+test.describe('a moderator on a phone', () => {
+  test.use({ viewport: phone, hasTouch: true })
+
+  test('sees the first topic during the vote, and has the other tools in a menu', async ({ page, room }) => {
+    await signInAs(page, 'organizer')
+    await open(page, room.url)
+    await expectInSight(page.locator('.topic').first(), button(page, 'Split into tables…'))
+    await expect(button(page, 'Settings…')).toBeHidden()
+    await page.keyboard.press('s')
+    await expect(page.getByLabel('Votes per person')).toBeVisible()
+    await page.keyboard.press('Escape')
+    await button(page, 'More for this board').tap()
+    await expectInSight(button(page, 'Set a timer…'), button(page, 'Settings…'))
+    expect(await axeFindings(page)).toEqual([])
+  })
+})
+
+for (const [who, viewport] of [
+  ['guest', phone],
+  ['moderator', phone],
+  ['guest', { width: 1280, height: 720 }],
+] as const)
+  test(`at 200% text and ${viewport.width} px, nothing covers a ${who}’s board`, async ({ page, room }) => {
+    await page.setViewportSize(viewport)
+    const session = await page.context().newCDPSession(page)
+    await session.send('Page.enable')
+    await session.send('Page.setFontSizes', { fontSizes: { standard: 32 } })
+    await (who === 'guest' ? room.join(page) : signInAs(page, 'organizer'))
+    await open(page, room.url)
+    const expectNothingInTheWay = async () => {
+      expect(await sidewaysFindings(page)).toEqual([])
+      const pinned = (all: Element[]) =>
+        all.filter((one) => /fixed|sticky/.test(getComputedStyle(one).position)).map(({ className }) => className)
+      expect(await page.locator('.board :visible').evaluateAll(pinned)).toEqual([])
+    }
+    await expect(page.locator('html')).toHaveCSS('font-size', '32px')
+    await expectNothingInTheWay()
+    for (const name of who === 'moderator' ? ['this board', 'Retry storms'] : []) {
+      await button(page, `More for ${name}`).click()
+      expect((await page.locator('.more-acts:visible').boundingBox())?.x).toBeGreaterThanOrEqual(0)
+      await page.keyboard.press('Escape')
+    }
+
+    const { timeboxId } = await room.discuss()
+    await button(page, 'Raise hand').click()
+    await expect(page.getByText('6 people ahead of you')).toBeVisible()
+    await room.moderate({ type: 'end-timebox', timeboxId })
+    await button(page, 'Thumb up: more time').click()
+    await expect(page.getByText(/1 of \d+ voted/)).toBeVisible()
+    await expectNothingInTheWay()
+
+    await room.moderate({ type: 'set-phase', phase: 'closed' })
+    await page.getByText('All topics and notes').click()
+    await expectNothingInTheWay()
+  })
+
+test('the topic field grows with its text, and still takes one line', async ({ page, room }) => {
+  await room.join(page)
+  await open(page, room.url)
+  const field = page.getByLabel('What should we talk about?')
+  const hiddenPixels = (one: Element) => one.scrollHeight - one.clientHeight + one.scrollWidth - one.clientWidth
+  const empty = await field.boundingBox()
+  await page.keyboard.press('p')
+  await page.keyboard.insertText('Who gets paged, and who decides, when both regions say that they lead?')
+  expect(await field.evaluate(hiddenPixels)).toBe(0)
+  await page.keyboard.press('Control+Home')
+  await page.context().grantPermissions(['clipboard-write'])
+  await page.evaluate(() => navigator.clipboard.writeText('Split\r\nbrain'))
+  await page.keyboard.press('ControlOrMeta+V')
+  await page.keyboard.type(': ')
+  const title = 'Split brain: Who gets paged, and who decides, when both regions say that they lead?'
+  // The Enter that ends a composition, in most browsers and in Safari.
+  for (const composing of [{ isComposing: true }, { keyCode: 229 }])
+    await field.dispatchEvent('keydown', { key: 'Enter', ...composing })
+  await expect(field).toHaveValue(title)
+  await page.keyboard.press('Enter')
+  await expect(field).toHaveValue('')
+  expect((await field.boundingBox())?.height).toBe(empty?.height)
+
+  await button(page, `Edit ${title}`).click()
+  const edited = page.getByRole('dialog').getByLabel('What should we talk about?')
+  await expect(edited).toBeFocused()
+  await expect(edited).toHaveValue(title)
+  expect(await edited.evaluate(hiddenPixels)).toBe(0)
+})
+
 test.describe('a participant on a phone', () => {
   test.use({ viewport: phone, hasTouch: true })
 
@@ -236,6 +322,8 @@ test.describe('a participant on a phone', () => {
       button(page, 'Thumb down: move on'),
       page.locator('.thumb-bar').getByText('Vote on another 3 minutes.'),
     )
+    for (const text of ['Another sip?', 'Vote on another 3 minutes.'])
+      await expect(page.locator('.stage').getByText(text).filter({ visible: true })).toHaveCount(1)
     expectNoSwap(calm, await barOf(page))
     await page.emulateMedia({ colorScheme: 'dark' })
     expect(await axeFindings(page)).toEqual([])
