@@ -11,7 +11,6 @@ import { cx } from '#components/ui/cx.ts'
 import { Checkbox, TextArea } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { PopularTopicSuggestions } from './popular-topic-suggestions.tsx'
-import { SimilarTopics, SimilarTopicsJumpButton } from './similar-topics.tsx'
 import { TopicTitleField } from './topic-title-field.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
 
@@ -33,6 +32,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
   const [offered, offer] = useState(idea)
   const [typed, type] = useState(topic?.title ?? idea)
   const found = useSimilarTopics(topicId ? '' : typed)
+  const similar = found.components
   const element = useRef<HTMLFormElement>(null)
   const [refusal, setRefusal] = useState<Refusal | null>(null)
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
@@ -139,7 +139,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
           defaultValue={topic?.title ?? offered}
           errors={shown ? (shown.fields?.title ?? (shown.fields ? [] : [shown.message])) : []}
         />
-        <SimilarTopicsJumpButton id={`${scope}-similar`} found={found} />
+        {similar ? <similar.SimilarTopicsJumpButton id={`${scope}-similar`} found={found} /> : null}
       </div>
       <TextArea
         ref={detailsField}
@@ -179,7 +179,9 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
           </Button>
         ) : null}
       </div>
-      <SimilarTopics id={`${scope}-similar`} found={found} onVoted={discardDraft} onLeave={onDone} />
+      {similar ? (
+        <similar.SimilarTopics id={`${scope}-similar`} found={found} onVoted={discardDraft} onLeave={onDone} />
+      ) : null}
       {topicId || typed.trim() !== '' ? null : <PopularTopicSuggestions onPropose={proposePopular} />}
     </form>
   )
@@ -195,7 +197,11 @@ const emptyValues: TopicFormValues = { title: '', details: '', anonymous: false 
 function readTopicForm(form: HTMLFormElement): TopicFormValues {
   const data = new FormData(form)
   const text = (name: string) => String(data.get(name) ?? '').trim()
-  return { title: text('title').replaceAll('\n', ' '), details: text('details'), anonymous: data.get('anonymous') !== null }
+  return {
+    title: text('title').replaceAll('\n', ' '),
+    details: text('details'),
+    anonymous: data.get('anonymous') !== null,
+  }
 }
 
 /** Focuses a field, unless the user has moved on to something else. */

@@ -9,10 +9,13 @@ import { formatCount } from '#lib/wording'
 
 const debounceMs = 350
 
-const noResults: SimilarTopics = { here: [], earlier: [] }
+/** The similar topics, and the components that show them. Those load with the first lookup. */
+type Found = SimilarTopics & { components?: typeof import('./similar-topics.tsx') }
+
+const noResults: Found = { here: [], earlier: [] }
 
 /** Looks up topics similar to the typed text, debounced. Fails silently, because suggestions are optional. */
-export function useSimilarTopics(typed: string): SimilarTopics {
+export function useSimilarTopics(typed: string): Found {
   const { boardId, practice, store } = useBoardLive()
   const [found, setFound] = useState(noResults)
   const words = similarityKeywordsOf(typed)
@@ -43,8 +46,11 @@ export function useSimilarTopics(typed: string): SimilarTopics {
   return words === null ? noResults : found
 }
 
-async function fetchSimilarTopics(boardId: string, words: string, signal: AbortSignal): Promise<SimilarTopics> {
-  const answer = await fetch(paths.api.boardSimilar(boardId, words), { signal })
+async function fetchSimilarTopics(boardId: string, words: string, signal: AbortSignal): Promise<Found> {
+  const [answer, components] = await Promise.all([
+    fetch(paths.api.boardSimilar(boardId, words), { signal }),
+    import('./similar-topics.tsx'),
+  ])
   if (!answer.ok) throw new Error(`The lookup answered ${answer.status}.`)
-  return answer.json()
+  return { ...(await answer.json()), components }
 }
