@@ -203,10 +203,10 @@ for (const [who, viewport] of [
 
     const { timeboxId } = await room.discuss()
     await button(page, 'Raise hand').click()
-    await expect(page.getByText('6 people ahead of you')).toBeVisible()
+    await expect(page.locator('.turn')).toHaveText('6 people ahead of you')
     await room.moderate({ type: 'end-timebox', timeboxId })
     await button(page, 'Thumb up: more time').click()
-    await expect(page.getByText(/1 of \d+ voted/)).toBeVisible()
+    await expect(page.locator('.thumbs').getByText(/1 of \d+ voted/)).toBeVisible()
     await expectNothingInTheWay()
 
     await room.moderate({ type: 'set-phase', phase: 'closed' })
@@ -343,6 +343,14 @@ test.describe('a participant on a phone', () => {
     await expect(page.locator('.board-closed')).toBeVisible({ timeout: 30_000 })
     await expect(failure).toBeHidden()
   })
+})
+
+test('a practice board never says that its notes are public', async ({ page }) => {
+  await page.goto('/practice')
+  await button(page, 'Close…').click()
+  await button(page, 'Close board').click()
+  await expect(page.getByLabel('What’s your takeaway?')).toHaveAccessibleDescription(/^Practice notes aren’t saved/)
+  await expect(page.getByText(/on the web|On a real board, we’d draft/)).toHaveCount(0)
 })
 
 test('a visitor is told why suggesting a link needs signing in', async ({ page }) => {
