@@ -51,8 +51,8 @@ function current(board: Board): NonNullable<Board['current']> {
 }
 
 /** Opens a projector screen whose stream begins with this view. */
-async function openWall(page: Page, seen: BoardView | undefined): Promise<void> {
-  const { slug } = await aMeeting(`A wall for the night: ${roomTopics[2]}`.slice(0, 120))
+async function openWall(page: Page, seen: BoardView | undefined, mode = 'in-person'): Promise<void> {
+  const { slug } = await aMeeting(`A wall for the night: ${roomTopics[2]}`.slice(0, 120), { mode, place: 'Back room' })
   await page.addInitScript(giveStream)
   await page.goto(`/events/${slug}/board/screen`)
   // The page subscribes once its scripts run, which may be after the load event.
@@ -86,6 +86,8 @@ const screens = [
   { width: 390, height: 844 },
 ]
 
+const longestTableName = 'Window Seats Near Meeting Room'
+
 /** Boards in every state that the wall has, with usual texts and with the longest. */
 function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> {
   const longest = Array.from({ length: 21 }, (_, at) => longestTitles[(at + 1) % 3] ?? '')
@@ -101,6 +103,13 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     const decided = room.counted(room.thumbs(voting, Array(Math.floor(17 / count)).fill('up'), 3), 3)
     return count < 5 ? decided : room.counted(room.thumbs(decided, [], 4), 4)
   }
+  const named = (board: Board) => ({ ...board, tableNames: Array(board.tableCount).fill(longestTableName) })
+  const pile = (board: Board) =>
+    Array.from({ length: 8 }).reduce<Board>(
+      (next, _, at) =>
+        room.moderate(next, { type: 'finish-topic' }, { type: 'start-topic', topicId: `topic-${at + 1}` }),
+      board,
+    )
   return {
     empty: room.collecting([]),
     '3 topics': room.collecting(someTitles(3)),
@@ -110,6 +119,9 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     'between topics': room.moderate(room.voting(usual), { type: 'set-phase', phase: 'discussing' }),
     discussing: room.noted(talking, ['Rehearse it on a Tuesday morning', 'Tell support first']),
     'longest discussion': room.noted(talkingLong, [longNote, longNote]),
+    pile: pile(talking),
+    'longest pile': room.noted(pile(talkingLong), [longNote]),
+    'real thumbs': room.thumbs(room.discussing(room.collecting(roomTopics, { realThumbs: true })), []),
     'thumb vote': room.thumbs(talking, many),
     'no time limit': room.thumbs(room.discussing(room.collecting(longestTitles.slice(1), { romanVoteSeconds: 0 })), [
       'up',
@@ -118,9 +130,11 @@ function everyState(room: ReturnType<typeof wallBoards>): Record<string, Board> 
     'too few': room.counted(room.thumbs(talkingLong, ['up'])),
     closed: room.closed(tables(usual, 12)),
     takeaways: room.closed(room.noted(talking, ['Rehearse it', 'Tell support first']), roomTopics.slice(3)),
-    'report-out': room.closed(room.noted(tables(usual, 3), ['Rehearse it', 'It does not', longNote]), ['Ask early']),
+    'report-out': room.closed(room.noted(named(tables(usual, 3)), ['Rehearse it', 'It does not', longNote]), [
+      'Ask early',
+    ]),
     ...Object.fromEntries([2, 3, 5, 12].map((count) => [`${count} tables`, tables(usual, count)])),
-    ...Object.fromEntries([3, 12].map((count) => [`${count} tables, longest topics`, tables(long, count)])),
+    ...Object.fromEntries([3, 12].map((count) => [`${count} tables, longest topics`, named(tables(long, count))])),
   }
 }
 
@@ -179,6 +193,78 @@ async function misfits(): Promise<string[]> {
   ]
 }
 
+test('an online event’s wall fits a shared screen, in every state', async ({ page }) => {
+  const now = Date.now()
+  await page.clock.setFixedTime(now)
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openWall(page, viewBoard(aBoard({ topicsHidden: true }), 'public'), 'online')
+  await expect(page.getByText('Join at')).toBeVisible()
+  for (const [name, board] of Object.entries(everyState(wallBoards(now)))) {
+    await show(page, board)
+    if (name.includes('tables')) await expect(page.locator('.wall-tile')).toHaveCount(board.tableCount)
+    expect.soft(await page.evaluate(misfits), name).toEqual([])
+    await expect(page.locator('.wall')).not.toContainText('phone')
+  }
+})
+
+test('the keys show one topic at a time for its pitch, and one table at a time for the report-out', async ({
+  page,
+}) => {
+  const room = wallBoards(Date.now())
+  const details = `**Four** seconds apart. ${'And then there was an audit. '.repeat(67)}`.trim()
+  const proposed = room.moderate(
+    room.collecting(['Rude', 'Queues', 'Caches']),
+    { type: 'hide', what: 'topic', targetId: 'topic-0' },
+    { type: 'propose', title: longestTitles[0] ?? '', details },
+  )
+  const press = async (key: string, heading: string) => {
+    await page.keyboard.press(key)
+    await expect(page.locator('.wall-pages-head h2')).toHaveText(heading)
+    expect(await page.evaluate(misfits), heading).toEqual([])
+  }
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openWall(page, viewBoard(proposed, 'public'))
+  await expect(page.getByText('One topic at a time')).toBeVisible()
+  await press('ArrowRight', 'Topic 1 of 3')
+  await expect(page.locator('.sticky-note')).toHaveText('Queues')
+  await press('PageDown', 'Topic 2 of 3')
+  await press('ArrowRight', 'Topic 3 of 3')
+  await expect(page.locator('.sticky-note strong')).toHaveText('Four')
+  await press('ArrowRight', 'Topic 3 of 3')
+  await expect(page.locator('.wall-page-number')).toContainText('Page 2')
+  expect(await axeFindings(page)).toEqual([])
+  await press('Escape', 'What should we talk about?')
+  await press('ArrowRight', 'Topic 1 of 3')
+  await show(page, room.voting(room.collecting(['Queues', 'Caches'])))
+  await expect(page.getByText('Time to vote.')).toBeVisible()
+
+  const talking = room.noted(room.discussing(room.split(room.collecting(['One', 'Two']), 2), 2), ['Rehearse it'])
+  await show(page, { ...room.closed(talking, ['Ask early']), tableNames: ['', longestTableName] })
+  await press('ArrowRight', 'Table 1')
+  await expect(page.getByRole('listitem')).toHaveText([/One\s*Rehearse it/])
+  await press('ArrowRight', `Table 2: ${longestTableName}`)
+  await expect(page.getByRole('listitem')).toHaveText(['Two'])
+  await press('PageUp', 'Table 1')
+  await press('ArrowLeft', 'Thank you for coming.')
+})
+
+test('a key holds the pages, and Escape lets them turn again', async ({ page }) => {
+  await page.clock.install()
+  await openWall(page, viewBoard(wallBoards(Date.now()).collecting(someTitles(100)), 'public'))
+  const number = page.locator('.wall-page-number')
+  await expect(number).toContainText('Page')
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5_000))
+  await page.keyboard.press('ArrowLeft')
+  await expect(page.getByText('Resume')).toBeVisible()
+  const held = (await number.textContent()) ?? ''
+  await page.clock.fastForward(12_000)
+  await page.keyboard.press('Escape')
+  await expect(page.getByText('Resume')).toBeHidden()
+  await expect(number).toHaveText(held)
+  await page.clock.fastForward(12_000)
+  await expect(number).not.toHaveText(held)
+})
+
 test('a full room fits every screen, in every state', async ({ page }) => {
   const now = Date.now()
   const states = everyState(wallBoards(now))
@@ -227,7 +313,7 @@ test('each of 100 topics gets its turn, also with reduced motion', async ({ page
 })
 
 test('a real wall follows a split, and shows private takeaways only to a moderator', async ({ page, browser }) => {
-  const { id, slug } = await aMeeting('Two tables')
+  const { id, slug } = await aMeeting('Two tables', { mode: 'hybrid', place: 'Back room' })
   const address = `/events/${slug}/board/screen`
   await signInAs(page, 'organizer')
   const moderate = async (command: object): Promise<string> => {
@@ -263,7 +349,7 @@ test('a real wall follows a split, and shows private takeaways only to a moderat
 
   await moderate({ type: 'set-phase', phase: 'closed' })
   await moderate({ type: 'set-takeaway', text: 'Ask early' })
-  await expect(page.getByRole('listitem')).toHaveText(['Table 2 ClocksUse two clocks', 'Ask early'])
+  await expect(page.getByRole('listitem')).toHaveText(['Ask early', 'Table 2 ClocksUse two clocks'])
   await expect(page.getByText(hint)).toBeHidden()
   await expect(wall.getByText(hint)).toBeVisible()
   await expect(wall.getByText('Ask early')).toBeHidden()

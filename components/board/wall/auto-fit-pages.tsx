@@ -1,11 +1,9 @@
 'use client'
 
-import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { findBestTextSize } from './find-best-text-size.ts'
-
-/** How long each page shows, in ms. */
-const pageMs = 12_000
+import { type Paging, usePaging } from './use-paging.ts'
 
 type Props = { heading?: ReactNode; className?: string; children: ReactNode }
 
@@ -13,25 +11,22 @@ type Props = { heading?: ReactNode; className?: string; children: ReactNode }
  * Fits text into its box by shrinking the font from `--largest` down to `--smallest`. If it still overflows, it is
  * split into pages that are shown in turn. All pages stay in the DOM for screen readers.
  */
-export function AutoFitPages({ heading, className, children }: Props): ReactNode {
+export function AutoFitPages(props: Props): ReactNode {
+  return <FittedPages {...props} paging={usePaging()} />
+}
+
+/** The same, for a parent that needs to know the page or slide. */
+export function FittedPages({ heading, className, children, paging }: Props & { paging: Paging }): ReactNode {
   const flow = useRef<HTMLDivElement>(null)
-  const [pages, setPages] = useState(1)
-  const [page, setPage] = useState(0)
-  if (page >= pages) setPage(0)
-  useLayoutEffect(() => (flow.current ? refitTextOnChange(flow.current, setPages) : undefined), [])
-  const rotates = pages > 1
-  useEffect(() => {
-    if (!rotates) return
-    const timer = setInterval(() => setPage((last) => last + 1), pageMs)
-    return () => clearInterval(timer)
-  }, [rotates])
+  const { page, pages, setPages } = paging
+  useLayoutEffect(() => (flow.current ? refitTextOnChange(flow.current, setPages) : undefined), [setPages])
   return (
     <div className={cx('wall-pages', className)} style={{ '--page': page } as CSSProperties}>
       {heading ? (
         <div className="wall-pages-head">
           {heading}
           <p aria-hidden="true" className="wall-page-number">
-            {rotates ? `Page ${page + 1} of ${pages}` : null}
+            {pages > 1 ? `Page ${page + 1} of ${pages}` : null}
           </p>
         </div>
       ) : null}

@@ -4,16 +4,20 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { DiscussedTopicsChart } from '#components/board/stage/discussed-topics-chart.tsx'
 import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
-import { AutoFitPages } from './auto-fit-pages.tsx'
-import { HowToJoin } from './how-to-join.tsx'
+import { FittedPages } from './auto-fit-pages.tsx'
+import { useWhereToTakePart } from './how-to-join.tsx'
+import { KeysHint } from './keys-hint.tsx'
 import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
+import { discussedTopicsOf } from './topic-columns.tsx'
+import { usePaging } from './use-paging.ts'
 
 /** One topic's takeaways, or one closing-round takeaway, which has no title or table. */
 type TakeawayCard = { id: string; title?: string; table?: number | undefined; lines: { id: string; text: string }[] }
 
-/** The takeaway cards in display order: topics with a table (by table number), the closing round, then other topics. */
+/** The takeaway cards in display order: the closing round, then the topics by table. */
 function takeawayCardsOf(view: BoardView): TakeawayCard[] {
   const { closing, topics } = takeawaysOf(view)
   const tableOf = new Map(view.topics.map(({ id, table }) => [id, table]))
@@ -21,61 +25,86 @@ function takeawayCardsOf(view: BoardView): TakeawayCard[] {
     ...closing.map((line) => ({ id: line.id, lines: [line] })),
     ...topics.map(({ topicId: id, title, lines }) => ({ id, title, lines, table: tableOf.get(id) })),
   ]
-  const place = ({ table }: TakeawayCard) => table ?? Number.MAX_SAFE_INTEGER
-  return cards.toSorted((a, b) => place(a) - place(b))
+  return cards.toSorted((a, b) => (a.table ?? 0) - (b.table ?? 0))
 }
 
-type Props = { event: { startsAt: string; endsAt: string; next?: { when: string } | null }; address: string }
+/** A card for each topic that a table discussed, also for those without a takeaway. */
+function reportOutCardsOf(view: BoardView, table: number): TakeawayCard[] {
+  const linesOf = new Map(takeawaysOf(view).topics.map(({ topicId, lines }) => [topicId, lines]))
+  return discussedTopicsOf(view)
+    .filter((topic) => topic.table === table)
+    .map(({ id, title }) => ({ id, title, lines: linesOf.get(id) ?? [] }))
+}
 
-/** The wall of a closed board: the takeaways (or the topics if there are none), the next date and a QR code. */
-export function ClosedBoardWall({ event, address }: Props): ReactNode {
+type Props = {
+  event: { startsAt: string; endsAt: string; next?: { when: string } | null }
+  wasHeld: boolean
+  join: ReactNode
+}
+
+/**
+ * The wall of a closed board: the takeaways (or the topics if there are none) and the next date. If the room was split,
+ * the keys show one table at a time.
+ */
+export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
+  const publicView = useBoard(({ view }) => view)
   const notes = useBoardViewWithNotes()
-  const cards = notes ? takeawayCardsOf(notes) : []
-  const now = useCurrentMinute()
-  const wasHeld = useBoard(
-    ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),
-  )
-  const asks = useBoard(({ view }) => wasHeld && isClosingRoundOpen(view, now))
-  const heading = (
+  const view = notes ?? publicView
+  const tables = [...new Set(discussedTopicsOf(view).flatMap(({ table }) => table ?? []))].sort((a, b) => a - b)
+  const paging = usePaging(tables)
+  const { slide: table } = paging
+  const cards = table ? reportOutCardsOf(view, table) : takeawayCardsOf(view)
+  const asks = isClosingRoundOpen(publicView, useCurrentMinute()) && wasHeld
+  const where = useWhereToTakePart()
+  const heading = table ? (
+    <h2 className="heading-tight wall-title">{tableLabelOf(view, table)}</h2>
+  ) : (
     <div>
       <h2 className="heading-tight wall-title">{wasHeld ? 'Thank you for coming.' : 'This board is closed.'}</h2>
-      {asks ? <p className="wall-request">Add your takeaway on your phone.</p> : null}
+      {asks ? <p className="wall-request">{`Add your takeaway ${where}.`}</p> : null}
     </div>
   )
   return (
     <div className="wall-body wall-closed">
-      <AutoFitPages heading={heading} className="wall-notes">
+      <FittedPages key={table} paging={paging} heading={heading} className={table ? 'wall-notes report' : 'wall-notes'}>
         {cards.length > 0 ? (
-          <ul aria-label="Takeaways">
-            {cards.map(({ id, title, table, lines }) => (
-              <li key={id} className="wall-takeaway">
-                {title ? (
-                  <h3>
-                    {table ? <strong className="wall-table">Table {table}</strong> : null} <bdi>{title}</bdi>
-                  </h3>
-                ) : null}
-                {lines.map((line) => (
-                  <p key={line.id} dir="auto">
-                    {line.text}
-                  </p>
-                ))}
-              </li>
-            ))}
-          </ul>
+          <TakeawayCards cards={cards} view={view} />
         ) : notes ? (
           <DiscussedTopicsChart event={event} />
         ) : null}
-      </AutoFitPages>
+      </FittedPages>
       <div className="wall-side">
-        {event.next ? (
+        {event.next && wasHeld ? (
           <section className="wall-next">
             <h2>We meet again on</h2>
             <p className="heading">{event.next.when}</p>
           </section>
         ) : null}
         {notes?.notesWithheld ? <PrivateNotesHint /> : null}
-        <HowToJoin address={address} />
+        {join}
       </div>
+      <KeysHint paging={paging} oneAtATime={tables.length > 0 ? 'table' : null} />
     </div>
+  )
+}
+
+function TakeawayCards({ cards, view }: { cards: readonly TakeawayCard[]; view: BoardView }): ReactNode {
+  return (
+    <ul aria-label="Takeaways">
+      {cards.map(({ id, title, table, lines }) => (
+        <li key={id} className="wall-takeaway">
+          {title ? (
+            <h3>
+              {table ? <strong className="wall-table">{tableLabelOf(view, table)}</strong> : null} <bdi>{title}</bdi>
+            </h3>
+          ) : null}
+          {lines.map((line) => (
+            <p key={line.id} dir="auto">
+              {line.text}
+            </p>
+          ))}
+        </li>
+      ))}
+    </ul>
   )
 }

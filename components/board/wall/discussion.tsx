@@ -6,17 +6,17 @@ import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-dis
 import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { formatCount } from '#lib/wording'
-import { HowToJoin } from './how-to-join.tsx'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
-import { WallTopicQueue } from './wall-topic-queue.tsx'
+import { ColumnHeading, DiscussedColumn, ToDiscussColumn } from './topic-columns.tsx'
 
-type Props = { event: MeetingEnd; address: string; table: number | undefined }
+type Props = { event: MeetingEnd; join: ReactNode; table: number | undefined }
 
-/** The wall during the discussion: the topic, its timer and the next topics. A thumb vote replaces all of it. */
-export function DiscussionWall({ event, address, table }: Props): ReactNode {
+/** The wall during the discussion: To discuss, Discussing and Discussed. A thumb vote replaces all of it. */
+export function DiscussionWall({ event, join, table }: Props): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
   const round = useBoard(({ view }) => (view.round?.id === view.current?.roundId ? view.round : null))
@@ -26,9 +26,14 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
   const takeaways = notes ? latestTakeaways(notes, table) : []
   return (
     <div className="wall-body wall-discussion">
+      <div className="wall-side">
+        <ToDiscussColumn event={event} short={join !== null} />
+        {join}
+      </div>
       <section className="wall-topic">
         {current ? (
           <>
+            <ColumnHeading title="Discussing" />
             <WallTitle title={title} />
             <div className="wall-cup">
               <TopicTimer current={current} />
@@ -36,32 +41,31 @@ export function DiscussionWall({ event, address, table }: Props): ReactNode {
             <p className="wall-word">{hands > 0 ? `${formatCount(hands, 'hand')} raised.` : null}</p>
           </>
         ) : (
-          <NextTopicOnWall table={table} />
+          <NextTopicOnWall />
         )}
       </section>
       <div className="wall-side">
-        <WallTopicQueue event={event} short={takeaways.length > 0} />
+        <DiscussedColumn short={takeaways.length > 0} />
         <LatestTakeaways takeaways={takeaways} />
         {notes?.notesWithheld ? <PrivateNotesHint /> : null}
-        <HowToJoin address={address} table={table} />
       </div>
     </div>
   )
 }
 
-/** Shows the next topic on the projector, except on a single table's, which would reveal where the author sits. */
-function NextTopicOnWall({ table }: Pick<Props, 'table'>): ReactNode {
+/** The topic that phones offer next. Once a table's own queue is empty, that is one from another table's. */
+function NextTopicOnWall(): ReactNode {
   const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
-  const title = !next ? 'We’ve covered everything.' : table ? 'Choose your next topic.' : next.title
+  const from = useBoard(({ view }) => (next?.elsewhere ? `From ${tableLabelOf(view, next.elsewhere)}` : null))
+  const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   return (
     <>
-      <WallTitle title={title} />
+      <ColumnHeading title="Up next" />
+      <WallTitle title={next?.title ?? (othersTalk ? 'No topics are left.' : 'We’ve covered everything.')} />
       <div className="wall-cup">
         <EmptyCupDrawing />
       </div>
-      <p className="wall-word">
-        {next && !table ? `Up next${next.introduced ? '. Someone will introduce it.' : ''}` : null}
-      </p>
+      <p className="wall-word">{from ?? (next?.introduced ? 'Someone will introduce it.' : null)}</p>
     </>
   )
 }

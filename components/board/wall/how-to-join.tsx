@@ -14,33 +14,35 @@ export function splitUrlForWrapping(address: string): string[] {
   return [host, path].flatMap((part) => (part.length > maxUnbrokenLength ? part.split(/(?=[./-])/) : part || []))
 }
 
-/** Shows the board's URL and QR code. The code preselects `table`. Once the board is closed, both lead to the notes. */
+/** Whether everyone follows the wall on a shared screen, where a link is of more use than a QR code. */
+export const useIsOnline = (): boolean => useBoard(({ meeting }) => meeting?.mode === 'online')
+
+/** The end of a request such as "Vote on your phone". */
+export const useWhereToTakePart = (): string => (useIsOnline() ? 'on the board' : 'on your phone')
+
+/** The board's URL, and in a room its QR code. They preselect `table`. Once the board is closed, they lead to the notes. */
 export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
   const shut = useBoard(({ view }) => view.cancelled || (view.locked && !closed))
+  const online = useIsOnline()
   if (shut) return null
   const target = table ? `${address}?table=${table}` : address
-  const parts = splitUrlForWrapping(address)
+  const parts = splitUrlForWrapping(online ? target : address)
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
+  const invitation = online ? 'Join at' : table ? 'Scan to join this table' : 'Join on your phone'
   return (
-    <div className="wall-join">
-      <QrCode text={target} label={`QR code of ${withoutUrlScheme(target)}`} className="wall-qr" />
-      <p>
-        {closed
-          ? 'Get the notes and invitations by email'
-          : table
-            ? `Scan to join table ${table}`
-            : 'Join on your phone'}
-        <strong className="wall-address" style={style}>
-          {parts.map((part, at) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and their order does not change
-            <Fragment key={at}>
-              <span>{part}</span>
-              <wbr />
-            </Fragment>
-          ))}
-        </strong>
-      </p>
+    <div className={online ? 'wall-link' : 'wall-join'}>
+      {online ? null : <QrCode text={target} label={`QR code of ${withoutUrlScheme(target)}`} className="wall-qr" />}
+      <p>{closed ? 'Get the notes and invitations by email' : invitation}</p>
+      <strong className="wall-address" style={style}>
+        {parts.map((part, at) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and their order does not change
+          <Fragment key={at}>
+            <span>{part}</span>
+            <wbr />
+          </Fragment>
+        ))}
+      </strong>
     </div>
   )
 }

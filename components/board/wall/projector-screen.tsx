@@ -11,21 +11,30 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { type MeetingEnd, useLiveEvent } from '#components/board/stage/use-event-end.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { formatTime } from '#lib/date-format'
 import { ClosedBoardWall } from './closed-board-wall.tsx'
 import { DiscussionWall } from './discussion.tsx'
+import { HowToJoin, useIsOnline } from './how-to-join.tsx'
 import { ProposeAndVoteWall } from './propose-and-vote.tsx'
 
 export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: { when: string } | null }
 
 /** The fallback module if the code for the table tiles cannot be loaded. */
 const tilesFallback = {
-  default: (_: { address: string }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
+  default: (_: { join: ReactNode }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
 }
 // This lazy component has no Suspense boundary on purpose, so that the server renders the tiles inline.
 const Tiles = lazy(() => import('./split-room-table-tiles.tsx').catch(() => tilesFallback))
 
-type Props = { event: WallEvent; address: string; table?: number | undefined }
+type Props = {
+  event: WallEvent
+  /** The board's short link. Null on a practice board, which no one can join. */
+  address: string | null
+  table?: number | undefined
+  /** Shown at the end of the header. */
+  action?: ReactNode
+}
 
 /** The board for a projector, without controls or names. With `table`, it shows that table while it exists. */
 export function WallScreen({ first, ...wall }: Props & { first: InitialBoardState }): ReactNode {
@@ -37,15 +46,25 @@ export function WallScreen({ first, ...wall }: Props & { first: InitialBoardStat
   )
 }
 
-function Wall({ event: first, address, table: asked }: Props): ReactNode {
+export function Wall({ event: first, address, table: asked, action }: Props): ReactNode {
   const phase = useBoard(({ view }) => view.phase)
   const split = useBoard(({ view }) => view.tables !== undefined)
   const table = useBoard(({ view }) => view.tables?.find(({ number }) => number === asked)?.number)
+  const tableLabel = useBoard(({ view }) => table && tableLabelOf(view, table))
   const event = useLiveEvent(first)
+  const online = useIsOnline()
+  const now = useCurrentMinute()
+  const wasHeld = useBoard(
+    ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),
+  )
+  // A board that was closed before its event has nothing to join, and no notes to send.
+  const howToJoin = address && (wasHeld || phase !== 'closed') ? <HowToJoin address={address} table={table} /> : null
+  const join = online ? null : howToJoin
   return (
     <main id={contentId} className="wall speckled">
+      {online ? howToJoin : null}
       <header className="wall-head">
-        {table ? <strong className="wall-table">Table {table}</strong> : null}
+        {tableLabel ? <strong className="wall-table">{tableLabel}</strong> : null}
         <h1 dir="auto">{event.title}</h1>
         <span>
           <span>
@@ -54,16 +73,18 @@ function Wall({ event: first, address, table: asked }: Props): ReactNode {
           <WallTimeOfDay timeZone={event.timeZone} />
           <ConnectionStatus />
         </span>
+        {action}
       </header>
       <ScriptsNotStartedNotice />
       {phase === 'closed' ? (
-        <ClosedBoardWall event={event} address={address} />
+        <ClosedBoardWall event={event} wasHeld={wasHeld} join={join} />
       ) : phase !== 'discussing' ? (
-        <ProposeAndVoteWall address={address} table={table} />
+        // The key ends the pitches when voting starts.
+        <ProposeAndVoteWall key={phase} join={join} table={table} />
       ) : split && !table ? (
-        <Tiles address={address} />
+        <Tiles join={join} />
       ) : (
-        <DiscussionWall event={event} address={address} table={table} />
+        <DiscussionWall event={event} join={join} table={table} />
       )}
     </main>
   )

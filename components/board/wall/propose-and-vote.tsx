@@ -4,18 +4,21 @@ import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import { PhaseTimerCup, VotingProgressCup } from '#components/board/stage/phase-progress.tsx'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
-import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
-import { AutoFitPages } from './auto-fit-pages.tsx'
-import { HowToJoin } from './how-to-join.tsx'
+import { FittedPages } from './auto-fit-pages.tsx'
+import { useWhereToTakePart } from './how-to-join.tsx'
+import { KeysHint } from './keys-hint.tsx'
+import { TopicNote } from './topic-columns.tsx'
+import { usePaging } from './use-paging.ts'
 
-/** The wall (projector view) while people propose and vote. It shows every topic as a sticky note. */
-export function ProposeAndVoteWall({ address, table }: { address: string; table: number | undefined }): ReactNode {
+/** The wall while people propose and vote: every topic as a sticky note, or one at a time for its author's pitch. */
+export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: number | undefined }): ReactNode {
   const voting = useBoard(({ view }) => view.voting && view.stage === 'running')
   const secret = useBoard(({ view }) => isHiddenUntilVoting(view))
   const split = useBoard(({ view }) => view.tables !== undefined)
@@ -23,33 +26,52 @@ export function ProposeAndVoteWall({ address, table }: { address: string; table:
     ({ view }) => topicsLeftToDiscussOf(view).filter((topic) => !isHiddenUntilVoting(view, topic)),
     haveSameItems,
   )
+  // Pitches go in the order of proposal, which votes and new topics don't change.
+  const positions = topics.map(({ position }) => position).sort((a, b) => a - b)
+  const paging = usePaging(positions)
+  const pitched = topics.find(({ position }) => position === paging.slide)
+  const where = useWhereToTakePart()
   const heading = (
     <div>
       <h2 className="heading-tight wall-title">{voting ? 'Time to vote.' : 'What should we talk about?'}</h2>
       {secret ? <p className="wall-word">You’ll see each other’s topics when voting starts.</p> : null}
-      {split && !table ? <p className="wall-request">Choose your table on your phone.</p> : null}
+      {split && !table ? <p className="wall-request">{`Choose your table ${where}.`}</p> : null}
     </div>
   )
   return (
     <div className={cx('wall-body wall-choosing', topics.length === 0 && 'empty')}>
-      <AutoFitPages heading={heading} className="wall-notes">
-        {topics.length > 0 ? (
-          <ul aria-label="Topics">
-            {topics.map(({ id, title, votes }) => (
-              <StickyNote key={id} as="li" seed={id}>
-                <p dir="auto" className="heading text-wrap">
-                  {title}
-                </p>
-                {votes ? <CountDots filled={votes} label={formatCount(votes, 'vote')} /> : null}
-              </StickyNote>
-            ))}
-          </ul>
-        ) : null}
-      </AutoFitPages>
+      {pitched ? (
+        <FittedPages
+          key={pitched.id}
+          paging={paging}
+          heading={
+            <h2 className="wall-request">{`Topic ${positions.indexOf(pitched.position) + 1} of ${topics.length}`}</h2>
+          }
+          className="wall-pitch"
+        >
+          <StickyNote seed={pitched.id}>
+            <h3 dir="auto" className="heading-tight">
+              {pitched.title}
+            </h3>
+            <TopicDetailsText details={pitched.details} />
+          </StickyNote>
+        </FittedPages>
+      ) : (
+        <FittedPages paging={paging} heading={heading} className="wall-notes">
+          {topics.length > 0 ? (
+            <ul aria-label="Topics">
+              {topics.map((topic) => (
+                <TopicNote key={topic.id} topic={topic} />
+              ))}
+            </ul>
+          ) : null}
+        </FittedPages>
+      )}
       <div className="wall-side">
         <WallProgress voting={voting} />
-        <HowToJoin address={address} table={table} />
+        {join}
       </div>
+      <KeysHint paging={paging} oneAtATime={topics.length > 0 ? 'topic' : null} />
     </div>
   )
 }

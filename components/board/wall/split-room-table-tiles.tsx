@@ -10,19 +10,22 @@ import { cx } from '#components/ui/cx.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current } from '#lib/board/model/state'
+import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
-import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
-import { HowToJoin } from './how-to-join.tsx'
+import { ColumnHeading, discussedTopicsOf } from './topic-columns.tsx'
 
 /** Up to this many tiles are shown in one row, which leaves room for a timer cup in each. */
 const maxTilesInOneRow = 3
+/** A table's label with more characters than this gets a smaller font. */
+const maxShortLabel = 10
 
-/** The wall during the discussion in a split room: one tile per table, and the QR code for joining. */
-export default function TableTiles({ address }: { address: string }): ReactNode {
+/** The wall during the discussion in a split room: one tile per table, and how many topics are in each column. */
+export default function TableTiles({ join }: { join: ReactNode }): ReactNode {
   const tables = useBoard(({ view }) => view.tables) ?? []
   const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view).length)
+  const discussed = useBoard(({ view }) => discussedTopicsOf(view).length)
   const roomy = tables.length <= maxTilesInOneRow
   const style = { '--across': roomy ? tables.length : Math.ceil(Math.sqrt(tables.length)) } as CSSProperties
   return (
@@ -33,8 +36,12 @@ export default function TableTiles({ address }: { address: string }): ReactNode 
         ))}
       </ul>
       <div className="wall-side">
-        <p className="wall-progress">{waiting > 0 ? `${formatCount(waiting, 'topic')} left` : 'No topics left'}</p>
-        <HowToJoin address={address} />
+        <div className="wall-counts">
+          <ColumnHeading title="To discuss" count={waiting} />
+          <ColumnHeading title="Discussing" count={tables.filter(({ current }) => current).length} />
+          <ColumnHeading title="Discussed" count={discussed} />
+        </div>
+        {join}
       </div>
     </div>
   )
@@ -43,11 +50,12 @@ export default function TableTiles({ address }: { address: string }): ReactNode 
 function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): ReactNode {
   const { number, people, current } = table
   const title = useBoard(({ index }) => index.topics.get(current?.topicId ?? '')?.title)
+  const label = useBoard(({ view }) => tableLabelOf(view, number))
   const round = table.round?.id === current?.roundId ? table.round : null
   return (
     <li className={cx('wall-tile', round && 'voting', !current && 'idle')}>
       <div className="wall-tile-head">
-        <h2>Table {number}</h2>
+        <h2 className={cx(label.length > maxShortLabel && 'long')}>{label}</h2>
         <p>{people === 1 ? '1 person' : `${people} people`}</p>
       </div>
       <AutoFitPages className="wall-tile-topic">
@@ -99,6 +107,14 @@ function TableTileThumbVote({ current, round }: { current: Current; round: Round
   const result = useBoard(({ view }) =>
     outcome && actsAt !== null ? thumbVoteOutcomeText(outcome, { ...view, current }) : 'Needs a decision',
   )
+  const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
+  if (realThumbs)
+    return (
+      <div className="wall-tile-vote">
+        <p className="heading">Another sip?</p>
+        <p>Show your thumb</p>
+      </div>
+    )
   return (
     <div className="wall-tile-vote">
       <p className="heading">

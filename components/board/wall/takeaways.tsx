@@ -5,8 +5,9 @@ import { fetchBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
 import { AutoFitPages } from './auto-fit-pages.tsx'
+import { ColumnHeading } from './topic-columns.tsx'
 
-/** How many takeaways fit between the next topics and the QR code. */
+/** How many takeaways fit below the discussed topics. */
 const maxTakeaways = 2
 
 /** How long to wait for further changes before the notes are fetched again. */
@@ -17,9 +18,9 @@ const debounceMs = 300
  * the browser's session, and returns null until they arrive.
  */
 export function useBoardViewWithNotes(): BoardView | null {
-  const { boardId } = useBoardLive()
+  const { boardId, practice } = useBoardLive()
   const view = useBoard((state) => state.view)
-  const version = view.notesWithheld ? view.version : null
+  const version = view.notesWithheld && !practice ? view.version : null
   const [own, setOwn] = useState<BoardView | null>(null)
   useEffect(() => {
     if (version === null) return
@@ -51,7 +52,7 @@ export function latestTakeaways({ lines, topics }: BoardView, table: number | un
 export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] }): ReactNode {
   if (takeaways.length === 0) return null
   return (
-    <AutoFitPages heading={<h2>Latest takeaways</h2>} className="wall-list">
+    <AutoFitPages heading={<ColumnHeading title="Latest takeaways" />} className="wall-list">
       <ul>
         {takeaways.map(({ id, text }) => (
           <li key={id} dir="auto" className="wall-takeaway">

@@ -17,10 +17,13 @@ import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
 import { AutoFitPages } from './auto-fit-pages.tsx'
+import { useWhereToTakePart } from './how-to-join.tsx'
 
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
-  const result = useBoard(({ view }) => (round.open ? null : thumbVoteResultText(round, view)))
-  const rule = useBoard(({ view }) => `${thumbVotePrompt(view)} ${thumbVoteRuleText(view)}`)
+  const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
+  const result = useBoard(({ view }) => (round.open || realThumbs ? null : thumbVoteResultText(round, view)))
+  const prompt = useBoard(({ view }) => thumbVotePrompt(view))
+  const rule = useBoard(({ view }) => thumbVoteRuleText(view))
   const won = round.actsAt === null ? null : round.outcome === 'continue' ? 'up' : 'down'
   return (
     <section className="wall-vote">
@@ -30,19 +33,27 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
       <h2 className={cx('heading-tight wall-question', result && won === null && 'long')}>
         {result ?? 'Another sip?'}
       </h2>
-      <p className="wall-word">{round.open ? rule : null}</p>
+      <p className="wall-word">{realThumbs ? prompt : result ? null : `${prompt} ${rule}`}</p>
       <ul className="wall-thumbs">
         {thumbChoices.map(({ value, word }) => (
           <li key={value} className={cx('heading', `wall-thumb-${value}`, value === won && 'won')}>
             <span>
               <Icon of={ThumbsUp} />
-              {round.open ? null : round.tally?.[value]}
+              {result ? round.tally?.[value] : null}
             </span>
             {word}
           </li>
         ))}
       </ul>
-      {round.open ? <ThumbVoteCountdown round={round} /> : <ClosedVoteFooter round={round} />}
+      {realThumbs ? (
+        <div className="wall-vote-foot">
+          <p className="heading">Show your thumb</p>
+        </div>
+      ) : round.open ? (
+        <ThumbVoteCountdown round={round} />
+      ) : (
+        <ClosedVoteFooter round={round} />
+      )}
     </section>
   )
 }
@@ -51,6 +62,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
 function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
   const length = useBoard(({ view }) => view.settings.romanVoteSeconds)
   const seconds = useSecondsUntil(round.endsAt)
+  const where = useWhereToTakePart()
   const timed = round.endsAt !== null
   return (
     <div className="wall-vote-foot">
@@ -64,7 +76,7 @@ function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
         filled={round.thumbs}
       />
       <div>
-        <p className="heading">Vote on your phone</p>
+        <p className="heading">{`Vote ${where}`}</p>
         <p>{thumbVoteTurnoutText(round)}</p>
         {timed ? null : <p className="text-muted">No time limit. The moderator decides.</p>}
       </div>

@@ -20,8 +20,8 @@ export function fontShrinkStepsOf(title: string): 0 | 1 | 2 {
 /** A title for the projector. A long one gets smaller instead of being cut. */
 export function WallTitle({ title }: { title: string }): ReactNode {
   return (
-    <h2 dir="auto" className={cx('heading-tight wall-title', ['', 'long', 'longest'][fontShrinkStepsOf(title)])}>
+    <h3 dir="auto" className={cx('heading-tight wall-title', ['', 'long', 'longest'][fontShrinkStepsOf(title)])}>
       {title}
-    </h2>
+    </h3>
   )
 }

@@ -2,7 +2,8 @@ import { createElement } from 'react'
 import { prerender } from 'react-dom/static'
 import { expect, it } from 'vitest'
 import { WallScreen } from '#components/board/wall/projector-screen.tsx'
-import type { Board } from '#lib/board/model/state'
+import type { Board, Meeting } from '#lib/board/model/state'
+import { sortTopicsForTable } from '#lib/board/view/single-table-view'
 import { viewBoard } from '#lib/board/view/view'
 import { roomTopics } from '#tests/support/full-room'
 import { wallBoards } from '#tests/support/wall-boards'
@@ -16,17 +17,28 @@ const event = {
 }
 
 /** The wall's HTML, once the code for tables has loaded. */
-async function wall(board: Board, table?: number): Promise<string> {
+async function wall(board: Board, table?: number, mode: Meeting['mode'] = 'hybrid'): Promise<string> {
   const viewer = { member: null, moderator: false, going: false }
   const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present: 17, now: noon, viewer }
   const { prelude } = await prerender(
-    createElement(WallScreen, { first, event, address: 'https://example.org/b/abc', table }),
+    createElement(WallScreen, {
+      first: { ...first, meeting: { ...event, mode } },
+      event,
+      address: 'https://example.org/b/abc',
+      table,
+    }),
   )
   return (await new Response(prelude).text()).replaceAll('<!-- -->', '')
 }
 
 const tilesOf = (html: string) => html.match(/<li class="wall-tile.*?<\/li>/g)?.map(wordsOf) ?? []
 const threeTables = room.discussing(room.split(room.collecting(), 3), 2)
+
+/** The titles in a table's queue, as its phones list them. */
+const queueOnPhones = (board: Board, table: number) =>
+  sortTopicsForTable(viewBoard(board, 'participant'), table)
+    .topics.filter(({ status, elsewhere }) => status === 'open' && !elsewhere)
+    .map(({ title }) => title)
 
 it('has a tile for each table, with its people, topic, timer, thumb vote and result, and no names', async () => {
   const running = room.moderate(room.discussing(room.split(room.collecting(), 6), 5), {
@@ -50,15 +62,15 @@ it('has a tile for each table, with its people, topic, timer, thumb vote and res
 it('keeps the topics while people vote, and asks them to choose a table', async () => {
   const voting = room.voting(room.split(room.collecting(), 3))
   expect(wordsOf(await wall(voting))).toContain(`Time to vote. Choose your table on your phone. ${roomTopics[0]}`)
-  expect(await wall(voting, 2)).toContain('Scan to join table 2')
+  expect(await wall(voting, 2)).toContain('Scan to join this table')
   expect(await wall(room.voting(room.collecting()))).not.toContain('your table')
 })
 
-it('shows one table with its topic, takeaways and QR code, and the queue of all', async () => {
+it('shows one table with its topic, takeaways and QR code, and its own queue', async () => {
   const shown = await wall(room.noted(threeTables, ['Rehearse it', 'It does not']), 2)
   expect(wordsOf(shown)).toMatch(/^Table 2 May/)
-  expect(wordsOf(shown)).toContain(`${roomTopics[1]} 5:00 Open topics, for all tables`)
-  expect(wordsOf(shown)).toContain('And 16 more Latest takeaways It does not Scan to join table 2')
+  expect(wordsOf(shown)).toContain(`To discuss 6 ${queueOnPhones(threeTables, 2).slice(0, 3).join(' ')}`)
+  expect(wordsOf(shown)).toContain(`Discussing ${roomTopics[1]} 5:00 Discussed 0 Latest takeaways It does not`)
   expect(shown).toContain('aria-label="QR code of example.org/b/abc?table=2"')
 })
 
@@ -68,10 +80,33 @@ it('gives a table’s wall only to its own thumb vote', async () => {
   expect(await wall(voting, 1)).not.toContain('Another sip?')
 })
 
-it('names no next topic for an idle table, since that would reveal who proposed it', async () => {
-  const shown = wordsOf(await wall(threeTables, 3))
-  expect(shown).toContain('Choose your next topic. Open topics, for all tables')
-  expect(shown).toContain('And 14 more')
+it('names the next topic of an idle table, and says so if it is from another table’s queue', async () => {
+  expect(wordsOf(await wall(threeTables, 3))).toContain(`Up next ${queueOnPhones(threeTables, 3)[0]} Discussed`)
+  const few = room.moderate(room.split(room.collecting(['One']), 2), { type: 'set-phase', phase: 'discussing' })
+  expect(wordsOf(await wall(few, 2))).toMatch(/To discuss 0 .* Up next One From Table 1/)
+})
+
+it('counts the discussed topics of all tables beside the tiles, and only its own on a table’s wall', async () => {
+  const finished = room.moderate(threeTables, { type: 'finish-topic', timeboxId: 'box-2' })
+  expect(wordsOf(await wall(finished))).toContain('To discuss 18 Discussing 1 Discussed 1')
+  expect(wordsOf(await wall(finished, 2))).toContain(`Discussed 1 ${roomTopics[1]}`)
+  expect(wordsOf(await wall(finished, 1))).toContain('Discussed 0')
+})
+
+it('calls tables by their names', async () => {
+  const named = { ...room.noted(threeTables, ['Rehearse it']), tableNames: ['Patio'] }
+  expect(tilesOf(await wall(named))[0]).toMatch(/^Table 1: Patio 6 people/)
+  expect(wordsOf(await wall(named, 1))).toMatch(/^Table 1: Patio May/)
+  expect(wordsOf(await wall(room.closed(named)))).toContain(`Table 1: Patio ${roomTopics[0]}`)
+})
+
+it('puts the table into the link at an online event', async () => {
+  expect(wordsOf(await wall(threeTables, 2, 'online'))).toMatch(/^Join at example.org \/b\/abc\?table=2 /)
+})
+
+it('asks for real thumbs on a tile, without a turnout', async () => {
+  const talking = room.discussing(room.split(room.collecting(roomTopics, { realThumbs: true }), 2))
+  expect(tilesOf(await wall(room.thumbs(talking, [])))[0]).toMatch(/Another sip\? Show your thumb$/)
 })
 
 it.each([4, -1, 1.5])('shows the whole wall for table %d, which does not exist', async (table) => {
@@ -80,10 +115,10 @@ it.each([4, -1, 1.5])('shows the whole wall for table %d, which does not exist',
   expect(await wall(whole, table)).toBe(await wall(whole))
 })
 
-it('ends with the takeaways by table, then those of the closing round', async () => {
+it('ends with the closing round, then the takeaways by table', async () => {
   const second = room.moderate(threeTables, { type: 'finish-topic', timeboxId: 'box-2' })
   const closed = room.closed(room.noted(second, ['Rehearse it', 'It does not']), ['Ask early'])
   expect(wordsOf(await wall(closed, 2))).toContain(
-    `Table 1 ${roomTopics[0]} Rehearse it Table 2 ${roomTopics[1]} It does not Ask early Get the notes`,
+    `Ask early Table 1 ${roomTopics[0]} Rehearse it Table 2 ${roomTopics[1]} It does not Get the notes`,
   )
 })

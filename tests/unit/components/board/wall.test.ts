@@ -3,8 +3,9 @@ import { findBestTextSize } from '#components/board/wall/find-best-text-size.ts'
 import { splitUrlForWrapping } from '#components/board/wall/how-to-join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { fontShrinkStepsOf } from '#components/board/wall/title.tsx'
+import { type Place, placeAfter } from '#components/board/wall/use-paging.ts'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
-import type { Board, ThumbValue } from '#lib/board/model/state'
+import type { Board, Meeting, ThumbValue } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
 import { roomTopics } from '#tests/support/full-room'
 import { someTitles, wallBoards } from '#tests/support/wall-boards'
@@ -27,12 +28,13 @@ const event = {
   ...{ slug: 'may', title: 'May', timeZone: 'UTC', hasTime: true },
   ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T13:00:00Z' },
 }
-const wall = (board: Board, present = 2, change: Partial<WallEvent> = {}) => {
+const wall = (board: Board, present = 2, change: Partial<WallEvent & Meeting> = {}) => {
   const viewer = { member: null, moderator: false, going: false }
-  const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present, now: noon, viewer }
+  const meeting = { ...event, ...change }
+  const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present, now: noon, viewer, meeting }
   return shownTo(null, board, WallScreen, {
     first,
-    event: { ...event, ...change },
+    event: meeting,
     address: 'https://example.org/b/abc',
   })
 }
@@ -48,9 +50,9 @@ it('shows long titles in a smaller font, by the width of their characters, witho
   const proposed = act(withTopics(), by('mo'), { type: 'propose', id: 'long', title: long, details: '' })
   const discussing = act(proposed, by('mo'), { type: 'set-phase', phase: 'discussing' })
   expect(wall(act(discussing, by('mo'), { type: 'start-topic', topicId: 'long' }))).toContain(
-    `<h2 dir="auto" class="heading-tight wall-title long">${long}</h2>`,
+    `<h3 dir="auto" class="heading-tight wall-title long">${long}</h3>`,
   )
-  expect(wall(discussing)).toContain('class="heading-tight wall-title">Tea</h2>')
+  expect(wall(discussing)).toContain('class="heading-tight wall-title">Tea</h3>')
 })
 
 it('never shows hidden topics, not even on a screen where a moderator is signed in', () => {
@@ -103,7 +105,7 @@ it('gives the whole wall to a thumb vote, with the choices, the time and how man
   expect(wordsOf(shown)).toContain(
     `${roomTopics[0]} Another sip? Vote on another 3 minutes. A tie means we move on. More time Either Move on 20 Vote on your phone 3 of 17 voted, 6 more needed`,
   )
-  expect(shown).not.toMatch(/0:00|Up next/)
+  expect(shown).not.toMatch(/0:00|To discuss/)
 })
 
 it('says that a thumb vote has no time limit', () => {
@@ -134,7 +136,7 @@ it("says if the next topics are in the moderator's order", () => {
   const discussing = act(withTopics(), by('mo'), { type: 'set-phase', phase: 'discussing' })
   expect(wordsOf(wall(discussing))).not.toContain('order')
   const moved = act(discussing, by('mo'), { type: 'move-topic', topicId: 'naps', beforeId: 'tea' })
-  expect(wordsOf(wall(moved))).toContain('After that · in the moderator’s order')
+  expect(wordsOf(wall(moved))).toContain('In the moderator’s order.')
 })
 
 it('shows how many topics are open, the same number as it lists', () => {
@@ -171,7 +173,7 @@ it('does not announce a timebox that will not come, because the outcome was held
 
 it('says which topics there is probably no time for', () => {
   const endsAt = new Date(noon + minutes(6)).toISOString()
-  expect(wordsOf(wall(discussingTea(), 2, { endsAt }))).toContain('Up next Probably no time for 1 more')
+  expect(wordsOf(wall(discussingTea(), 2, { endsAt }))).toContain('To discuss 1 Naps Probably no time for more.')
 })
 
 it('counts raised hands, without names', () => {
@@ -188,7 +190,7 @@ it('shows the two latest takeaways and decisions, but none that is hidden', () =
     discussingTea(),
   )
   const hidden = act(noted, by('mo'), { type: 'hide', what: 'line', targetId: 'line-4' })
-  expect(wordsOf(wall(hidden))).toContain('Latest takeaways Sip 2 Sip 1 Join on your phone')
+  expect(wordsOf(wall(hidden))).toMatch(/Latest takeaways Sip 2 Sip 1$/)
   expect(wall(discussingTea())).not.toContain('Latest takeaways')
 })
 
@@ -214,4 +216,56 @@ it('shows where the hour went until there is a takeaway, and stops asking once t
   const closed = room.closed(room.discussing(room.collecting()))
   expect(wordsOf(wall(closed))).toContain(`Add your takeaway on your phone. 1 minute 1 min ${roomTopics[0]}`)
   expect(wall({ ...closed, closedAt: noon - minutes(25 * 60) })).not.toContain('Add your takeaway')
+})
+
+it('shows To discuss, Discussing and Discussed, with the latest topic on top of the pile and no hidden one', () => {
+  const later = [1, 2, 3].reduce(
+    (board, at) => room.moderate(board, { type: 'finish-topic' }, { type: 'start-topic', topicId: `topic-${at}` }),
+    room.discussing(room.collecting(['One', 'Rude', 'Three', 'Four', 'Five'])),
+  )
+  expect(wordsOf(wall(room.moderate(later, { type: 'hide', what: 'topic', targetId: 'topic-1' })))).toMatch(
+    /To discuss 1 Five .* Discussing Four 5:00 Discussed 2 Three One$/,
+  )
+})
+
+it('leads with the link at an online event, and has no QR code and no word of phones', () => {
+  const talking = room.discussing(room.collecting())
+  for (const board of [room.split(room.collecting(), 2), talking, room.thumbs(talking, []), room.closed(talking)]) {
+    const shown = wall(board, 2, { mode: 'online' })
+    expect(wordsOf(shown)).toMatch(/^(Join at|Get the notes and invitations by email) example.org \/b\/abc May/)
+    expect(shown).not.toMatch(/QR code|phone/)
+  }
+  for (const mode of ['hybrid', 'in-person'] as const) expect(wall(talking, 2, { mode })).toContain('QR code')
+})
+
+it('asks for real thumbs without a countdown or turnout', () => {
+  const voting = room.thumbs(room.discussing(room.collecting(roomTopics, { realThumbs: true })), [])
+  expect(wordsOf(wall(voting))).toMatch(
+    /Another sip\? Vote on another 3 minutes\. More time Either Move on Show your thumb$/,
+  )
+})
+
+it.each(['online', 'in-person'] as const)('offers no notes if the board was closed before its %s event', (mode) => {
+  const shown = wall(room.closed(room.collecting()), 2, { mode, startsAt: '2026-11-13T12:00:00Z' })
+  expect(wordsOf(shown)).toMatch(/This board is closed\.$/)
+  expect(shown).not.toMatch(/email|QR code/)
+})
+
+it('turns the pages of the overview and of each slide with the keys', () => {
+  const at = (slide: number | undefined, page = 0, held = true): Place => ({ slide, page, held })
+  const rotating = at(undefined, 1, false)
+  expect(placeAfter(rotating, 1, 3, [])).toEqual(at(undefined, 2))
+  expect(placeAfter(at(undefined, 2), 1, 3, [])).toEqual(at(undefined, 0))
+  expect(placeAfter(at(undefined, 1), 0, 3, [])).toEqual(rotating)
+  const slides = [0, 4]
+  expect(placeAfter(rotating, 1, 3, slides)).toEqual(at(0))
+  expect(placeAfter(rotating, -1, 3, slides)).toEqual(at(undefined, 0))
+  expect(placeAfter(at(undefined, 0), 1, 3, slides)).toEqual(at(undefined, 1))
+  expect(placeAfter(at(undefined, 2), 1, 3, slides)).toEqual(at(0))
+  expect(placeAfter(at(0), 1, 2, slides)).toEqual(at(0, 1))
+  expect(placeAfter(at(0, 1), 1, 2, slides)).toEqual(at(4))
+  expect(placeAfter(at(4), -1, 1, slides)).toEqual(at(0))
+  expect(placeAfter(at(4), 1, 1, slides)).toEqual(at(undefined))
+  expect(placeAfter(at(0), -1, 1, slides)).toEqual(at(undefined))
+  expect(placeAfter(at(4, 1), 0, 2, slides)).toEqual(at(undefined, 0, false))
 })

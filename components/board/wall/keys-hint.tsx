@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react'
+import type { Paging } from './use-paging.ts'
+
+/** Names the keys that turn the wall's pages. `oneAtATime` is what its slides show, if it has any. */
+export function KeysHint({ paging, oneAtATime }: { paging: Paging; oneAtATime: 'topic' | 'table' | null }): ReactNode {
+  const { held, slide, pages } = paging
+  if (!oneAtATime && pages === 1) return null
+  const paused = held && pages > 1
+  return (
+    <p className="wall-keys">
+      <kbd>←</kbd> <kbd>→</kbd> {oneAtATime ? `One ${oneAtATime} at a time` : 'Hold and turn pages'}
+      {slide !== undefined || paused ? (
+        <span>
+          <kbd>Esc</kbd> {slide === undefined ? 'Resume' : 'Show all'}
+        </span>
+      ) : null}
+    </p>
+  )
+}

@@ -1,0 +1,85 @@
+'use client'
+
+import type { ReactNode } from 'react'
+import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
+import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
+import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
+import { StickyNote } from '#components/ui/sticky-note.tsx'
+import type { BoardView, TopicView } from '#lib/board/view/view'
+import { formatCount } from '#lib/wording'
+import { AutoFitPages } from './auto-fit-pages.tsx'
+
+/** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
+const maxTopics = 4
+const maxTopicsWithQrCode = 3
+const maxTopicsWithTakeaways = 2
+/** Earlier topics lie under the listed ones, and only their edges show. */
+const maxEdges = 8
+
+/** A topic as a sticky note, in the color that it has all hour. */
+export function TopicNote({ topic: { id, title, votes, status } }: { topic: TopicView }): ReactNode {
+  return (
+    <StickyNote as="li" seed={id}>
+      <p dir="auto" className="heading text-wrap">
+        {title}
+      </p>
+      {votes && status === 'open' ? <CountDots filled={votes} label={formatCount(votes, 'vote')} /> : null}
+    </StickyNote>
+  )
+}
+
+export function ColumnHeading({ title, count }: { title: string; count?: number }): ReactNode {
+  return (
+    <h2 className="wall-column-heading">
+      {title} {count === undefined ? null : <strong>{count}</strong>}
+    </h2>
+  )
+}
+
+/** The next topics. On a table's wall, they are that table's queue. If `short`, it leaves room for the QR code. */
+export function ToDiscussColumn({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
+  const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view).filter((one) => !one.elsewhere), haveSameItems)
+  const fits = useTopicsThatFitBeforeEnd(useEventEnd(event))?.fits.length ?? waiting.length
+  const remarks = [
+    waiting.some(({ placed }) => placed) && 'In the moderator’s order.',
+    fits < waiting.length && (fits > 0 ? `Probably time for ${fits} more.` : 'Probably no time for more.'),
+  ].filter(Boolean)
+  return (
+    <AutoFitPages heading={<ColumnHeading title="To discuss" count={waiting.length} />} className="wall-list">
+      <TopicPile topics={waiting} listed={short ? maxTopicsWithQrCode : maxTopics} />
+      {remarks.length > 0 ? <p className="wall-hint">{remarks.join(' ')}</p> : null}
+    </AutoFitPages>
+  )
+}
+
+/** The discussed topics, in that order. With `table`, only its own and those from before the room was split. */
+export function discussedTopicsOf({ topics }: BoardView, table?: number): TopicView[] {
+  return topics
+    .filter((topic) => topic.status === 'discussed' && !topic.hidden && (!table || (topic.table ?? table) === table))
+    .toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
+}
+
+/** The pile of discussed topics, with the latest on top. If `short`, it leaves room for takeaways. */
+export function DiscussedColumn({ short }: { short: boolean }): ReactNode {
+  const topics = useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
+  return (
+    <AutoFitPages heading={<ColumnHeading title="Discussed" count={topics.length} />} className="wall-list">
+      <TopicPile topics={topics} listed={short ? maxTopicsWithTakeaways : maxTopics} />
+    </AutoFitPages>
+  )
+}
+
+function TopicPile({ topics, listed }: { topics: readonly TopicView[]; listed: number }): ReactNode {
+  return (
+    <ol className="wall-pile">
+      {topics.slice(0, listed).map((topic) => (
+        <TopicNote key={topic.id} topic={topic} />
+      ))}
+      {topics.slice(listed, listed + maxEdges).map(({ id }) => (
+        <StickyNote key={id} as="li" seed={id} aria-hidden="true" />
+      ))}
+    </ol>
+  )
+}
