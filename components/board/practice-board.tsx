@@ -1,58 +1,100 @@
 'use client'
 
+import { MonitorUp } from 'lucide'
 import { type ReactNode, useState } from 'react'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
+import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
+import { Button } from '#components/ui/button.tsx'
+import { Icon } from '#components/ui/icon.tsx'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/practice-board-simulation'
-import { privateViewOfParticipant, viewBoard } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
 import { Board } from './board.tsx'
 import type { BoardEvent } from './board-header.tsx'
 
+const minuteMs = 60_000
 const practiceMinutes = 15
+
+const usePracticeNotes = createLazyModuleHook(
+  () => import('./practice-notes.tsx'),
+  ({ view }) => view.phase === 'closed',
+)
+
+type WallModule = typeof import('./practice-wall.tsx')
 
 type Props = {
   name: string
+  organizer: boolean
   settings: Settings
-  /** The time when the page was rendered, which is also the start of the practice event. */
+  /** The time when the page was rendered. The practice event starts in that minute. */
   now: Instant
   timeZone: string
   logoUrl: string | null
 }
 
 /** A board to practice on alone, with simulated people. Nothing is saved. */
-export function PracticeBoard({ name, settings, now, timeZone, logoUrl }: Props): ReactNode {
-  const [board] = useState(() => newPracticeBoard(name, settings, now))
-  const event: BoardEvent = {
-    id: practiceModeratorId,
-    slug: '',
+export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUrl }: Props): ReactNode {
+  const [server] = useState(() => createPracticeServer(newPracticeBoard(name, settings, now)))
+  // The board and its wall take turns on the page. `since` is when the one on show began.
+  const [{ wall, since }, setShown] = useState<{ wall?: WallModule; since: Instant }>({ since: now })
+  const start = now - (now % minuteMs)
+  const meeting = {
     title: 'Practice board',
-    startsAt: new Date(now).toISOString(),
-    endsAt: new Date(now + practiceMinutes * 60_000).toISOString(),
+    startsAt: new Date(start).toISOString(),
+    endsAt: new Date(start + practiceMinutes * minuteMs).toISOString(),
     timeZone,
     hasTime: true,
     hasNotes: false,
-    joinAddress: null,
-    logoUrl,
   }
-  const viewer = { member: { id: practiceModeratorId, name }, moderator: true, going: true }
-  const first = {
-    boardId: practiceModeratorId,
-    now,
-    present: board.participants.size,
-    viewer,
-    view: viewBoard(board, 'moderator'),
-    me: privateViewOfParticipant(board, practiceModeratorId, true),
-  }
-  return <Board first={first} event={event} serve={() => createPracticeServer(board)} notice={<PracticeNotice />} />
+  const event: BoardEvent = { id: practiceModeratorId, slug: '', ...meeting, joinAddress: null, logoUrl }
+  const first = { boardId: practiceModeratorId, now: since, meeting }
+  if (wall)
+    return (
+      <wall.PracticeWall
+        first={{ ...first, ...server.snapshot('public'), viewer: { member: null, moderator: false, going: false } }}
+        serve={() => server.as('public')}
+        event={event}
+        onBack={() => setShown({ since: Date.now() })}
+      />
+    )
+  const viewer = { member: { id: practiceModeratorId, name }, moderator: true, going: true, organizer }
+  return (
+    <Board
+      first={{ ...first, ...server.snapshot('moderator'), viewer }}
+      event={event}
+      serve={() => server.as('moderator')}
+      notice={
+        <PracticeNotice isBack={since !== now} onWall={(loaded) => setShown({ wall: loaded, since: Date.now() })} />
+      }
+    />
+  )
 }
 
-function PracticeNotice(): ReactNode {
+function PracticeNotice({ isBack, onWall }: { isBack: boolean; onWall(wall: WallModule): void }): ReactNode {
+  const { store } = useBoardLive()
+  const notes = usePracticeNotes()
+  const showWall = () =>
+    import('./practice-wall.tsx').then(onWall, () =>
+      store.refuse('board', {
+        code: 'unreachable',
+        message: 'We couldn’t open that. Check your connection and try again.',
+      }),
+    )
   return (
-    <aside className="board-notice" aria-label="Practice">
-      You’re the moderator, and everyone else is simulated. Timers run five times as fast, and nothing is saved.{' '}
-      {/* A plain link, because only a full page load resets the practice board. */}
-      <a href={paths.practiceBoard()}>Start over</a>
-    </aside>
+    <>
+      <aside className="board-notice flex flex-wrap items-center gap-x-4 gap-y-1" aria-label="Practice">
+        <p className="grow">
+          You’re the moderator, and everyone else is simulated. Timers are short, and nothing is saved.
+        </p>
+        <Button size="small" variant="secondary" className="needs-script" autoFocus={isBack} onClick={showWall}>
+          <Icon of={MonitorUp} />
+          Show the big screen
+        </Button>
+        {/* A plain link, because only a full page load resets the practice board. */}
+        <a href={paths.practiceBoard()}>Start over</a>
+      </aside>
+      {notes ? <notes.PracticeNotes /> : null}
+    </>
   )
 }

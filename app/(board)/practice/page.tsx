@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { PracticeBoard } from '#components/board/practice-board.tsx'
+import { isOrganizer } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
@@ -15,6 +16,7 @@ export default async function PracticePage(): Promise<ReactNode> {
   return (
     <PracticeBoard
       name={actor.kind === 'member' ? actor.name : 'You'}
+      organizer={isOrganizer(actor)}
       settings={board}
       now={Date.now()}
       timeZone={timeZone}

@@ -12,6 +12,7 @@ import { newId } from '#lib/ids'
 import type { Result } from '#lib/result'
 import type { BoardServer } from './board-api-client.ts'
 import type { EventStream, FrameName } from './event-stream-connection.ts'
+import type { Snapshot } from './store.ts'
 
 /** The range of the random delay between two actions of the simulated participants. */
 const simulationDelayMs = { fewest: 250, most: 900 }
@@ -19,27 +20,40 @@ const heartbeatMs = 15_000
 
 type FrameListener = Parameters<EventStream['addEventListener']>[1]
 
-/** Runs a practice board in the browser, with the same rules as a real one. Simulated people take part while its stream is open. */
-export function createPracticeServer(first: Board): BoardServer {
+/** The moderator's page gets one view of the board, and the wall gets the other. */
+type Kind = 'moderator' | 'public'
+
+export type PracticeServer = { as(kind: Kind): BoardServer; snapshot(kind: Kind): Snapshot }
+
+/**
+ * Runs a practice board in the browser, with the same rules as a real one. It has one stream at a time, and simulated
+ * people take part while that is open.
+ */
+export function createPracticeServer(first: Board): PracticeServer {
   let board = first
+  let streamKind: Kind = 'moderator'
   let listeners: Map<FrameName, FrameListener> | null = null
   let timers: ReturnType<typeof setTimeout>[] = []
   let due: ReturnType<typeof setTimeout> | undefined
 
   function emit<N extends FrameName>(name: N, frame: Frames[N]): void {
-    listeners?.get(name)?.({ data: JSON.stringify(frame), lastEventId: `${board.version}.moderator` })
+    listeners?.get(name)?.({ data: JSON.stringify(frame), lastEventId: `${board.version}.${streamKind}` })
   }
 
-  const ownPrivateView = () => privateViewOfParticipant(board, practiceModeratorId, true)
+  const snapshot = (kind: Kind) => ({
+    view: viewBoard(board, kind),
+    me: kind === 'moderator' ? privateViewOfParticipant(board, practiceModeratorId, true) : null,
+    present: [...board.participants.values()].filter(({ removedAt }) => removedAt === null).length,
+  })
 
   function execute(command: BoardCommand | SystemCommand, by: BoardActor): Result<unknown> {
     const now = Date.now()
     const decided = decide(board, command, by, now)
     if (!decided.ok) return decided
-    const before = { view: viewBoard(board, 'moderator'), me: ownPrivateView() }
+    const before = snapshot(streamKind)
     board = applyEvents(board, decided.value, now)
-    emit('patch', diffViews(before.view, viewBoard(board, 'moderator')))
-    const me = ownPrivateView()
+    const { view, me } = snapshot(streamKind)
+    emit('patch', diffViews(before.view, view))
     if (JSON.stringify(me) !== JSON.stringify(before.me)) emit('me', { version: board.version, me })
     scheduleDueCommand()
     return decided
@@ -66,8 +80,6 @@ export function createPracticeServer(first: Board): BoardServer {
     )
   }
 
-  const countPresent = () => [...board.participants.values()].filter(({ removedAt }) => removedAt === null).length
-
   function simulateNextAction(): void {
     const id = simulatedIds[Math.floor(Math.random() * simulatedIds.length)] as Id
     const draft = nextSimulatedCommand(board, id, Math.random)
@@ -77,10 +89,11 @@ export function createPracticeServer(first: Board): BoardServer {
   }
 
   function startSimulation(): void {
+    const { view, me, present } = snapshot(streamKind)
     emit('beat', { now: Date.now() })
-    emit('snapshot', { kind: 'moderator', view: viewBoard(board, 'moderator') })
-    emit('me', { version: board.version, me: ownPrivateView() })
-    emit('presence', { present: countPresent(), away: false })
+    emit('snapshot', { kind: streamKind, view })
+    emit('me', { version: board.version, me })
+    emit('presence', { present, away: false })
     timers = [
       setTimeout(simulateNextAction, simulationDelayMs.most),
       setInterval(() => emit('beat', { now: Date.now() }), heartbeatMs),
@@ -95,27 +108,22 @@ export function createPracticeServer(first: Board): BoardServer {
     listeners = null
   }
 
-  return {
+  const as = (kind: Kind): BoardServer => ({
     practice: true,
     send: async (command) => {
       const done = execute(command, { id: practiceModeratorId, moderator: true })
       return done.ok ? { kind: 'saved', version: board.version } : { kind: 'refused', refusal: done.failure }
     },
     join: async () => ({ ok: true }),
-    read: async () => ({
-      ...viewBoard(board, 'moderator'),
-      me: ownPrivateView(),
-      kind: 'moderator',
-      present: countPresent(),
-      here: [...board.participants.keys()],
-      now: Date.now(),
-      checkedIn: false,
-      going: true,
-      joinCode: null,
-    }),
+    read: async () => {
+      const { view, ...rest } = snapshot(kind)
+      const here = [...board.participants.keys()]
+      return { ...view, ...rest, kind, here, now: Date.now(), checkedIn: false, going: true, joinCode: null }
+    },
     time: async () => Date.now(),
     open: () => {
       stopSimulation()
+      streamKind = kind
       const streamListeners = new Map<FrameName, FrameListener>()
       listeners = streamListeners
       // Like a real stream, send the first frames asynchronously, after the caller has added its listeners.
@@ -125,5 +133,7 @@ export function createPracticeServer(first: Board): BoardServer {
         close: () => streamListeners === listeners && stopSimulation(),
       }
     },
-  }
+  })
+
+  return { as, snapshot }
 }

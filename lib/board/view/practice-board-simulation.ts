@@ -1,3 +1,4 @@
+import { applyEvents, decide } from '#lib/board/decide/decide'
 import { evolveWithHiddenVotes } from '#lib/board/decide/hidden-votes'
 import type { BoardCommand } from '#lib/board/model/schema'
 import {
@@ -24,21 +25,63 @@ const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna'
 /** The simulated participants, in the order in which they joined. */
 export const simulatedIds: readonly Id[] = names.map((_, at) => practiceIdOf(at + 1))
 
-/** Timeboxes on the practice board are shorter than on a real board by this factor. */
-const speedUp = 5
-const shortestSeconds = 20
+/** The timeboxes in seconds. The first is short, so that a visitor sees a thumb vote within half a minute. */
+const ladder = [20, 60, 60]
 /** The most topics on the board, and the most lines under a topic. */
 const maxTopics = 9
 const maxLines = 3
 
-const topics = [
-  ['Our backups have never been restored', 'Who has tried it, and what did it cost?'],
+type Note = readonly [LineKind, string]
+
+/** The topics that the board starts with, and what people write under them. */
+const firstTopics: readonly { title: string; details: string; notes: readonly Note[] }[] = [
+  {
+    title: 'Our backups have never been restored',
+    details: 'Who has tried it, and what did it cost?',
+    notes: [
+      ['note', 'Two of us restore every month, the others never did.'],
+      ['takeaway', 'A backup counts once someone has restored it.'],
+      ['action', 'Share the checklist for a restore drill.'],
+    ],
+  },
+  {
+    title: 'Retries that made it worse',
+    details: 'Ours brought the whole night down. How do you limit yours?',
+    notes: [
+      ['note', 'A budget for retries helped more than a longer wait between them.'],
+      ['takeaway', 'Retry in one layer only.'],
+    ],
+  },
+  {
+    title: 'How small can an on-call rotation be?',
+    details: '',
+    notes: [
+      ['note', 'With fewer than five people, no one gets a real break.'],
+      ['takeaway', 'The people who get woken up decide what wakes them.'],
+    ],
+  },
+  {
+    title: 'Living with clocks that disagree',
+    details: 'Two machines, four seconds apart, one audit.',
+    notes: [
+      ['note', 'We only noticed when a reply came before its request.'],
+      ['takeaway', 'Order by a counter, and keep timestamps for people.'],
+    ],
+  },
+  {
+    title: 'What a new colleague should read first',
+    details: '',
+    notes: [
+      ['takeaway', 'Three incident reports teach more than the wiki.'],
+      ['action', 'Collect what everyone read first.'],
+    ],
+  },
+]
+
+/** The topics that people propose while the visitor watches. */
+const laterTopics = [
   ['When is a queue the wrong answer?', ''],
-  ['Living with clocks that disagree', 'Two machines, four seconds apart, one audit.'],
-  ['What a new colleague should read first', ''],
   ['The incident that taught you most', ''],
-  ['Retries that made it worse', 'Ours brought the whole night down. How do you limit yours?'],
-  ['How small can an on-call rota be?', ''],
   ['Tests that cut the network', 'Worth the trouble outside of database vendors?'],
   ['Is eventual consistency an excuse?', ''],
   ['Measuring what users feel', ''],
@@ -46,15 +89,13 @@ const topics = [
   ['Paper notes in a remote team', ''],
 ] as const
 
-const lines: readonly [LineKind, string][] = [
-  ['note', 'Two of us restore every month, the others never did.'],
-  ['note', 'A budget for retries helped more than a longer wait between them.'],
-  ['takeaway', 'Whoever gets woken up decides what wakes them.'],
-  ['note', 'It works until the first partition.'],
-  ['decision', 'We look at this again next month.'],
-  ['action', 'Collect what everybody reads first.'],
+/** Notes that fit under any topic. */
+const generalNotes: readonly Note[] = [
+  ['note', 'Half of us have run into this.'],
   ['takeaway', 'Start with the question that a user would ask.'],
-  ['note', 'The second half of the talk is about this.'],
+  ['note', 'It depends on the size of the team.'],
+  ['decision', 'We look at this again next month.'],
+  ['takeaway', 'Try the small version first.'],
 ]
 
 const takeaways = [
@@ -70,9 +111,8 @@ function practiceIdOf(number: number): Id {
   return `00000000-0000-8000-8000-${String(number).padStart(12, '0')}`
 }
 
-/** A board for a moderator to practice on: everyone has joined, nothing is proposed, and timeboxes are short. */
+/** A board for a moderator to practice on: everyone has joined, the first topics are there, and timeboxes are short. */
 export function newPracticeBoard(name: string, settings: Settings, now: Instant): Board {
-  const ladder = settings.ladder.map((seconds) => Math.max(shortestSeconds, Math.round(seconds / speedUp)))
   const board = newBoard({ ...settings, ladder, admission: 'guests' }, now)
   const everybody = [
     [practiceModeratorId, name] as const,
@@ -82,7 +122,25 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
     const personId = isGuest(id) ? null : id
     return { type: 'joined' as const, participantId: id, personId, name: given, at: now }
   })
-  return joined.reduce<Board>(evolveWithHiddenVotes, board)
+  return withFirstTopics(joined.reduce<Board>(evolveWithHiddenVotes, board), now)
+}
+
+/** Proposes the first topics, and votes early if the settings allow it. The server and the browser get the same board. */
+function withFirstTopics(empty: Board, now: Instant): Board {
+  let board = empty
+  let lastId = simulatedIds.length
+  const run = (by: Id, command: SimulatedCommand) => {
+    const id = practiceIdOf(++lastId)
+    const decided = decide(board, { id, ...command } as BoardCommand, { id: by, moderator: false }, now)
+    if (decided.ok) board = applyEvents(board, decided.value, now)
+  }
+  for (const [at, { title, details }] of firstTopics.entries())
+    run(simulatedIds[at] ?? '', { type: 'propose', title, details })
+  for (const [at, id] of simulatedIds.toReversed().entries()) {
+    const vote = simulateVoting(board, id, () => at / simulatedIds.length)
+    if (vote) run(id, vote)
+  }
+  return board
 }
 
 const isGuest = (id: Id) => simulatedIds.indexOf(id) % 4 === 3
@@ -113,7 +171,7 @@ function simulateTopicProposal(board: Board, id: Id, random: () => number): Simu
   if (!board.proposing || board.topics.size >= maxTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
   const topic = pickRandom(
-    topics.filter(([title]) => !known.has(title)),
+    laterTopics.filter(([title]) => !known.has(title)),
     random,
   )
   const mine = [...board.topics.values()].some(({ authorId }) => authorId === id)
@@ -166,20 +224,21 @@ function simulateDiscussion(board: Board, id: Id, random: () => number): Simulat
   }
   const under = [...board.lines.values()].filter(({ topicId }) => topicId === current.topicId)
   const chance = random()
-  if (chance < 0.12 && under.length < maxLines) return simulateAddingLine(board, current.topicId, random)
+  if (chance < 0.2 && under.length < maxLines) return simulateAddingLine(board, current.topicId, random)
   const raised = board.participants.get(id)?.handAt != null
   const hands = [...board.participants.values()].filter(
     (one) => one.handAt !== null && tableNumberOf(one) === table,
   ).length
-  return chance < 0.2 && !raised && hands < 3
+  return chance < 0.3 && !raised && hands < 3
     ? { type: 'raise-hand', topicId: current.topicId, participantId: id }
     : null
 }
 
 function simulateAddingLine(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
   const known = new Set([...board.lines.values()].map(({ text }) => text))
+  const notes = firstTopics.find(({ title }) => title === board.topics.get(topicId)?.title)?.notes ?? generalNotes
   const line = pickRandom(
-    lines.filter(([, text]) => !known.has(text)),
+    notes.filter(([, text]) => !known.has(text)),
     random,
   )
   return line ? { type: 'add-line', topicId, kind: line[0], text: line[1] } : null

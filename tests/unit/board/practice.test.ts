@@ -45,6 +45,14 @@ function goOn(board: Board, turns: number, now: number, random = seeded(7)): Boa
 
 const collected = () => goOn(newPracticeBoard('Mo', defaultBoard, start), 200, start)
 
+it('starts with topics and early votes, the same on the server and in the browser', () => {
+  const board = newPracticeBoard('Mo', defaultBoard, start)
+  expect(board.topics.size).toBe(5)
+  expect(board.ballots.size).toBe(simulatedIds.length)
+  expect(newPracticeBoard('Mo', defaultBoard, start)).toEqual(board)
+  expect(newPracticeBoard('Mo', { ...defaultBoard, earlyVoting: false }, start).ballots.size).toBe(0)
+})
+
 describe('simulated participants', () => {
   it('propose topics, up to a limit', () => {
     const { topics } = collected()
@@ -67,7 +75,7 @@ describe('simulated participants', () => {
     expect(board.lines.size).toBeGreaterThan(0)
     expect([...board.participants.values()].some(({ handAt }) => handAt !== null)).toBe(true)
     const due = nextTimer(board)
-    expect(due?.at).toBe(start + 60_000)
+    expect(due?.at).toBe(start + 20_000)
     if (due?.type !== 'time-up') throw new Error('No time is up.')
     const timeUp = { type: 'time-up', timeboxId: due.timeboxId, endsAt: due.at, headCount: 13 } as const
     board = goOn(act(board, site, timeUp, due.at), 60, due.at)

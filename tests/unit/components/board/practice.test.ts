@@ -11,8 +11,11 @@ beforeEach(() => vi.useFakeTimers({ now: Date.UTC(2026, 3, 1, 12) }))
 afterEach(() => vi.useRealTimers())
 
 /** A practice board, and what its page shows from its frames alone. */
-function practise() {
-  const server = createPracticeServer(newPracticeBoard('Mo', defaultBoard, Date.now()))
+function practise(
+  backend = createPracticeServer(newPracticeBoard('Mo', defaultBoard, Date.now())),
+  kind: 'moderator' | 'public' = 'moderator',
+) {
+  const server = backend.as(kind)
   const seen: { view: BoardView | null; frames: number } = { view: null, frames: 0 }
   const stream = server.open(null)
   const on = <T>(name: string, take: (data: T) => void) =>
@@ -30,7 +33,7 @@ function practise() {
   })
   on('presence', () => undefined)
   const send = (order: object) => server.send({ id: newId(), ...order } as BoardCommand)
-  return { server, seen, stream, send }
+  return { backend, server, seen, stream, send }
 }
 
 describe('a practice board', () => {
@@ -44,7 +47,7 @@ describe('a practice board', () => {
     await send({ type: 'set-phase', phase: 'discussing' })
     const topicId = seen.view?.topics[0]?.id
     expect(await send({ type: 'start-topic', topicId })).toMatchObject({ kind: 'saved' })
-    await vi.advanceTimersByTimeAsync(61_000)
+    await vi.advanceTimersByTimeAsync(21_000)
     expect(seen.view?.round).toMatchObject({ open: true, headCount: 13 })
     await vi.advanceTimersByTimeAsync(26_000)
     expect(seen.view?.acts.some(({ kind }) => kind.startsWith('vote-'))).toBe(true)
@@ -66,6 +69,18 @@ describe('a practice board', () => {
     const { send } = practise()
     const answer = await send({ type: 'start-topic', topicId: newId() })
     expect(answer).toMatchObject({ kind: 'refused', refusal: { code: 'not-discussing' } })
+  })
+
+  it('goes on for the wall, which gets the public view', async () => {
+    const { backend, stream, send } = practise()
+    await vi.advanceTimersByTimeAsync(0)
+    await send({ type: 'set-phase', phase: 'discussing' })
+    await send({ type: 'start-topic', topicId: backend.snapshot('moderator').view.topics[0]?.id })
+    const { seen } = practise(backend, 'public')
+    stream.close()
+    await vi.advanceTimersByTimeAsync(21_000)
+    expect(seen.view).toMatchObject({ round: { open: true }, people: [] })
+    expect(seen.view).toEqual(backend.snapshot('public').view)
   })
 
   it('pauses while no one looks at it', async () => {

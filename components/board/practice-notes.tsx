@@ -1,0 +1,62 @@
+'use client'
+
+// The end of the practice board. This module is loaded on demand, because it needs the Markdown parser.
+
+import { type ReactNode, useMemo } from 'react'
+import { useBoard } from '#components/board/live/board-provider.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { Card } from '#components/ui/card.tsx'
+import { Markdown } from '#components/ui/markdown.tsx'
+import type { BoardView } from '#lib/board/view/view'
+import { renderMarkdown } from '#lib/markdown/render'
+import { buildNotesDraftMarkdown, type DraftTopic, defaultDraftStyle } from '#lib/notes/rules'
+import { paths } from '#lib/paths'
+
+/** The notes that a real board would draft, and where to go from here. */
+export function PracticeNotes(): ReactNode {
+  const draft = useBoard(({ view }) => notesDraftOf(view))
+  const organizer = useBoard(({ viewer }) => viewer.organizer === true)
+  const notes = useMemo(() => renderMarkdown(draft), [draft])
+  return (
+    <section
+      aria-labelledby="practice-notes"
+      className="mx-auto grid w-full max-w-6xl items-start gap-x-12 gap-y-6 px-4 py-8 lg:grid-cols-[2fr_3fr]"
+    >
+      <div className="grid justify-items-start gap-4 lg:sticky lg:top-24">
+        <h2 id="practice-notes" className="heading-tight text-display">
+          Your notes are ready.
+        </h2>
+        <p className="text-muted">
+          We drafted them from the board. After a real event, an organizer reviews and publishes them.
+        </p>
+        {organizer ? (
+          <ButtonLink href={paths.organizeNewEvent()}>Create an event</ButtonLink>
+        ) : (
+          <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
+        )}
+      </div>
+      <Card size="roomy" className="min-w-0">
+        {notes.ok ? <Markdown tree={notes.value.tree} /> : <p>{notes.failure.message}</p>}
+      </Card>
+    </section>
+  )
+}
+
+const withoutHidden = <T extends { hidden?: true }>(items: readonly T[] = []) => items.filter(({ hidden }) => !hidden)
+
+function notesDraftOf({ topics, lines, closing, people, settings }: BoardView): string {
+  const names = new Map(settings.chathamHouse ? [] : withoutHidden(people).map(({ id, name }) => [id, name]))
+  const drafts = withoutHidden(topics).map((topic): DraftTopic => {
+    const merged = withoutHidden(topic.merged)
+    const own = withoutHidden(lines).filter(({ topicId }) => topicId === topic.id)
+    return {
+      ...topic,
+      votes: topic.votes ?? null,
+      merged: merged.map(({ title }) => title),
+      questions: [topic, ...merged].flatMap(({ details }) => details || []),
+      lines: own.map((line) => ({ ...line, owner: names.get(line.ownerId ?? '') ?? '' })),
+    }
+  })
+  const takeaways = withoutHidden(closing).map(({ text }) => text)
+  return buildNotesDraftMarkdown(drafts, defaultDraftStyle, takeaways)
+}

@@ -1,0 +1,44 @@
+import { expect } from '@playwright/test'
+import { test } from '#tests/support/browser'
+import { axeFindings } from '#tests/support/looks'
+import { signInAs } from '#tests/support/site'
+
+test('the practice board leads to a thumb vote, its wall and the finished notes', async ({ page }) => {
+  const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click()
+  await page.clock.install()
+  await page.goto('/practice')
+  await press('Start voting')
+  await press('Start the discussion')
+  await press('Start (0:20)')
+  await expect(page.getByText(/^Discussing now/)).toBeVisible()
+  const title = (await page.locator('#stage').textContent()) ?? ''
+
+  await press('Show the big screen')
+  await expect(page.locator('.wall-topic')).toContainText(title)
+  await expect(page.locator('.wall')).toHaveCSS('overflow', 'hidden')
+  await page.clock.runFor(20_000)
+  await expect(page.getByText('Vote on another 1 minute.')).toBeVisible()
+  expect(await axeFindings(page)).toEqual([])
+  await press('Back to the board')
+  await expect(page.getByRole('button', { name: 'Show the big screen' })).toBeFocused()
+  await expect(page.locator('#stage')).toHaveText(title)
+
+  await page.getByLabel(`Add a note to ${title}`).fill('Bring more coffee')
+  await page.keyboard.press('Enter')
+  await press('Close…')
+  await press('Close board')
+  const notes = page.getByRole('region', { name: 'Your notes are ready.' })
+  await expect(notes.getByRole('heading', { name: title })).toBeInViewport()
+  await expect(notes).toContainText('Bring more coffee')
+  await expect(notes.getByRole('link')).toHaveText(['See upcoming events'])
+  expect(await axeFindings(page)).toEqual([])
+})
+
+test('the practice board leads an organizer to a new event', async ({ page }) => {
+  await signInAs(page, 'organizer')
+  await page.goto('/practice')
+  await page.getByRole('button', { name: 'Close…' }).click()
+  await page.getByRole('button', { name: 'Close board' }).click()
+  await page.getByRole('link', { name: 'Create an event' }).click()
+  await expect(page).toHaveURL('/organize/events/new')
+})
