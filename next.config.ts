@@ -35,7 +35,7 @@ const config: NextConfig = {
     serverActions: { bodySizeLimit: '26mb' },
     // Few large scripts instead of many small ones: each that arrives before the first frame costs a slow phone about 10 ms.
     // Sizes are in minified bytes.
-    turbopackChunking: { requestCost: 800_000, minChunkSize: 160_000, maxMergeChunkSize: 400_000, maxChunkSize: 0 },
+    turbopackChunking: { requestCost: 800_000, minChunkSize: 200_000, maxMergeChunkSize: 400_000, maxChunkSize: 0 },
   },
   // Types are checked by `npm run check`, not at each start.
   typescript: { ignoreBuildErrors: true, ...(build && { tsconfigPath: '.next/tsconfig.build.json' }) },
