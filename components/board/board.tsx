@@ -1,7 +1,6 @@
 'use client'
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { useCallBar, useMeetingAlerts } from '#components/board/call/lazy-call-modules.ts'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
 import type { BoardServer } from '#components/board/live/board-api-client.ts'
@@ -17,17 +16,14 @@ import { AllTopicsContext } from '#components/board/parts/render-all-topics-cont
 import { ScriptsNotStartedNotice } from '#components/board/parts/scripts-not-started-notice.tsx'
 import { useFocusRecovery } from '#components/board/parts/use-focus-recovery.ts'
 import { useNoteFieldScrollAnchor } from '#components/board/parts/use-scroll-anchor.ts'
-import { CurrentTopicNotes } from '#components/board/stage/current-topic-notes.tsx'
-import { CurrentTopicPanel } from '#components/board/stage/current-topic-panel.tsx'
 import { PhaseProgress } from '#components/board/stage/phase-progress.tsx'
-import { TopicQueue } from '#components/board/stage/topic-queue.tsx'
 import { useEventEnd, useLiveEvent } from '#components/board/stage/use-event-end.ts'
 import { useTableComponents } from '#components/board/tables/lazy-split-room-components.ts'
 import { EarlierTopics } from '#components/board/topics/earlier-topics.tsx'
 import { EarlierTopicsProvider } from '#components/board/topics/earlier-topics-context.tsx'
 import { TopicForm } from '#components/board/topics/form.tsx'
 import { FrequentTopicsProvider } from '#components/board/topics/frequent-topics-context.tsx'
-import { TopicList } from '#components/board/topics/list.tsx'
+import { ParkedTopics, TopicList } from '#components/board/topics/list.tsx'
 import { useReturnedVotesAnnouncement } from '#components/board/topics/merged-topics.tsx'
 import { TopicAddedToast } from '#components/board/topics/topic-added-toast.tsx'
 import { UnsentNote } from '#components/board/topics/unsent-note.tsx'
@@ -38,7 +34,7 @@ import { VotesLeft } from '#components/board/voting/votes-left.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
-import type { Instant, Phase } from '#lib/board/model/state'
+import type { Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/topic-origin'
 import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
@@ -50,6 +46,26 @@ import { PrivacyNote } from './privacy-note.tsx'
 const useClosedSummaryModule = createLazyModuleHook(
   () => import('#components/board/closing/closed-summary.tsx'),
   ({ view }) => view.phase === 'closed',
+)
+
+/** Loads as soon as the meeting is underway, in case the connection drops before the discussion starts. */
+const useMeetingModule = createLazyModuleHook(
+  async () => {
+    const [layout, alerts] = await Promise.all([
+      import('#components/board/stage/discussion-layout.tsx'),
+      import('#components/board/call/meeting-alerts.tsx'),
+    ])
+    return { ...layout, ...alerts }
+  },
+  ({ underway, view }) => underway || view.stage === 'running' || view.clock !== null,
+)
+
+/** What a meeting on a call needs: for participants while it is underway, and for moderators before that, too. */
+const useCallBar = createLazyModuleHook(
+  () => import('#components/board/call/call-bar.tsx'),
+  ({ meeting, underway, view, me }) =>
+    (meeting?.mode === 'online' || meeting?.mode === 'hybrid') &&
+    (me?.moderator ? view.stage !== 'closed' : underway && me?.removed === false),
 )
 
 const useActingModeratorModule = createLazyModuleHook(
@@ -115,7 +131,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
   const closing = useClosedSummaryModule()
   const tables = useTableComponents()
   const acting = useActingModeratorModule()
-  const alerts = useMeetingAlerts()
+  const meeting = useMeetingModule()
   const call = useCallBar()
   // Preload the timer controls before the first topic starts, in case the connection drops later.
   useDiscussionControls()
@@ -154,7 +170,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
         {phase === 'closed' ? (
           closing && <closing.ClosedSummary event={event}>{afterward}</closing.ClosedSummary>
         ) : phase === 'discussing' && !cancelled ? (
-          <DiscussionLayout until={until} timeZone={event.timeZone} />
+          meeting && <meeting.DiscussionLayout until={until} timeZone={event.timeZone} />
         ) : (
           <ProposeAndVoteLayout idea={idea} isCancelled={cancelled} actions={actions} />
         )}
@@ -169,7 +185,7 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
       </main>
       <TopicAddedToast />
       <LiveRegion />
-      {alerts ? <alerts.MeetingAlerts /> : null}
+      {meeting && !cancelled && phase !== 'closed' ? <meeting.MeetingAlerts /> : null}
     </div>
   )
 }
@@ -251,22 +267,4 @@ function emptyTopicListText(isCancelled: boolean, others: boolean): string {
 function DiscussedTopics(): ReactNode {
   const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'discussed'))
   return any ? <TopicList status="discussed" title="Discussed" grid /> : null
-}
-
-function ParkedTopics({ grid = false }: { grid?: boolean }): ReactNode {
-  const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
-  return any ? <TopicList status="parked" title="Parked" grid={grid} /> : null
-}
-
-/** The board during the discussion, in three columns. On a phone the current topic and its notes come first. */
-function DiscussionLayout({ until, timeZone }: { until: Instant | null; timeZone: string }): ReactNode {
-  return (
-    <div className="board-body board-discussing">
-      <CurrentTopicPanel />
-      <CurrentTopicNotes />
-      <TopicQueue until={until} timeZone={timeZone} />
-      <TopicList status="discussed" title="Discussed" empty="Topics we’ve discussed show up here." />
-      <ParkedTopics />
-    </div>
-  )
 }

@@ -50,7 +50,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
   useEffect(() => {
     element.current?.showModal()
     // Set the focus explicitly, or the browser would focus the first button, which may be a Remove button.
-    const field = element.current?.querySelector<HTMLElement>('input:not([type=checkbox])')
+    const field = element.current?.querySelector<HTMLElement>('input:not([type=checkbox]), textarea')
     ;(field ?? heading.current)?.focus()
   }, [])
   const close = (): void => element.current?.close()

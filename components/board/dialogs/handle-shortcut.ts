@@ -34,7 +34,7 @@ export function handleShortcut(
     (pressed.inCard ? undefined : findVisibleControl(document, pressed.action))
   if (!button) return
   event.preventDefault()
-  if (button.matches('input')) button.focus()
+  if (button.matches('input') || button.matches('textarea')) button.focus()
   else button.click()
   if (pressed.action.startsWith('thumb-') && from.matches('.thumb')) interruptedField?.focus()
   interruptedField = null

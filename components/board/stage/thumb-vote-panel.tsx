@@ -93,7 +93,12 @@ function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): 
   const who = useBoard(({ view }) => thumbVoteDeciderLabel(view))
   if (round.open) {
     const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'
-    return `${thumbVoteTurnoutText(round)}${closes}`
+    return (
+      <>
+        {thumbVoteTurnoutText(round)}
+        <span className="thumbs-countdown">{closes}</span>
+      </>
+    )
   }
   if (actsIn > 0) return `Happens ${inSeconds(actsIn)}, unless ${runs ? 'you decide' : `the ${who} decides`} otherwise`
   return round.actsAt === null ? (runs ? 'It’s your call.' : '') : 'One moment…'

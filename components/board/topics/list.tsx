@@ -110,3 +110,8 @@ function HiddenTopicsHint(): ReactNode {
 function FirstPaintBlocker({ id }: { id: string }): ReactNode {
   return <link rel="expect" href={`#${id}`} blocking="render" />
 }
+
+export function ParkedTopics({ grid = false }: { grid?: boolean }): ReactNode {
+  const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
+  return any ? <TopicList status="parked" title="Parked" grid={grid} /> : null
+}

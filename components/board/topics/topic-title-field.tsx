@@ -1,6 +1,6 @@
 'use client'
 
-import { type ComponentProps, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react'
+import type { ComponentProps, KeyboardEvent, ReactNode } from 'react'
 import { Field } from '#components/ui/field.tsx'
 
 type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue'> & {
@@ -13,13 +13,10 @@ type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue'> & {
 
 /** The field for a topic's title. It wraps and grows, but holds one line of text: Enter sends its form. */
 export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props): ReactNode {
-  const box = useRef<HTMLDivElement>(null)
-  // A dialog opens after this effect, and focuses only an `input`.
-  useEffect(() => queueMicrotask(() => box.current?.closest('dialog')?.querySelector('textarea')?.focus()), [])
   return (
     <Field scope={scope} name="title" label="What should we talk about?" errors={errors}>
       {(control) => (
-        <div ref={box} className="growing-field">
+        <div className="growing-field">
           <div className="input" data-text={text} />
           <textarea
             {...rest}
@@ -30,8 +27,6 @@ export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props)
             autoComplete="off"
             enterKeyHint="send"
             {...(scope === 'side' && { 'data-key': 'propose' })}
-            // The keyboard shortcut clicks anything but an `input`.
-            onClick={({ currentTarget }) => currentTarget.focus()}
             onKeyDown={submitOnEnter}
             onInput={({ currentTarget: field }) => {
               if (field.value.includes('\n')) joinLines(field)
