@@ -49,7 +49,7 @@ function eventsOfTimeboxCommand(
     case 'thumb': {
       const round = board.rounds.get(roundId ?? '')
       if (!round) return []
-      const endsAt = earlierEndAfterThumb(round, participantId, at)
+      const endsAt = earlierEndAfterThumb(board, round, participantId, at)
       return [
         { type: 'thumb-raised', roundId: round.id, participantId, value: command.value, ...(endsAt && { endsAt }), at },
       ]

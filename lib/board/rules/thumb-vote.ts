@@ -7,7 +7,7 @@ export const OVERRULE_MS = 5_000
 export type Tally = Record<ThumbValue, number>
 
 /** How long a thumb vote stays open after everyone has voted, in ms, so that the last voter can correct a slip. */
-export const LAST_THUMB_MS = 2_000
+const LAST_THUMB_MS = 2_000
 
 /** How many people of `room` may vote on this timebox. In a split room, only those who chose its table. */
 export function headCountForThumbVote(board: Board, timeboxId: Id, room: readonly Id[]): number {
@@ -16,9 +16,14 @@ export function headCountForThumbVote(board: Board, timeboxId: Id, room: readonl
   return people.filter((one) => one?.removedAt === null && (board.tableCount === 1 || one.table === table)).length
 }
 
-/** The vote's new end if everyone has voted with this thumb, else null. A vote without a time limit stays open. */
-export function earlierEndAfterThumb({ thumbs, headCount, endsAt }: Round, voterId: Id, at: Instant): Instant | null {
-  const voted = thumbs.size + (thumbs.has(voterId) ? 0 : 1)
+/**
+ * The vote's new end if everyone has voted with this thumb, else null. People who joined during the vote aren't in its
+ * head count, so their thumbs don't stand in for missing ones. A vote without a time limit stays open.
+ */
+export function earlierEndAfterThumb({ participants }: Board, round: Round, voterId: Id, at: Instant): Instant | null {
+  const { thumbs, headCount, openedAt, endsAt } = round
+  const voters = [...new Set(thumbs.keys()).add(voterId)]
+  const voted = voters.filter((id) => (participants.get(id)?.joinedAt ?? at) <= openedAt).length
   const soon = at + LAST_THUMB_MS
   return headCount > 0 && voted >= headCount && endsAt !== null && soon < endsAt ? soon : null
 }

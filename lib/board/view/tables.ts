@@ -28,18 +28,17 @@ export function viewTables(board: Board, kind: ViewKind): TableView[] {
 
 /**
  * The table in whose queue each topic waits, by topic id: that of its introducer, or else of its author. Only names
- * that participants see count, so a queue reveals no one. Once the discussion begins, the other topics are dealt out in
- * turn, most votes first, to the tables that have people. Started topics keep their turn, so the rest don't move.
+ * that participants see count, so a queue reveals no one. During the discussion, the other topics are dealt out to the
+ * tables that have people. A topic's turn is its rank by votes among all topics, so it keeps its table when others are
+ * started or their authors move.
  */
 export function assignTopicsToTables(board: Board): ReadonlyMap<Id, number> {
   const merged = groupByMergeTarget(board)
+  const topics = [...board.topics.values()].filter(({ status }) => status !== 'removed' && status !== 'merged')
   const queues = new Map<Id, number>()
-  const toDeal: Topic[] = []
-  for (const topic of board.topics.values()) {
-    if (topic.status === 'removed' || topic.status === 'merged') continue
+  for (const topic of topics) {
     const person = board.participants.get(visiblePresenterOf(board, topic, merged.get(topic.id) ?? []) ?? '')
     if (person?.table && person.removedAt === null) queues.set(topic.id, person.table)
-    else toDeal.push(topic)
   }
   if (board.phase !== 'discussing') return queues
 
@@ -48,8 +47,8 @@ export function assignTopicsToTables(board: Board): ReadonlyMap<Id, number> {
   const tables = occupied.length > 0 ? occupied : tableNumbers(board)
   const votes = countVotes(board)
   const votesOf = ({ id }: Topic) => votes.get(id)?.all ?? 0
-  for (const [turn, { id }] of toDeal.toSorted((a, b) => votesOf(b) - votesOf(a)).entries())
-    queues.set(id, tables[turn % tables.length] ?? 1)
+  for (const [rank, { id }] of topics.toSorted((a, b) => votesOf(b) - votesOf(a)).entries())
+    if (!queues.has(id)) queues.set(id, tables[rank % tables.length] ?? 1)
   return queues
 }
 

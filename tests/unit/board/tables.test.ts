@@ -301,6 +301,13 @@ describe('a table’s queue', () => {
     expect(queuesOf(act(board, ana, sit(2)))).toEqual({ tea: 2, naps: 3, cats: 2 })
   })
 
+  it('keeps its share when the author of another topic sits down', () => {
+    const topic = (id: string) => ({ type: 'propose', id, title: id, details: '' }) as const
+    const board = ready(all(seated(), [mo, topic('late')], [di, { ...topic('pay'), anonymous: true }]))
+    const tableOfPay = (one: Board) => viewBoard(one, 'public').topics.find(({ id }) => id === 'pay')?.queue
+    expect([tableOfPay(board), tableOfPay(act(board, mo, sit(3)))]).toEqual([2, 2])
+  })
+
   it('is the same on the wall and for moderators', () => {
     const board = ready(act(seated(), di, { type: 'propose', id: 'pay', title: 'Pay', details: '', anonymous: true }))
     for (const kind of ['public', 'moderator'] as const)

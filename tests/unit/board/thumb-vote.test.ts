@@ -68,6 +68,8 @@ describe('a Roman vote', () => {
       act(board, who, { type: 'thumb', value: 'up' }, opened + seconds(after))
     const two = thumb(thumb(thumb(votingOnTea(), ana, 1), bo, 2), bo, 3)
     expect(two.rounds.get('box')?.endsAt).toBe(ended)
+    const late = act(two, site, { type: 'join', participantId: 'cy', personId: null, name: 'Cy' }, opened + seconds(3))
+    expect(thumb(late, by('cy'), 4).rounds.get('box')?.endsAt).toBe(ended)
     const everyone = thumb(thumb(two, mo, 4), ana, 5)
     const endsAt = opened + seconds(6)
     expect(act(everyone, site, { ...roundUp, endsAt }, endsAt).rounds.get('box')?.outcome).toBe('continue')
