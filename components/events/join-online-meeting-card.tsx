@@ -44,7 +44,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
           </>
         ) : null}
         {now < new Date(overAt)
-          ? 'The call opens in a new tab, and the board in this one. The organizers see that you’re here.'
+          ? 'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.'
           : 'This event is over. If people are still talking, you can join.'}
       </p>
       {details ? <OnlineJoinDetails text={details} /> : null}

@@ -69,7 +69,10 @@ async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
 /** The data for the page of a personal meeting link. Links get shared, so the name is its only personal data. */
 export type JoinView = {
   name: string
-  /** The name under which to join the board as a guest. Empty if an organizer has hidden it on all boards. */
+  /**
+   * The name under which to join the board as a guest. Empty if an organizer has hidden it on all boards, or if the link
+   * has already brought a guest there: the next one may be someone else, and types their own name.
+   */
   boardName: string
   eventId: string
   /** Why the guest can't join the meeting now; null if they can. */
@@ -98,7 +101,7 @@ export async function getMeetingLinkPageData(_actor: Actor, text: string): Promi
   const barrier = 'barrier' in access ? access.barrier : null
   return {
     name: person.name,
-    boardName: person.nameHidden ? '' : person.name,
+    boardName: person.nameHidden || rsvp.participantId ? '' : person.name,
     eventId: event.id,
     barrier,
     title: event.title,

@@ -73,8 +73,8 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         <Prose>
           <RetainedDataList lasting={storedUntilDeletion} />
           <p>
-            If you joined a board as a guest with a name that you typed, it stays there until an organizer removes it.
-            To ask for that, <ContactLink contact={site.contactEmail} />.
+            If you joined a board as a guest, your name can stay there until an organizer removes it. To ask for that,{' '}
+            <ContactLink contact={site.contactEmail} />.
           </p>
           <p>
             If you asked for emails about future events: your email address, when and where you subscribed, and the IP

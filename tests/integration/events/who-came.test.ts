@@ -8,7 +8,11 @@ import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { invitationToken, linkCookieRsvpToParticipant } from '#lib/events/announcements/invitation'
 import { getGuests } from '#lib/events/guests/queries'
-import { findPersonalMeetingPath, linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
+import {
+  findPersonalMeetingPath,
+  getMeetingLinkPageData,
+  linkMeetingRsvpToParticipant,
+} from '#lib/events/meeting-links'
 import { countMessageRecipients } from '#lib/events/messages/store'
 import { getEvent } from '#lib/events/queries'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
@@ -184,6 +188,7 @@ describe('a guest who joined the board through a personal link to the call', () 
     const [{ event, ada, token, guest }, other] = [await aGuestByLink('Ada'), await aGuestByLink('Ben')]
     await linkMeetingRsvpToParticipant(token, other.event.id, other.guest)
     await linkMeetingRsvpToParticipant(token, event.id, guest)
+    expect(await getMeetingLinkPageData(visitor, token)).toMatchObject({ name: 'Ada', boardName: '' })
     const linked = await db().rsvp.findMany({ where: { participantId: { not: null } } })
     expect(linked).toMatchObject([{ id: ada.rsvp.id, participantId: guest }])
   })
