@@ -45,7 +45,8 @@ async function mixed(page: Page, whole: readonly string[]): Promise<string[]> {
 async function look(page: Page, address: string): Promise<void> {
   const answer = await page.goto(address)
   expect(answer?.status(), address).toBe(200)
-  expect.soft(await page.locator('body').textContent(), address).toMatch(/[\u0590-\u06ff]/)
+  // Organize's home shows this test's event only if it is the next one, which depends on the date.
+  if (address !== '/organize') expect.soft(await page.locator('body').textContent(), address).toMatch(/[\u0590-\u06ff]/)
   expect.soft(await mixed(page, whole), address).toEqual([])
   expect.soft(await sidewaysFindings(page), address).toEqual([])
 }
