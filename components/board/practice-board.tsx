@@ -36,7 +36,7 @@ type Props = {
 /** A board to practice on alone, with simulated people. Nothing is saved. */
 export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUrl }: Props): ReactNode {
   const [server] = useState(() => createPracticeServer(newPracticeBoard(name, settings, now)))
-  // The board and its wall take turns on the page. `since` is when the one on show began.
+  // The page shows either the board or its wall. `since` is when it last switched.
   const [{ wall, since }, setShown] = useState<{ wall?: WallModule; since: Instant }>({ since: now })
   const start = now - (now % minuteMs)
   const meeting = {
@@ -53,7 +53,7 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
     return (
       <wall.PracticeWall
         first={{ ...first, ...server.snapshot('public'), viewer: { member: null, moderator: false, going: false } }}
-        serve={() => server.as('public')}
+        serve={() => server.serverFor('public')}
         event={event}
         onBack={() => setShown({ since: Date.now() })}
       />
@@ -63,7 +63,7 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
     <Board
       first={{ ...first, ...server.snapshot('moderator'), viewer }}
       event={event}
-      serve={() => server.as('moderator')}
+      serve={() => server.serverFor('moderator')}
       notice={
         <PracticeNotice isBack={since !== now} onWall={(loaded) => setShown({ wall: loaded, since: Date.now() })} />
       }

@@ -136,13 +136,20 @@ export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCop
     else if (last) last.merged = [...(last.merged ?? []), topic.title]
   }
   const left = phase === 'closed' ? 'Not reached' : 'Not discussed yet'
-  const head = `# ${escapeMarkdown(event.title)}\n\n${event.date}, <${event.address}>\n`
+  const head = `# ${escapeMarkdown(event.title)}\n\n${event.date}, <${event.address}>\n${tableNamesMarkdownOf(topics)}`
   const body = buildNotesDraftMarkdown(
     drafts,
     { longest: Number.POSITIVE_INFINITY, links: true, left },
     closing.map(({ text }) => text),
   )
   return body ? `${head}\n${body}` : head
+}
+
+/** A list of the named tables, since each topic gives only its table's number. Empty if none has a name. */
+function tableNamesMarkdownOf(topics: readonly TopicCopy[]): string {
+  const named = topics.filter(({ tableName }) => tableName).toSorted((a, b) => (a.table ?? 0) - (b.table ?? 0))
+  const items = new Set(named.map(({ table, tableName = '' }) => `- Table ${table}: ${escapeMarkdown(tableName)}\n`))
+  return items.size > 0 ? `\n${[...items].join('')}` : ''
 }
 
 function toMeetingNotesTopic({ title, details, votes, minutes, order, table, lines }: TopicCopy): DraftTopic {

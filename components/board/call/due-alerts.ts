@@ -42,6 +42,13 @@ export function promptOf(state: BoardState): Prompt | null {
   return mayVoteForTopics(state) && me?.votesLeft && !me.done ? 'vote' : null
 }
 
+/** What the end of a timer asks of the viewer. */
+function timeUpMomentOf(state: BoardState): AlertPoint {
+  if (!state.view.current) return 'zero'
+  if (state.view.settings.realThumbs && mayRunDiscussion(state)) return 'decide'
+  return mayGiveThumb(state) ? 'thumbs' : 'zero'
+}
+
 export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
   const { view } = state
   const timer = timerOf(state, now)
@@ -50,8 +57,7 @@ export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
   if (timer && timer.endsAt !== null) {
     // Counted from the timer's start, so a moment is due for as long as an alert for it makes sense.
     const moment = findTimerAlertDueBetween(Number.POSITIVE_INFINITY, timer.seconds, timer.lengthMs / 1000)
-    const opensVote = moment === 'zero' && view.current !== null && mayGiveThumb(state)
-    if (moment) due.push({ key: `${moment} ${timer.id}`, moment: opensVote ? 'thumbs' : moment })
+    if (moment) due.push({ key: `${moment} ${timer.id}`, moment: moment === 'zero' ? timeUpMomentOf(state) : moment })
   }
   if (view.round?.outcome === 'undecided' && mustDecide(state)) due.push({ key: 'decide', moment: 'decide' })
   if (isSpeaker(state)) due.push({ key: 'turn', moment: 'turn' })

@@ -23,7 +23,7 @@ type FrameListener = Parameters<EventStream['addEventListener']>[1]
 /** The moderator's page gets one view of the board, and the wall gets the other. */
 type Kind = 'moderator' | 'public'
 
-export type PracticeServer = { as(kind: Kind): BoardServer; snapshot(kind: Kind): Snapshot }
+export type PracticeServer = { serverFor(kind: Kind): BoardServer; snapshot(kind: Kind): Snapshot }
 
 /**
  * Runs a practice board in the browser, with the same rules as a real one. It has one stream at a time, and simulated
@@ -108,7 +108,7 @@ export function createPracticeServer(first: Board): PracticeServer {
     listeners = null
   }
 
-  const as = (kind: Kind): BoardServer => ({
+  const serverFor = (kind: Kind): BoardServer => ({
     practice: true,
     send: async (command) => {
       const done = execute(command, { id: practiceModeratorId, moderator: true })
@@ -135,5 +135,5 @@ export function createPracticeServer(first: Board): PracticeServer {
     },
   })
 
-  return { as, snapshot }
+  return { serverFor, snapshot }
 }

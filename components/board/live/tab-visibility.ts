@@ -20,7 +20,7 @@ export const isTabHidden = (): boolean => document.visibilityState === 'hidden'
 /**
  * Decides when a hidden tab closes its event stream, since over HTTP/1.1 all tabs share six connections to a site. A
  * hidden tab closes it after a minute, or at once when another board becomes visible. A tab opened in the background
- * opens no stream. A hidden tab stays connected in two cases:
+ * opens no stream. None of this applies in two cases:
  * - The meeting is underway, or sounds or notifications are on. Of several tabs with one board, only the latest stays.
  * - Its wall is visible in another tab, because the wall does not count the user as present.
  */

@@ -3,7 +3,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
-import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { formatCount } from '#lib/wording'
@@ -16,7 +15,6 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
   const joined = useBoard((state) => ownParticipantId(state) !== null)
   const runs = useBoard(mayRunDiscussion)
   const controls = useDiscussionControls()
-  const lacksTable = useBoard(hasNoTableYet)
   if (!joined && !runs) return null
   return (
     <div className="hand-bar needs-script">
@@ -25,7 +23,7 @@ export function DiscussionActionBar({ current }: { current: Current }): ReactNod
       {controls ? <controls.MainDiscussionButtons current={current} /> : null}
       {runs ? null : (
         <div className="bar-row">
-          {lacksTable ? null : <RaiseHandButton topicId={current.topicId} variant="secondary" />}
+          <RaiseHandButton topicId={current.topicId} variant="secondary" />
           <WriteOrSendNoteButton />
         </div>
       )}

@@ -4,6 +4,7 @@ import { Hand } from 'lucide'
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
+import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
@@ -22,7 +23,9 @@ export function ownParticipantId({ me }: BoardState): Id | null {
 export function RaiseHandButton({ topicId, variant }: { topicId: Id; variant: 'secondary' | 'quiet' }): ReactNode {
   const me = useBoard(ownParticipantId)
   const up = useBoard(({ index }) => index.people.get(me ?? '')?.hand !== undefined)
-  if (me === null) return null
+  // Someone without a table only follows table 1, but can lower a hand that was up before the split.
+  const onlyFollows = useBoard((state) => hasNoTableYet(state) && !state.me?.moderator)
+  if (me === null || (onlyFollows && !up)) return null
   return (
     <CommandButton
       size="small"

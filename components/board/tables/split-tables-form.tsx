@@ -87,14 +87,17 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
   const id = useId()
   const place = `name of table ${table}`
 
-  function save(event: SyntheticEvent): void {
+  async function save(event: SyntheticEvent): Promise<void> {
     event.preventDefault()
-    const name = typed?.trim() ?? saved
-    if (name !== saved) void run({ type: 'name-table', table, name: name || null }, place)
+    if (typed === null) return
+    const name = typed.trim()
+    const isSaved = name === saved || (await run({ type: 'name-table', table, name: name || null }, place)).ok
+    // The field follows the board again, unless more was typed meanwhile.
+    if (isSaved) setTyped((now) => (now === typed ? null : now))
   }
 
   return (
-    <form onSubmit={save}>
+    <form onSubmit={(event) => void save(event)}>
       <label htmlFor={id}>Table {table}</label>
       <input
         id={id}
@@ -105,7 +108,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
         autoComplete="off"
         value={typed ?? saved}
         onChange={(event) => setTyped(event.target.value)}
-        onBlur={save}
+        onBlur={(event) => void save(event)}
       />
       {wallPath ? (
         <a href={wallPath} target="_blank" rel="noreferrer" aria-label={`Screen of table ${table}`}>

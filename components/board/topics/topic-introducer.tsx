@@ -24,7 +24,7 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
  * Visitors cannot volunteer, because they see no authors.
  * If authors are hidden, a topic's own author also gets the button: its absence on their screen would give them away.
  */
-export function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: TopicView): boolean {
+function mayVolunteerToIntroduce({ view, index, me }: BoardState, topic: TopicView): boolean {
   const { status, authorId, hidden, introducerId, introduced } = topic
   const settled = introducerId !== undefined || introduced || index.people.has(authorId ?? '')
   return status === 'open' && me !== null && !settled && !hidden && !isHiddenUntilVoting(view, topic)

@@ -27,7 +27,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
   return (
     <div className="wall-body wall-discussion">
       <div className="wall-side">
-        <ToDiscussColumn event={event} short={join !== null} />
+        <ToDiscussColumn event={event} compact={join !== null} />
         {join}
       </div>
       <section className="wall-topic">
@@ -45,7 +45,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
         )}
       </section>
       <div className="wall-side">
-        <DiscussedColumn short={takeaways.length > 0} />
+        <DiscussedColumn compact={takeaways.length > 0} />
         <LatestTakeaways takeaways={takeaways} />
         {notes?.notesWithheld ? <PrivateNotesHint /> : null}
       </div>

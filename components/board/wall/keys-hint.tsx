@@ -8,7 +8,7 @@ export function KeysHint({ paging, oneAtATime }: { paging: Paging; oneAtATime: '
   const paused = held && pages > 1
   return (
     <p className="wall-keys">
-      <kbd>←</kbd> <kbd>→</kbd> {oneAtATime ? `One ${oneAtATime} at a time` : 'Hold and turn pages'}
+      <kbd>←</kbd> <kbd>→</kbd> {oneAtATime ? `One ${oneAtATime} at a time` : 'Turn pages yourself'}
       {slide !== undefined || paused ? (
         <span>
           <kbd>Esc</kbd> {slide === undefined ? 'Resume' : 'Show all'}

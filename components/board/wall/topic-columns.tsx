@@ -15,7 +15,7 @@ import { AutoFitPages } from './auto-fit-pages.tsx'
 const maxTopics = 4
 const maxTopicsWithQrCode = 3
 const maxTopicsWithTakeaways = 2
-/** Earlier topics lie under the listed ones, and only their edges show. */
+/** Further topics are drawn as thin strips, at most this many. */
 const maxEdges = 8
 
 /** A topic as a sticky note, in the color that it has all hour. */
@@ -38,8 +38,8 @@ export function ColumnHeading({ title, count }: { title: string; count?: number 
   )
 }
 
-/** The next topics. On a table's wall, they are that table's queue. If `short`, it leaves room for the QR code. */
-export function ToDiscussColumn({ event, short }: { event: MeetingEnd; short: boolean }): ReactNode {
+/** The next topics. On a table's wall, they are that table's queue. If `compact`, it leaves room for the QR code. */
+export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact: boolean }): ReactNode {
   const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view).filter((one) => !one.elsewhere), haveSameItems)
   const fits = useTopicsThatFitBeforeEnd(useEventEnd(event))?.fits.length ?? waiting.length
   const remarks = [
@@ -48,7 +48,7 @@ export function ToDiscussColumn({ event, short }: { event: MeetingEnd; short: bo
   ].filter(Boolean)
   return (
     <AutoFitPages heading={<ColumnHeading title="To discuss" count={waiting.length} />} className="wall-list">
-      <TopicPile topics={waiting} listed={short ? maxTopicsWithQrCode : maxTopics} />
+      <TopicPile topics={waiting} listed={compact ? maxTopicsWithQrCode : maxTopics} />
       {remarks.length > 0 ? <p className="wall-hint">{remarks.join(' ')}</p> : null}
     </AutoFitPages>
   )
@@ -61,12 +61,12 @@ export function discussedTopicsOf({ topics }: BoardView, table?: number): TopicV
     .toSorted((a, b) => (a.discussedOrder ?? 0) - (b.discussedOrder ?? 0))
 }
 
-/** The pile of discussed topics, with the latest on top. If `short`, it leaves room for takeaways. */
-export function DiscussedColumn({ short }: { short: boolean }): ReactNode {
+/** The pile of discussed topics, with the latest on top. If `compact`, it leaves room for takeaways. */
+export function DiscussedColumn({ compact }: { compact: boolean }): ReactNode {
   const topics = useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
   return (
     <AutoFitPages heading={<ColumnHeading title="Discussed" count={topics.length} />} className="wall-list">
-      <TopicPile topics={topics} listed={short ? maxTopicsWithTakeaways : maxTopics} />
+      <TopicPile topics={topics} listed={compact ? maxTopicsWithTakeaways : maxTopics} />
     </AutoFitPages>
   )
 }

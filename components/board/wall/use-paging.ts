@@ -20,14 +20,19 @@ const stepByKey: Record<string, Step> = {
 }
 
 /** `slide` is the one topic or table that is shown, or undefined for the overview. `held` stops the rotation. */
-export type Place = { slide: number | undefined; page: number; held: boolean }
+export type PagingPosition = { slide: number | undefined; page: number; held: boolean }
 
-const start: Place = { slide: undefined, page: 0, held: false }
+const start: PagingPosition = { slide: undefined, page: 0, held: false }
 
 /** Where a key leads: through the pages of the overview or a slide, and from their end to the next slide. */
-export function placeAfter(place: Place, step: Step, pages: number, slides: readonly number[]): Place {
-  const { slide, page, held } = place
-  if (step === 0) return slide === undefined ? { ...place, held: false } : start
+export function positionAfter(
+  position: PagingPosition,
+  step: Step,
+  pages: number,
+  slides: readonly number[],
+): PagingPosition {
+  const { slide, page, held } = position
+  if (step === 0) return slide === undefined ? { ...position, held: false } : start
   const next = page + step
   // The first press opens the first slide at once, whichever page the rotation has reached.
   const opensSlides = slides.length > 0 && step === 1 && (!held || next === pages)
@@ -36,24 +41,24 @@ export function placeAfter(place: Place, step: Step, pages: number, slides: read
   return { slide: slides[slide === undefined ? 0 : slides.indexOf(slide) + step], page: 0, held: true }
 }
 
-export type Paging = Place & { pages: number; setPages(pages: number): void }
+export type Paging = PagingPosition & { pages: number; setPages(pages: number): void }
 
 /**
- * Turns pages every few seconds, until a key holds them. `slides` are the ascending numbers of the topics or tables
+ * Turns pages every few seconds, until someone turns them by key. `slides` are the ascending numbers of the topics or tables
  * that the keys show one at a time.
  */
 export function usePaging(slides: readonly number[] = []): Paging {
   const [pages, setPages] = useState(1)
-  const [{ slide: asked, page: reached, held }, setPlace] = useState(start)
-  // If the topic on show is hidden or removed, the next one takes its place.
-  const slide = asked === undefined ? undefined : slides.find((number) => number >= asked)
-  const place = { slide, page: reached < pages ? reached : 0, held }
-  const turn = useEffectEvent(() => setPlace({ ...place, page: (place.page + 1) % pages }))
+  const [{ slide: requestedSlide, page: storedPage, held }, setPosition] = useState(start)
+  // If the shown topic is hidden or removed, the next one takes its place.
+  const slide = requestedSlide === undefined ? undefined : slides.find((number) => number >= requestedSlide)
+  const position = { slide, page: storedPage < pages ? storedPage : 0, held }
+  const turn = useEffectEvent(() => setPosition({ ...position, page: (position.page + 1) % pages }))
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const step = stepByKey[event.key]
     if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return
     if (step !== 0 && pages === 1 && slides.length === 0) return
-    setPlace(placeAfter(place, step, pages, slides))
+    setPosition(positionAfter(position, step, pages, slides))
   })
   const rotates = pages > 1 && !held
   useEffect(() => {
@@ -65,5 +70,5 @@ export function usePaging(slides: readonly number[] = []): Paging {
     document.addEventListener('keydown', onKeyDown)
     return () => document.removeEventListener('keydown', onKeyDown)
   }, [])
-  return { ...place, pages, setPages }
+  return { ...position, pages, setPages }
 }

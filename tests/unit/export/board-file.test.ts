@@ -128,5 +128,5 @@ it('says at which table a topic was discussed, in every format', () => {
     ['', ''],
     ['3', "'=Online"],
   ])
-  expect(boardToMarkdown(exported)).toContain('table 3')
+  expect(boardToMarkdown(exported)).toMatch(/- Table 3: \\?=Online\n[\s\S]*, table 3\*/)
 })

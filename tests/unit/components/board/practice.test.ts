@@ -15,7 +15,7 @@ function practise(
   backend = createPracticeServer(newPracticeBoard('Mo', defaultBoard, Date.now())),
   kind: 'moderator' | 'public' = 'moderator',
 ) {
-  const server = backend.as(kind)
+  const server = backend.serverFor(kind)
   const seen: { view: BoardView | null; frames: number } = { view: null, frames: 0 }
   const stream = server.open(null)
   const on = <T>(name: string, take: (data: T) => void) =>

@@ -3,7 +3,7 @@ import { findBestTextSize } from '#components/board/wall/find-best-text-size.ts'
 import { splitUrlForWrapping } from '#components/board/wall/how-to-join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { fontShrinkStepsOf } from '#components/board/wall/title.tsx'
-import { type Place, placeAfter } from '#components/board/wall/use-paging.ts'
+import { type PagingPosition, positionAfter } from '#components/board/wall/use-paging.ts'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, Meeting, ThumbValue } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
@@ -252,20 +252,20 @@ it.each(['online', 'in-person'] as const)('offers no notes if the board was clos
 })
 
 it('turns the pages of the overview and of each slide with the keys', () => {
-  const at = (slide: number | undefined, page = 0, held = true): Place => ({ slide, page, held })
+  const at = (slide: number | undefined, page = 0, held = true): PagingPosition => ({ slide, page, held })
   const rotating = at(undefined, 1, false)
-  expect(placeAfter(rotating, 1, 3, [])).toEqual(at(undefined, 2))
-  expect(placeAfter(at(undefined, 2), 1, 3, [])).toEqual(at(undefined, 0))
-  expect(placeAfter(at(undefined, 1), 0, 3, [])).toEqual(rotating)
+  expect(positionAfter(rotating, 1, 3, [])).toEqual(at(undefined, 2))
+  expect(positionAfter(at(undefined, 2), 1, 3, [])).toEqual(at(undefined, 0))
+  expect(positionAfter(at(undefined, 1), 0, 3, [])).toEqual(rotating)
   const slides = [0, 4]
-  expect(placeAfter(rotating, 1, 3, slides)).toEqual(at(0))
-  expect(placeAfter(rotating, -1, 3, slides)).toEqual(at(undefined, 0))
-  expect(placeAfter(at(undefined, 0), 1, 3, slides)).toEqual(at(undefined, 1))
-  expect(placeAfter(at(undefined, 2), 1, 3, slides)).toEqual(at(0))
-  expect(placeAfter(at(0), 1, 2, slides)).toEqual(at(0, 1))
-  expect(placeAfter(at(0, 1), 1, 2, slides)).toEqual(at(4))
-  expect(placeAfter(at(4), -1, 1, slides)).toEqual(at(0))
-  expect(placeAfter(at(4), 1, 1, slides)).toEqual(at(undefined))
-  expect(placeAfter(at(0), -1, 1, slides)).toEqual(at(undefined))
-  expect(placeAfter(at(4, 1), 0, 2, slides)).toEqual(at(undefined, 0, false))
+  expect(positionAfter(rotating, 1, 3, slides)).toEqual(at(0))
+  expect(positionAfter(rotating, -1, 3, slides)).toEqual(at(undefined, 0))
+  expect(positionAfter(at(undefined, 0), 1, 3, slides)).toEqual(at(undefined, 1))
+  expect(positionAfter(at(undefined, 2), 1, 3, slides)).toEqual(at(0))
+  expect(positionAfter(at(0), 1, 2, slides)).toEqual(at(0, 1))
+  expect(positionAfter(at(0, 1), 1, 2, slides)).toEqual(at(4))
+  expect(positionAfter(at(4), -1, 1, slides)).toEqual(at(0))
+  expect(positionAfter(at(4), 1, 1, slides)).toEqual(at(undefined))
+  expect(positionAfter(at(0), -1, 1, slides)).toEqual(at(undefined))
+  expect(positionAfter(at(4, 1), 0, 2, slides)).toEqual(at(undefined, 0, false))
 })

@@ -144,6 +144,17 @@ describe('the title and the favicon', () => {
     expect([tab.title, tab.alerts, tab.about]).toEqual(['Decide now', [['decide', 320]], ''])
   })
 
+  it('ask the moderator to decide on real thumbs, and everyone else to show theirs', () => {
+    const board = discussingTea(withTopics(aBoard({ realThumbs: true })))
+    const tabs = [aTab(board, 'mo'), aTab(board)]
+    vi.setSystemTime(noon + minutes(5))
+    for (const tab of tabs) tab.happen('site', timeUp)
+    expect(tabs.map(({ title, alerts }) => [title, alerts])).toEqual([
+      ['Decide now', [['decide', 300]]],
+      ['Vote now', [['thumbs', 300]]],
+    ])
+  })
+
   it('don’t ask someone without a table to vote', () => {
     const tab = aTab(act(discussingTea(), by('mo'), { type: 'set-tables', count: 2 }))
     vi.setSystemTime(noon + minutes(5))
