@@ -37,6 +37,7 @@ export type BoardEvent = {
 /** `children` are more buttons, beside the one that joins the call. */
 export function BoardHeader({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
   const phase = useBoard((state) => state.view.phase)
+  const isOpen = useBoard((state) => state.view.stage !== 'closed')
   const present = useBoard((state) => state.present)
   const mayPropose = useBoard(({ view, me }) => view.proposing && me !== null && !me.removed)
   const moderator = useBoard(({ me }) => me?.moderator === true)
@@ -75,7 +76,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
           </span>
         </button>
         <InviteButton address={event.joinAddress} slug={event.slug} />
-        {event.callUrl && phase !== 'closed' ? <JoinCallButton url={event.callUrl} /> : null}
+        {event.callUrl && isOpen ? <JoinCallButton url={event.callUrl} /> : null}
         {children}
         <span className="needs-script">
           <ConnectionStatus />

@@ -71,7 +71,6 @@ export function ToolMenuItems({ onSetTimer, onTables }: { onSetTimer: () => void
   // Whether any votes were cast. Hidden votes cannot be counted here, so assume that there are some.
   const votes = useBoard((state) => state.view.votesHidden || visibleVoteCount(state) > 0)
   const before = useBoard((state) => state.view.stage === 'before')
-  const split = useBoard(({ view }) => view.tables !== undefined)
   const { practice } = useBoardLive()
   const openDialog = useDialog()
   return (
@@ -96,11 +95,9 @@ export function ToolMenuItems({ onSetTimer, onTables }: { onSetTimer: () => void
           Reset votes…
         </Button>
       ) : null}
-      {split ? (
-        <Button {...quiet} onClick={onTables}>
-          Tables…
-        </Button>
-      ) : null}
+      <Button {...quiet} onClick={onTables}>
+        Tables…
+      </Button>
       <Button {...quiet} onClick={() => openDialog({ kind: 'settings' })}>
         Settings…
       </Button>

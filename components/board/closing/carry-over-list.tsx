@@ -25,7 +25,7 @@ export function CarryOverList(): ReactNode {
           Carry over to the next event
         </h2>
         <span className="fact text-muted">
-          {carriedCount} of {topics.length} carried over
+          {topics.filter(({ dropped, hidden }) => !dropped && !hidden).length} of {topics.length} carried over
         </span>
       </div>
       <p className="text-muted">

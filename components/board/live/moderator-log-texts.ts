@@ -27,6 +27,7 @@ const logTemplates = {
   'move-topic': 'moved …',
   'merge-topics': 'merged … with another topic',
   'unmerge-topic': 'unmerged …',
+  'name-table': 'changed the name of a table',
   'set-tables': 'changed the number of tables',
   'start-topic': 'started …',
   'pause-timebox': 'paused the timer',

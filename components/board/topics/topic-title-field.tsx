@@ -29,7 +29,7 @@ export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props)
             {...(scope === 'side' && { 'data-key': 'propose' })}
             onKeyDown={submitOnEnter}
             onInput={({ currentTarget: field }) => {
-              if (field.value.includes('\n')) joinLines(field)
+              if (/[\n\t]/.test(field.value)) joinLines(field)
               onType(field.value)
             }}
           />
@@ -48,6 +48,6 @@ export function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
 
 function joinLines(field: HTMLTextAreaElement): void {
   const caret = field.selectionEnd
-  field.value = field.value.replaceAll('\n', ' ')
+  field.value = field.value.replaceAll(/[\n\t]/g, ' ')
   field.setSelectionRange(caret, caret)
 }

@@ -21,7 +21,8 @@ export function withModeratorLogEntry(
   const kind = logEntryKindOf(command, board, events.reduce(evolveWithHiddenVotes, board))
   const act = { kind, by: by || null, target: logEntryTargetOf(command) }
   // Splitting the room has no undo, since people choose tables afterwards. To reverse it, set the table count again.
-  if (command.type === 'set-tables') return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
+  if (command.type === 'set-tables' || command.type === 'name-table')
+    return [{ type: 'acted', actId: command.id, ...act, undo: null, at }, ...events]
   // A phase change belongs to no table, even if its first event does (closing the board finishes each table's topic).
   const [first] = events
   const table = command.type !== 'set-phase' && first && 'table' in first ? { table: first.table } : {}

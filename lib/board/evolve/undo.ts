@@ -179,7 +179,7 @@ export function markUndone(board: Board, actId: Id, undoneBy: Id | null): Board 
 }
 
 /** Log entries of these kinds are never undone, and don't block undoing earlier ones. */
-const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes'])
+const INFORMATIONAL_KINDS: ReadonlySet<string> = new Set(['moderator-back', 'show-votes', 'name-table'])
 
 /**
  * The latest entry of the moderator log, if it can be undone. Each table undoes its own actions, so pass `table` for

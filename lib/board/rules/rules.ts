@@ -87,7 +87,7 @@ const ACCESS = {
   undo: { by: 'table', closed: true },
 
   'set-tables': { by: 'moderators', logged: true },
-  'name-table': { by: 'moderators' },
+  'name-table': { by: 'moderators', logged: true },
   sit: { by: 'participants' },
   'start-topic': { by: 'table', logged: true },
   'pause-timebox': { by: 'table', logged: true },

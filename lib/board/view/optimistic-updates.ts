@@ -210,7 +210,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
 }
 
 /** The commands whose effect appears only after the server confirms them. All others appear at once, even offline. */
-type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name' | 'name-table'
+type NotOptimistic = LoggedCommand['type'] | 'carry-in' | 'undo' | 'call-on' | 'change-name'
 const unchanged = (state: ClientState, _command: { type: NotOptimistic }): ClientState => state
 
 function withTakeaway(view: BoardView, me: Me, command: { id: Id; text: string }): ClientState {

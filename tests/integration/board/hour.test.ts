@@ -38,8 +38,8 @@ it('lists the discussed topics of a closed board in order, with their minutes', 
   expect(await getDiscussedTopics(visitor, boardId)).toBeNull()
   await close()
   expect(await getDiscussedTopics(visitor, boardId)).toEqual([
-    { title: 'Tea', spentMs: 12 * minute, continued: 1 },
-    { title: 'Naps', spentMs: 5 * minute, continued: 0 },
+    { title: 'Tea', spentMs: 12 * minute, continued: 1, table: null },
+    { title: 'Naps', spentMs: 5 * minute, continued: 0, table: null },
   ])
 })
 

@@ -373,6 +373,7 @@ describe('a table’s name', () => {
 
   it('outlasts the board’s close, and does not end a table’s undo', () => {
     const named = act(talking(), mo, name(2, 'Window'))
+    expect([...named.acts.values()].at(-1)).toMatchObject({ kind: 'name-table', by: 'mo' })
     expect(topicsRunning(act(named, bo, undoAt(named, 2)))).toHaveLength(2)
     expect(labelsOf(act(named, mo, { type: 'set-phase', phase: 'closed' }))[1]).toBe('Table 2: Window')
   })

@@ -51,4 +51,5 @@ it('counts the minutes of parallel tables once, after those before the split', (
   const at = (table: number, minutes: number) => ({ ...part(minutes), table })
   expect(minutesOnTheClock([part(5), at(1, 5), at(2, 8), at(1, 7), at(3, 10)])).toBe(17)
   expect(minutesOnTheClock([part(5), part(8)])).toBe(13)
+  expect(minutesOnTheClock([part(0.2), part(0.2), part(0.2)])).toBe(1)
 })
