@@ -88,6 +88,9 @@ it('no one misses a vote or a turn', { timeout: (minutes + 20) * 60_000 }, async
   for (const [at, person] of people.entries())
     tabs.push(await openBehindCall(browser, `${site.url}/events/${slug}/board`, person, at % 2 === 0))
 
+  // Proves that timers are held back. A board can't: Chromium eases off for a tab whose title keeps changing.
+  const wall = await openBehindCall(browser, `${site.url}/events/${slug}/board/screen`, moderator, false)
+
   const delays = { votes: [] as number[], turns: [] as number[] }
   for (let number = 1; number <= Math.ceil((minutes * 60) / timeboxSeconds); number++) {
     const topicId = await post(moderator, { type: 'propose', title: `Topic ${number}` })
@@ -111,11 +114,11 @@ it('no one misses a vote or a turn', { timeout: (minutes + 20) * 60_000 }, async
     await post(moderator, { type: 'finish-topic', timeboxId: (await board()).current?.timebox.id })
   }
 
-  const longestGap = (signs: Sign[]) => Math.max(...signs.slice(1).map(({ at }, index) => at - (signs[index]?.at ?? 0)))
   for (const tab of tabs) expect(await tab.run('document.visibilityState')).toBe('hidden')
-  const timerGaps = tabs.map(({ signs }) => longestGap(signs.filter(({ kind }) => kind === 'timer')))
-  expect(Math.max(...timerGaps), 'Chromium held timers back').toBeGreaterThan(30_000)
+  const ticks = [...wall.signs.filter(({ kind }) => kind === 'timer').map(({ at }) => at), Date.now()]
+  const longestPause = Math.max(...ticks.slice(1).map((at, index) => at - (ticks[index] ?? 0)))
+  expect(longestPause, 'Chromium held a one-second timer back').toBeGreaterThan(30_000)
   for (const [what, all] of Object.entries(delays))
     console.log(`${all.length} signs of ${what}: the latest came after ${Math.max(...all)} ms`)
-  console.log(`The longest pause of a one-second timer, by tab: ${timerGaps.join(', ')} ms`)
+  console.log(`A one-second timer in another hidden tab paused for ${longestPause} ms`)
 })
