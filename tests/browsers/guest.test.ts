@@ -84,8 +84,10 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   network.cut()
   await browser.press('Vote for Backpressure')
   await browser.sees('Offline:')
+  const { version } = await board()
   network.mend()
   await browser.sees('Live')
+  await expect.poll(async () => (await board()).version, patience).toBeGreaterThan(version)
   await moderate({ type: 'set-phase', phase: 'discussing' })
   expect((await board()).topics.map(({ votes }) => votes)).toEqual([1, 1])
 

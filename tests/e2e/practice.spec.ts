@@ -28,7 +28,9 @@ test('the practice board leads to a thumb vote, its wall and the finished notes'
   await press('Close…')
   await press('Close board')
   const notes = page.getByRole('region', { name: 'Your notes are ready.' })
-  await expect(notes.getByRole('heading', { name: title })).toBeInViewport()
+  await expect(notes.getByRole('heading', { name: 'Your notes are ready.' })).toBeInViewport()
+  // The closing round comes first in the notes, and grows as the simulated people add to it.
+  await expect(notes.getByRole('heading', { name: title })).toBeVisible()
   await expect(notes).toContainText('Bring more coffee')
   await expect(notes.getByRole('link')).toHaveText(['See upcoming events'])
   expect(await axeFindings(page)).toEqual([])

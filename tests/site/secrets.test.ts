@@ -185,7 +185,8 @@ test('gives the link to join only to moderators and organizers, and door code an
       else expect(told, role).toEqual([])
     }
     // Guests have a personal link instead, which is a secret too.
-    const personal = telling(await answers(role), 'href="/j/')
+    const seen = await answers(role)
+    const personal = ['href="/j/', 'action="/api/join/'].flatMap((link) => telling(seen, link))
     for (const shown of [page, `${page}/board`]) expect(personal.includes(shown), role).toBe(role === 'attendee')
   }
 })

@@ -52,6 +52,7 @@ export const wordColumns: Readonly<Record<string, 'whole' | 'rows'>> = {
   'WebhookDelivery.lastError': 'whole',
   'Person.name': 'whole',
   'Person.tags': 'whole',
+  'Board.tableNames': 'whole',
   'Participant.name': 'rows',
   'Topic.title': 'rows',
   'Topic.details': 'rows',
@@ -197,7 +198,10 @@ async function injectForPrograms(site: Site, { event, fresh, personIds }: World)
 
 async function injectRows(site: Site, { event, noted, fresh }: World): Promise<void> {
   const boardId = event.id
-  await site.client.query(`UPDATE "Board" SET version = version + 1 WHERE id = $1`, [boardId])
+  await site.client.query(
+    `UPDATE "Board" SET version = version + 1, "tableCount" = 2, "tableNames" = $2 WHERE id = $1`,
+    [boardId, [allAtOnce]],
+  )
   const now = new Date()
   const rows = each.map((text, at) => ({ text, position: at + 1, authorId: fresh(), topicId: fresh() }))
   // In one statement for each table: a thousand take seconds.

@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useId, useState } from 'react'
 import { hasBackgroundAlerts, isAlertSupported, playAlerts, setAlertEnabled } from '#components/board/live/alerts.ts'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
@@ -26,6 +26,7 @@ function wasAnswered(): boolean {
 /** Offers sound and notifications to someone whose board will be behind a call. Each browser is asked once. */
 export function AlertsOffer({ className }: { className?: string }): ReactNode {
   const hydrated = useHydrated()
+  const id = useId()
   const [answer, setAnswer] = useState<'closed' | 'on' | 'sound-only' | null>(null)
 
   function remember(given: NonNullable<typeof answer>): void {
@@ -44,15 +45,21 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
   if (answer === 'closed' || (!answer && (!hydrated || wasAnswered()))) return null
   return (
     <div className={cx('flex flex-wrap items-center gap-x-3 gap-y-1', className)}>
-      <p role="status">{texts[answer ?? 'asked']}</p>
+      <p id={id}>{texts[answer ?? 'asked']}</p>
+      {/* The same button stays after the answer, so that it keeps the focus and screen readers read the result. */}
+      <Button
+        size="small"
+        variant="secondary"
+        aria-describedby={id}
+        onClick={() => (answer ? remember('closed') : void turnOn())}
+      >
+        {answer ? 'OK' : 'Turn on sound and notifications'}
+      </Button>
       {answer ? null : (
-        <Button size="small" variant="secondary" onClick={() => void turnOn()}>
-          Turn on sound and notifications
+        <Button size="small" variant="quiet" onClick={() => remember('closed')}>
+          No thanks
         </Button>
       )}
-      <Button size="small" variant="quiet" onClick={() => remember('closed')}>
-        {answer ? 'OK' : 'No thanks'}
-      </Button>
     </div>
   )
 }

@@ -1,6 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 
 /** The board's link with its admission code. The code goes into the fragment, which browsers don't send to servers. */
@@ -8,10 +9,13 @@ export function linkWithCode(address: string, code: string | undefined): string 
   return code ? `${address}#${code}` : address
 }
 
+const notCopiedText = 'Your browser didn’t allow that. Copy it from here:'
+
 type Props = { address: string; code: string | undefined; variant: 'secondary' | 'quiet'; children: string }
 
 /** Copies the board's link. Where the browser can't, such as over plain http, it shows the link instead. */
 export function CopyLinkButton({ address, code, variant, children }: Props): ReactNode {
+  const { store } = useBoardLive()
   const link = linkWithCode(address, code)
   const [outcome, setOutcome] = useState<{ link: string; copied: boolean } | null>(null)
   const copied = outcome?.link === link ? outcome.copied : null
@@ -20,8 +24,10 @@ export function CopyLinkButton({ address, code, variant, children }: Props): Rea
     try {
       await navigator.clipboard.writeText(link)
       setOutcome({ link, copied: true })
+      store.announce('Link copied.')
     } catch {
       setOutcome({ link, copied: false })
+      store.announce(notCopiedText)
     }
   }
 
@@ -30,9 +36,7 @@ export function CopyLinkButton({ address, code, variant, children }: Props): Rea
       <Button size="small" variant={variant} onClick={() => void copy()}>
         {copied ? 'Copied' : children}
       </Button>{' '}
-      <span role="status" className={copied === false ? 'fact wrap-anywhere' : 'sr-only'}>
-        {copied === null ? '' : copied ? 'Link copied.' : `Your browser didn’t allow that. Copy it from here: ${link}`}
-      </span>
+      {copied === false ? <span className="fact wrap-anywhere">{`${notCopiedText} ${link}`}</span> : null}
     </div>
   )
 }

@@ -39,7 +39,7 @@ function mayHappen(board: Board, event: LoggedEvent): string[] {
   const { timebox, roundId } = tableStateOf(board, table).current ?? {}
   const isDue = timebox?.id === event.roundId && roundId === null && (timebox.endsAt ?? Infinity) <= event.at
   const people = [...board.participants.values()].filter(
-    (one) => one.removedAt === null && tableNumberOf(one) === table,
+    (one) => one.removedAt === null && (board.tableCount === 1 || one.table === table),
   )
   // The room is read before a batch, so it may lack those who joined in it.
   const earlier = people.filter(({ joinedAt }) => joinedAt < event.at)
