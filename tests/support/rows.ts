@@ -38,9 +38,11 @@ export const emptyTables = `DO $$ DECLARE name text; names text[] := ARRAY(
      OR schemaname = 'graphile_worker' AND tablename IN ('_private_jobs', '_private_job_queues')
 ); BEGIN
   SET LOCAL session_replication_role = replica; -- no foreign key asks for an order
+  -- Background work of the last test may lock tables in another order. Give way before PostgreSQL ends it as a deadlock.
+  SET LOCAL lock_timeout = '300ms';
   LOOP BEGIN
     EXECUTE 'LOCK TABLE ' || array_to_string(names, ', '); EXIT;
-  EXCEPTION WHEN deadlock_detected THEN NULL; -- background work of the last test may lock tables in another order
+  EXCEPTION WHEN deadlock_detected OR lock_not_available THEN NULL;
   END; END LOOP;
   FOREACH name IN ARRAY names LOOP EXECUTE 'DELETE FROM ' || name; END LOOP;
 END $$`
