@@ -4,7 +4,7 @@ import { MonitorUp } from 'lucide'
 import { type ReactNode, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { createPracticeServer } from '#components/board/live/practice-server.ts'
-import { createLazyModuleHook } from '#components/board/parts/lazy-module-hook.ts'
+import { createLazyModuleHook, openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Instant, Settings } from '#lib/board/model/state'
@@ -74,13 +74,7 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
 function PracticeNotice({ isBack, onWall }: { isBack: boolean; onWall(wall: WallModule): void }): ReactNode {
   const { store } = useBoardLive()
   const notes = usePracticeNotes()
-  const showWall = () =>
-    import('./practice-wall.tsx').then(onWall, () =>
-      store.refuse('board', {
-        code: 'unreachable',
-        message: 'We couldn’t open that. Check your connection and try again.',
-      }),
-    )
+  const showWall = () => import('./practice-wall.tsx').then(onWall, () => store.refuse('board', openFailedRefusal))
   return (
     <>
       <aside className="board-notice flex flex-wrap items-center gap-x-4 gap-y-1" aria-label="Practice">

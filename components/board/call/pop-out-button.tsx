@@ -3,6 +3,7 @@
 import { PictureInPicture2 } from 'lucide'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import type { PopOut } from './pop-out.tsx'
 
@@ -48,7 +49,7 @@ export function PopOutButton(): ReactNode {
     store.refuse(
       'board',
       target
-        ? { code: 'unreachable', message: 'We couldn’t open that. Check your connection and try again.' }
+        ? openFailedRefusal
         : { code: 'pop-up-blocked', message: 'Your browser blocked the window. Allow pop-ups for this site.' },
     )
   }

@@ -2,12 +2,8 @@
 
 import { type ReactNode, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { linkWithCode } from '#components/board/live/labels-and-formatting.ts'
 import { Button } from '#components/ui/button.tsx'
-
-/** The board's link with its admission code. The code goes into the fragment, which browsers don't send to servers. */
-export function linkWithCode(address: string, code: string | undefined): string {
-  return code ? `${address}#${code}` : address
-}
 
 const notCopiedText = 'Your browser didn’t allow that. Copy it from here:'
 

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
+import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { paths } from '#lib/paths'
-import { CopyLinkButton, linkWithCode } from './copy-link-button.tsx'
+import { CopyLinkButton } from './copy-link-button.tsx'
 
 const admissionTexts = {
   guests: 'Anyone can join. All they need is a name.',
@@ -45,7 +45,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
             <p>
               <span className="fact text-muted">Code</span>
               <br />
-              <span className="invite-address fact">{`${code.slice(0, 5)}-${code.slice(5)}`}</span>
+              <span className="invite-address fact">{formatAdmissionCode(code)}</span>
             </p>
           ) : null}
           <CopyLinkButton address={address} code={code} variant="secondary">

@@ -5,6 +5,7 @@ import type { BoardDialog } from '#components/board/dialogs/dialog.tsx'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { type DialogKind, LiveRegionHostContext, OpenDialogContext } from './dialog-context.ts'
+import { openFailedRefusal } from './lazy-module-hook.ts'
 
 /** Provides `useDialog` and renders the open dialog, one at a time. The dialog code is loaded on first use. */
 export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
@@ -25,11 +26,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
       if (!from?.closest('dialog')) opener.current = from
       import('#components/board/dialogs/dialog.tsx').then(
         (loaded) => show({ dialog, Dialog: loaded.BoardDialog }),
-        () =>
-          store.refuse('board', {
-            code: 'unreachable',
-            message: 'We couldn’t open that. Check your connection and try again.',
-          }),
+        () => store.refuse('board', openFailedRefusal),
       )
     },
     [store, run, wouldAcceptCommand],

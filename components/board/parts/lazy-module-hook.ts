@@ -4,6 +4,12 @@ import { use, useEffect, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 
+/** For a button whose code could not be downloaded. */
+export const openFailedRefusal = {
+  code: 'unreachable',
+  message: 'We couldn’t open that. Check your connection and try again.',
+}
+
 const loadFailedRefusal = {
   code: 'unreachable',
   message: 'We couldn’t load part of this page. Check your connection, or reload the page.',

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
+import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
 
 type Props = {
@@ -23,13 +23,13 @@ export function TableCards({ eventTitle, names, address, code }: Props): ReactNo
             Table {at + 1}
             {name ? <bdi>{name}</bdi> : null}
           </h2>
-          <QrCode text={`${address}?table=${at + 1}${code ? `#${code}` : ''}`} label={`QR code of table ${at + 1}`} />
+          <QrCode text={linkWithCode(`${address}?table=${at + 1}`, code)} label={`QR code of table ${at + 1}`} />
           <p>
             Scan to join this table, or go to <strong>{withoutUrlScheme(address)}</strong>
             {code ? (
               <>
                 {' '}
-                and enter <strong>{`${code.slice(0, 5)}-${code.slice(5)}`}</strong>
+                and enter <strong>{formatAdmissionCode(code)}</strong>
               </>
             ) : null}
           </p>
