@@ -6,7 +6,6 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { AccentColorField } from '#components/site/accent-color-field.tsx'
-import { notesHiddenCheckbox } from '#components/site/board-settings-checkboxes.ts'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
@@ -43,6 +42,13 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
       <ErrorSummary failure={failure} scope={scope} />
       <TextInput {...field('name')} label="Community name" autoComplete="off" required />
       <TextInput
+        {...field('tagline')}
+        label="What you’re about"
+        hint="One sentence for your home page."
+        maxLength={200}
+        optional
+      />
+      <TextInput
         {...field('ownName')}
         label="Your name"
         hint="Events say “Hosted by” with this name."
@@ -69,7 +75,6 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
       />
       <PictureField name="logo" scope={scope} label="Logo" optional errors={failure?.fields?.logo} />
       <AccentColorField {...field('accent')} />
-      <Checkbox scope={scope} {...notesHiddenCheckbox} defaultChecked={!failure || typed.notesHidden === 'on'} />
       {backupFolder ? (
         <Notice silent title="This replaces the sample, and anything you added to it.">
           <p>

@@ -1,11 +1,19 @@
 import type { Privacy } from '#lib/board/model/state'
 
-/** The privacy rows shown on an event's page, board and published notes. Empty if nothing is private. */
-export function privacySummaryRowsOf({ chathamHouse, notesHidden }: Privacy): { label: string; value: string }[] {
-  return [
-    ...(chathamHouse ? [{ label: 'Rule', value: 'Chatham House: share what was said, but not who said it.' }] : []),
-    ...(notesHidden ? [{ label: 'Board', value: 'Only people who take part can read the board’s notes.' }] : []),
+const chathamHouseText = 'Chatham House: share what was said, but not who said it.'
+
+/** The row about the Chatham House Rule on an event's page and its published notes. Empty if the rule doesn't apply. */
+export function privacySummaryRowsOf({ chathamHouse }: Privacy): { label: string; value: string }[] {
+  return chathamHouse ? [{ label: 'Rule', value: chathamHouseText }] : []
+}
+
+/** What a board says about its privacy. Empty if nothing is private. */
+export function boardPrivacyText({ chathamHouse, notesHidden }: Privacy): string {
+  const texts = [
+    chathamHouse && chathamHouseText,
+    notesHidden && 'Only people who take part can read the board’s notes.',
   ]
+  return texts.filter(Boolean).join(' ')
 }
 
 /** A sentence that says which privacy settings a copied event inherits. Null if nothing is private. */

@@ -55,7 +55,7 @@ export async function setUpCommunity(
   const welcome = await getSetupFormData(actor, local)
   if (!welcome.ok) return welcome
   const { organizer, backupFolder } = welcome.value
-  const { name, ownName, timeZone, notesHidden } = input
+  const { name, ownName, timeZone, tagline } = input
   const email = organizer?.email ?? input.email
   if (!email)
     return fail('invalid', 'invalid', 'Check the marked field.', { fields: { email: ['Enter your email address.'] } })
@@ -84,7 +84,8 @@ export async function setUpCommunity(
       data: {
         name,
         timeZone,
-        notesHidden,
+        ...(tagline && { tagline }),
+        notesHidden: true,
         accent: customAccentOf(input.accent),
         hosts: ownName,
         ...(input.isContact && { contactEmail: email }),

@@ -2,18 +2,18 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { personName } from '#lib/people/schema'
 import { accent } from '#lib/site/schema'
-import { checkbox, emailAddress, label, optional } from '#lib/text'
+import { checkbox, emailAddress, label, optional, prose } from '#lib/text'
 
 /** The form that sets up a new community. `email` is omitted if the organizer is already signed in. */
 export const newCommunity = z.object({
   name: label('The community’s name', 80),
+  tagline: prose('What you’re about', 200, 'one').optional(),
   ownName: personName,
   email: optional(emailAddress),
   /** Whether the organizer’s address becomes the public contact address. */
   isContact: checkbox,
   timeZone,
   accent,
-  notesHidden: checkbox,
 })
 
 export type NewCommunity = z.output<typeof newCommunity>

@@ -64,7 +64,9 @@ test('what an organizer edits out stays off the public board, and an action come
     for (const address of [`/events/${slug}`, board, `/notes/${slug}`]) {
       await outsider.goto(address)
       await expect(outsider.getByText('Chatham House: share what was said')).toBeVisible()
-      await expect(outsider.getByText('Only people who take part can read the board’s notes.')).toBeVisible()
+      await expect(outsider.getByText('Only people who take part can read the board’s notes.')).toBeVisible({
+        visible: address === board,
+      })
     }
   })
 

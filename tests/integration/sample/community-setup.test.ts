@@ -28,7 +28,6 @@ const form = {
   email: 'tara@example.org',
   timeZone: 'Asia/Kolkata',
   isContact: false,
-  notesHidden: true,
   logo: new Uint8Array(),
 }
 const start = (actor: Actor, local: boolean, change: Partial<typeof form> = {}) =>
