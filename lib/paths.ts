@@ -177,6 +177,7 @@ export const paths = {
     feedback: (token: string) => `/api/feedback/${encodePart(token)}`,
     rsvp: (token: string) => `/api/rsvps/${encodePart(token)}`,
     invitation: (token: string) => `/api/invitations/${encodePart(token)}`,
+    futureEvents: (token: string) => `/api/future-events/${encodePart(token)}`,
     join: (token: string) => `/api/join/${encodePart(token)}`,
     reports: () => '/api/reports',
     addressChange: () => '/api/address-changes',

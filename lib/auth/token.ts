@@ -6,6 +6,7 @@ export type TokenPurpose =
   | 'rsvp'
   | 'invitation'
   | 'join'
+  | 'future-events'
   | 'sign-in'
   | 'address-from'
   | 'address-to'

@@ -22,6 +22,7 @@ const needSecret = new Set([
   ...['answerSubscription', 'unsubscribeAtOnce', 'showUnsubscribe', 'receiveInbound', 'giveFeedback', 'joinMeeting'],
   ...['startProviderSignIn', 'finishProviderSignIn', 'addWalkIn', 'receiveInboundMime', 'answerInvitation'],
   'confirmNotesLink',
+  'chooseFutureEvents',
 ])
 
 /** Edits come first, because their examples name the first revision. Signing out comes last, since it ends the sessions. */

@@ -1,6 +1,7 @@
 import * as board from '#lib/board/api'
 import * as announcements from '#lib/events/announcements/api'
 import * as events from '#lib/events/api'
+import * as futureEvents from '#lib/events/api-future-events'
 import * as eventsForOrganizers from '#lib/events/api-manage-events'
 import * as join from '#lib/events/api-meeting-links'
 import * as venue from '#lib/events/api-venue'
@@ -37,6 +38,7 @@ const document = makeOpenApiDocument({
   ...checkIn,
   ...eventRoles,
   ...join,
+  ...futureEvents,
   ...pictures,
   ...board,
   ...people,

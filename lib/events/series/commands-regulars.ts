@@ -26,12 +26,17 @@ export async function setOwnRegularStatus(actor: Actor, seriesId: string, to: 'o
       await store.removeRegular(tx, seriesId, actor.id)
       return ok(null)
     }
-    if (!(await store.isSeriesPublic(tx, seriesId))) return noSuchSeries()
-    if (!(await store.addRegular(tx, seriesId, actor.id))) return ok(null)
-    for (const eventId of await store.listUpcomingEventIds(tx, seriesId, await readDatabaseTime(tx)))
-      await enqueueSeatRegulars(tx, eventId)
-    return ok(null)
+    return makeRegular(tx, seriesId, actor.id)
   })
+}
+
+/** Makes a person a regular of a series. Idempotent. The caller must lock the person. */
+export async function makeRegular(tx: Tx, seriesId: string, personId: string): Promise<Result<null>> {
+  if (!(await store.isSeriesPublic(tx, seriesId))) return noSuchSeries()
+  if (!(await store.addRegular(tx, seriesId, personId))) return ok(null)
+  for (const eventId of await store.listUpcomingEventIds(tx, seriesId, await readDatabaseTime(tx)))
+    await enqueueSeatRegulars(tx, eventId)
+  return ok(null)
 }
 
 /**

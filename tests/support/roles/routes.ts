@@ -297,6 +297,10 @@ export const routeRows: Readonly<Record<string, Row>> = {
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
   'GET api/subscriptions/route.ts': all('/api/subscriptions', `${'organizers-only '.repeat(6)} 200`),
+  'POST api/future-events/[token]/route.ts': {
+    ...all('/api/future-events/nonsense', 'bad-link'),
+    send: () => ({ choice: 'invitations' }),
+  },
   'POST api/invitations/[token]/route.ts': { ...all('/api/invitations/nonsense', 'bad-link'), send: () => ({}) },
   'POST api/feedback/[token]/route.ts': {
     ...all('/api/feedback/nonsense', 'bad-link'),

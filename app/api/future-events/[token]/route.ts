@@ -1,0 +1,18 @@
+import { chooseFutureEvents } from '#lib/events/api-future-events'
+import { acceptFutureEventsOption } from '#lib/events/future-events'
+import { handleForm } from '#lib/http/handler/handle-form'
+import { paths } from '#lib/paths'
+import { returnPath } from '#lib/people/schema'
+import { ok } from '#lib/result'
+
+const pageAfter = (next: string | undefined, chose: string) =>
+  `${returnPath.parse(next) ?? paths.events()}?chose=${chose}`
+
+export const POST = handleForm(
+  chooseFutureEvents,
+  { name: 'future-events', back: (_params, { next }) => pageAfter(next, 'refused'), neverStore: ['next'] },
+  async ({ params: { token }, body: { choice, next } }) => {
+    const done = await acceptFutureEventsOption({ choice, token })
+    return done.ok ? ok({ to: pageAfter(next, choice), json: {} }) : done
+  },
+)

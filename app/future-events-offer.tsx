@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import { currentActor } from '#lib/auth/current-request'
+import { getFutureEventsOptions } from '#lib/events/future-events'
+import { paths } from '#lib/paths'
+
+const buttonLabels = { invitations: 'Invite me to future events', series: 'Save me a seat every time' }
+
+type Props = {
+  eventId: string
+  email: string
+  /** The page that shows the offer. Its buttons return there, with the result in `?chose=`. */
+  path: string
+  chose: string | string[] | undefined
+}
+
+/** Offers future events to a guest whose seat was just saved, or confirms what they chose. */
+export async function FutureEventsOffer({ eventId, email, path, chose }: Props): Promise<ReactNode> {
+  const settings = <TextLink href={paths.settings()}>Settings</TextLink>
+  if (chose === 'invitations')
+    return (
+      <Notice tone="success" title="We’ll invite you to future events.">
+        Each invitation has a link to unsubscribe.
+      </Notice>
+    )
+  if (chose === 'series')
+    return (
+      <Notice tone="success" title="We’ll save you a seat every time.">
+        You get an email before each event. Change that anytime in {settings}.
+      </Notice>
+    )
+  if (chose === 'refused')
+    return (
+      <Notice tone="warning" title="That button no longer works.">
+        You can choose future events in {settings}.
+      </Notice>
+    )
+  const options = await getFutureEventsOptions(await currentActor(), eventId, email)
+  if (options.length === 0) return null
+  return (
+    <section aria-labelledby="future-events" className="grid gap-2 py-2">
+      <h2 id="future-events" className="text-lead">
+        Want to come again?
+      </h2>
+      <div className="flex flex-wrap gap-2">
+        {options.map(({ choice, token }) => (
+          <form key={choice} method="post" action={paths.api.futureEvents(token)} className="grow">
+            <input type="hidden" name="choice" value={choice} />
+            <input type="hidden" name="next" value={path} />
+            <SubmitButton variant="secondary" wide>
+              {buttonLabels[choice]}
+            </SubmitButton>
+          </form>
+        ))}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,21 @@
+import { z } from 'zod'
+import { operation } from '#lib/http/handler/api-operation'
+import { returnPath } from '#lib/people/schema'
+import { linkToken } from '#lib/text'
+
+const choice = z.enum(['invitations', 'series'], 'Choose invitations or a seat at every event.')
+export type FutureEventsChoice = z.output<typeof choice>
+
+export const chooseFutureEvents = operation({
+  method: 'POST',
+  path: '/api/future-events/{token}',
+  tag: 'events',
+  summary:
+    'Subscribes a guest to `invitations`, or gives them a seat at every event of the `series`. The token comes from the page that says “Your seat is saved”, and works for a day.',
+  form: true,
+  params: z.object({ token: linkToken }),
+  body: z.object({ choice, next: returnPath }),
+  examples: [{ choice: 'invitations' }],
+  answers: { 200: z.strictObject({}) },
+  refusals: { 403: ['removed'], 404: ['bad-link', 'no-such-series'] },
+})
