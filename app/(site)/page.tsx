@@ -1,14 +1,12 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
-import { BoardLink } from '#components/events/board-link.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { LeanCoffeeSteps } from '#components/events/lean-coffee-steps.tsx'
 import { NextEvent, NoNextEvent } from '#components/events/next-event.tsx'
 import { NextEventButtons } from '#components/events/next-event-buttons.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
-import { HomePageRsvpForm } from '#components/events/rsvp/home-page-rsvp-form.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Hero } from '#components/layout/hero.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
@@ -22,7 +20,7 @@ import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { zoneName } from '#lib/date-format'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
-import { isActiveRsvp } from '#lib/events/guests/rules'
+import { getJoinOption } from '#lib/events/meeting-links'
 import { getNextEvent } from '#lib/events/queries'
 import { getRecentEvents, getUpcomingEventsAfter } from '#lib/events/queries-lists'
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
@@ -30,6 +28,7 @@ import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
+import { getAboutExcerpt } from '#lib/site/queries'
 import { defaultHeadline } from '#lib/site/view'
 
 export const metadata: Metadata = { alternates: { canonical: paths.home() } }
@@ -52,9 +51,8 @@ export default async function HomePage(): Promise<ReactNode> {
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state
-  // Only visitors get the RSVP form here. Members RSVP on the event’s page.
-  const form = actor.kind === 'visitor' && next !== null && !next.rsvpsClosed && !isActiveRsvp(state)
-  const invite = <SubscribePrompt subscribed={subscribed} source="home" />
+  const join = next && (await getJoinOption(actor, next, remembered && { ...remembered, by: 'invitation' }))
+  const intro = site.tagline || (await getAboutExcerpt(actor))
   return (
     <Page tight>
       <SetupNeededNotice stage={site.stage} />
@@ -64,30 +62,30 @@ export default async function HomePage(): Promise<ReactNode> {
         title={<bdi>{site.headline || defaultHeadline}</bdi>}
         lead={
           <bdi>
-            {site.tagline ||
+            {intro ||
               'One hour, a handful of topics, five minutes each. When the cup is empty, the room decides: another sip, or the next topic.'}
           </bdi>
         }
         figure={
           next && gathering ? (
             <NextEvent event={next} gathering={gathering} readerZone={timeZoneOfActor(actor)}>
-              {board?.stage === 'running' ? (
-                <BoardLink slug={next.slug} board={board} />
-              ) : (
-                <NextEventButtons next={next} state={state} later={later} form={form} />
-              )}
+              <NextEventButtons next={next} state={state} later={later} board={board} join={join} />
             </NextEvent>
           ) : (
-            <NoNextEvent>{invite}</NoNextEvent>
+            <NoNextEvent>
+              <SubscribePrompt subscribed={subscribed} source="home" />
+            </NoNextEvent>
           )
         }
         actions={
           <>
-            <ButtonLink href={paths.practiceBoard()} variant="secondary">
-              Try a live board
-            </ButtonLink>
-            <ButtonLink href={paths.howItGoes()} variant="quiet">
-              How it works
+            {site.stage === 'sample' || site.stage === 'empty' ? (
+              <ButtonLink href={paths.practiceBoard()} variant="secondary">
+                Try a live board
+              </ButtonLink>
+            ) : null}
+            <ButtonLink href={paths.about()} variant="secondary">
+              About us
             </ButtonLink>
           </>
         }
@@ -100,7 +98,6 @@ export default async function HomePage(): Promise<ReactNode> {
       {next ? (
         <TopicsSoFar title="Next on the table" board={board} slug={next.slug} past={false} waiting={waiting} most={4} />
       ) : null}
-      {form ? <HomePageRsvpForm event={next} board={board} /> : null}
       {recent.length > 0 ? (
         <Section title="Past events" aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}>
           <PastEvents events={recent} teasers={teasers} />
@@ -109,7 +106,6 @@ export default async function HomePage(): Promise<ReactNode> {
       <Section title="How it works" aside={<TextLink href={paths.howItGoes()}>More about the format</TextLink>}>
         <LeanCoffeeSteps />
       </Section>
-      {next && !subscribed ? <Section title="Can’t make it this time?">{invite}</Section> : null}
     </Page>
   )
 }

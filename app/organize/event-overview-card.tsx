@@ -1,19 +1,23 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
+import { JoinNow } from '#components/events/join-now.tsx'
 import { InviteSubscribersPrompt } from '#components/events/messages/invite-subscribers-prompt.tsx'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventStatusLine } from '#components/events/overview/event-status-line.tsx'
 import { OrganizerNextStep } from '#components/events/overview/organizer-next-step.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
+import { getJoinOption } from '#lib/events/meeting-links'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEvent, type ManagedEvent } from '#lib/events/queries'
-import type { EventView } from '#lib/events/view'
+import type { EventPageView } from '#lib/events/view'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getTopicCount } from '#lib/notes/turnout'
+import { paths } from '#lib/paths'
 
-type Props = { event: ManagedEvent; loadedView?: EventView; children: ReactNode }
+type Props = { event: ManagedEvent; loadedView?: EventPageView; children: ReactNode }
 
 /** A card with an event's cover, status and next step for organizers. `children` is its heading. */
 export async function EventOverviewCard({ event, loadedView, children }: Props): Promise<ReactNode> {
@@ -27,6 +31,7 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
     past ? getEventRatings(actor, event.id) : null,
   ])
   if (!view) return children
+  const join = event.boardIsClosed ? null : await getJoinOption(actor, view)
   const invited = announcement && (announcement.state === 'sent' ? announcement.mailed : 0)
   const next = <OrganizerNextStep event={event} edits={mayEditEvents(actor)} now={now} />
   return (
@@ -46,7 +51,19 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
       </div>
       {event.status === 'published' ? (
         <div className="col-span-full grid content-center justify-items-start gap-2 self-stretch border-line max-lg:border-t max-lg:pt-4 lg:col-[3] lg:row-[1/3] lg:w-64 lg:border-s lg:ps-6">
-          {past || event.boardIsClosed ? (
+          <JoinNow event={view} option={join} />
+          {join ? (
+            <div className="flex flex-wrap gap-2">
+              <ButtonLink href={paths.organizeDoor(event.id)} variant="secondary" size="small">
+                Check-in
+              </ButtonLink>
+              {join.kind === 'board' ? null : (
+                <ButtonLink href={paths.board(event.slug)} variant="secondary" size="small">
+                  Open the board
+                </ButtonLink>
+              )}
+            </div>
+          ) : past || event.boardIsClosed ? (
             next
           ) : (
             <InviteSubscribersPrompt timeZone={event.timeZone} eventId={event.id} announcement={announcement}>

@@ -14,6 +14,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { isMeetingTime } from '#lib/events/api-meeting-links'
 import { getToDos } from '#lib/events/organizer-to-dos'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts, getNextEvent } from '#lib/events/queries'
@@ -50,6 +51,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
     getOpenActions(actor),
     getTurnout(actor, wanted),
   ])
+  const isTime = next !== null && isMeetingTime(next.view, new Date())
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant={next ? 'secondary' : 'primary'} size="small">
       New event
@@ -60,12 +62,12 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       <OrganizeNav active="home" />
       <SuccessNotice done={listQuery.done} />
       <PageHeader title="Organize" actions={create} />
-      <GettingStarted />
+      {isTime ? null : <GettingStarted />}
       {turnout.page > 1 ? null : (
         <>
           {next?.event.ok ? (
             <EventOverviewCard event={next.event.value} loadedView={next.view}>
-              <p className="eyebrow">Next event</p>
+              <p className="eyebrow">{isTime ? 'Now' : 'Next event'}</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
                 <TextLink href={paths.organizeEvent(next.view.id)}>
                   <bdi>{next.view.title}</bdi>

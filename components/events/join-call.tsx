@@ -32,17 +32,19 @@ export function JoinCallForm({ token, event, name }: Props): ReactNode {
   )
 }
 
+type LinkProps = { url: string; slug: string; label?: string; className?: string }
+
 /** The call's own link, which organizers and moderators get. */
-export function JoinCallLink({ url, slug }: { url: string; slug: string }): ReactNode {
+export function JoinCallLink({ url, slug, label = 'Join online', className = 'text-link' }: LinkProps): ReactNode {
   return (
     <a
       href={url}
       target="_blank"
       rel="noopener nofollow"
-      className="text-link"
+      className={className}
       onClick={() => setTimeout(() => location.assign(paths.board(slug)))}
     >
-      Join online
+      {label}
     </a>
   )
 }

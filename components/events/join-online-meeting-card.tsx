@@ -8,6 +8,7 @@ import type { JoinView } from '#lib/events/meeting-links'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { AutoRefresh } from './auto-refresh.tsx'
+import { StartsIn } from './countdown.tsx'
 import { EventDateTime } from './event-date-time.tsx'
 import { JoinCallForm } from './join-call.tsx'
 import { OnlineJoinDetails } from './location-and-directions.tsx'
@@ -37,6 +38,11 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
   return (
     <Card as="section" className="grid gap-5">
       <FormErrors failure={failure} />
+      {now < new Date(overAt) ? (
+        <p className="heading text-lead">
+          <StartsIn ms={Date.parse(link.startsAt) - +now} />
+        </p>
+      ) : null}
       <p>
         {name ? (
           <>

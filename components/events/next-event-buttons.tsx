@@ -1,35 +1,46 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
+import type { JoinOption } from '#lib/events/api-meeting-links'
 import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView, EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { BoardLink, type BoardState } from './board-link.tsx'
+import { JoinNow } from './join-now.tsx'
 
-export const homeRsvpFormId = 'save-a-seat'
-
-/** Formats an event's date as "January 14", for buttons and headings. */
-export const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
+/** Formats an event's date as "January 14". */
+const shortEventDay = ({ startsAt, timeZone }: EventView) => formatMonthAndDay(new Date(startsAt), timeZone)
 const rsvpFormUrl = ({ slug }: EventView) => `${paths.event(slug)}#rsvp`
 
 type Props = {
   next: EventPageView
   state: RsvpState | undefined
   later: readonly EventView[]
-  /** Whether this page has the RSVP form. */
-  form: boolean
+  board: BoardState
+  join: JoinOption | null
 }
 
-export function NextEventButtons({ next, state, later, form }: Props): ReactNode {
+export function NextEventButtons(props: Props): ReactNode {
+  return (
+    <>
+      <JoinNow event={props.next} option={props.join} />
+      {props.join ? null : <ButtonsBeforeMeeting {...props} />}
+    </>
+  )
+}
+
+function ButtonsBeforeMeeting({ next, state, later, board }: Props): ReactNode {
+  if (board?.stage === 'running') return <BoardLink slug={next.slug} board={board} />
   const free = later.find((event) => !isFull(event))
   if (isActiveRsvp(state)) return <ButtonLink href={rsvpFormUrl(next)}>View my RSVP</ButtonLink>
   if (next.moderates || next.rsvpsClosed) return <ButtonLink href={rsvpFormUrl(next)}>Event details</ButtonLink>
-  const linkProps = form ? { href: `#${homeRsvpFormId}`, plain: true } : { href: rsvpFormUrl(next) }
-  if (!isFull(next)) return <ButtonLink {...linkProps}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
+  if (!isFull(next))
+    return <ButtonLink href={rsvpFormUrl(next)}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
   return (
     <>
       {free ? <ButtonLink href={rsvpFormUrl(free)}>Save a seat for {shortEventDay(free)}</ButtonLink> : null}
-      <ButtonLink {...linkProps} variant={free ? 'secondary' : 'primary'}>
+      <ButtonLink href={rsvpFormUrl(next)} variant={free ? 'secondary' : 'primary'}>
         Join the waitlist for {shortEventDay(next)}
       </ButtonLink>
     </>

@@ -4,7 +4,7 @@ import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import type { Draft } from '#lib/http/handler/form-drafts'
+import type { Draft, SentForm } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 
 const scope = 'notes-request'
@@ -16,16 +16,17 @@ type Props = {
   draft: Draft | null
   /** Whether the form was just submitted. */
   sent: boolean
+  sentTo: SentForm | null
   /** The URL of the local mailbox; null in production. */
   mailbox: string | null
 }
 
 /** “Email me the notes”, for people who came without an RSVP. A plain form, which works without JavaScript. */
-export function EmailMeTheNotesForm({ slug, email, draft, sent, mailbox }: Props): ReactNode {
+export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox }: Props): ReactNode {
   return (
     <div id="email-notes" className="max-w-[30rem]">
       {sent && !draft ? (
-        <CheckYourEmailNotice mailbox={mailbox} again={paths.askForNotes(slug)}>
+        <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.askForNotes(slug)}>
           We sent you a link. Open it and confirm, and you’ll get the notes.
         </CheckYourEmailNotice>
       ) : (

@@ -1,22 +1,37 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { SentForm } from '#lib/http/handler/form-drafts'
 
 type Props = {
   /** The URL of the local mailbox; null in production. */
   mailbox: string | null
   /** The URL of the form, to try again. */
   again: string
+  /** Null if the browser blocks cookies, or the form was sent long ago. */
+  sentTo: SentForm | null
   children: ReactNode
 }
 
 /** Tells the user that we emailed a link. `children` says what it does, and must not reveal if the address is known. */
-export function CheckYourEmailNotice({ mailbox, again, children }: Props): ReactNode {
+export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props): ReactNode {
   return (
     <div className="grid gap-4">
       <Notice tone="success" title="Check your email.">
         {children}
       </Notice>
+      {sentTo ? (
+        <p className="wrap-anywhere">
+          You entered{' '}
+          <strong>
+            <bdi>{sentTo.email}</bdi>
+          </strong>
+          .{' '}
+          <TextLink href={withDraft(again, sentTo.draftId)} className="whitespace-nowrap">
+            Wrong address?
+          </TextLink>
+        </p>
+      ) : null}
       {mailbox ? (
         <p>
           This site runs in local mode: <TextLink href={mailbox}>your email is here</TextLink>.
@@ -27,4 +42,10 @@ export function CheckYourEmailNotice({ mailbox, again, children }: Props): React
       </p>
     </div>
   )
+}
+
+function withDraft(path: string, draftId: string): string {
+  const url = new URL(path, 'http://here')
+  url.searchParams.set('draft', draftId)
+  return url.pathname + url.search + url.hash
 }

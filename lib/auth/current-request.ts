@@ -2,7 +2,7 @@ import { cookies, headers } from 'next/headers'
 import { cache } from 'react'
 import { browserHashOf } from '#lib/http/browser-identity'
 import type { Theme } from '#lib/http/color-themes'
-import { type Draft, readCookielessDraft, readDraft } from '#lib/http/handler/form-drafts'
+import { type Draft, readCookielessDraft, readDraft, readSentForm, type SentForm } from '#lib/http/handler/form-drafts'
 import { findRequestContext } from '#lib/http/request-context'
 import { themeOf } from '#lib/http/theme-cookie'
 import type { Actor } from './actor.ts'
@@ -25,6 +25,12 @@ export async function currentFormDraft(form: string, id: string | string[] | und
   if (id === undefined) return null
   const header = (await headers()).get('cookie')
   return header === null ? readCookielessDraft(form, id) : readDraft(browserHashOf(header), form, id)
+}
+
+/** The address that this browser just entered in a form, for “Check your email”. */
+export async function currentSentForm(form: string): Promise<SentForm | null> {
+  const browser = await currentBrowserHash()
+  return browser ? readSentForm(browser, form) : null
 }
 
 export async function currentCookies(): Promise<string> {

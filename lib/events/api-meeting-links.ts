@@ -12,6 +12,25 @@ export function meetingOpensAt({ startsAt }: { startsAt: Date }): Date {
   return new Date(startsAt.getTime() - opensEarlyMs)
 }
 
+/** Whether pages lead with the button to join: from 15 minutes before the event's start until it is over. */
+export function isMeetingTime(
+  event: { status: string; startsAt: Date | string; overAt: Date | string },
+  now: Date,
+): boolean {
+  const opensAt = meetingOpensAt({ startsAt: new Date(event.startsAt) })
+  return event.status === 'published' && opensAt <= now && now < new Date(event.overAt)
+}
+
+/** What the main button of a page does while it is time for the meeting. */
+export type JoinOption =
+  /** Joins with a guest's personal link. `boardName` is their name on the board. */
+  | { kind: 'personal-link'; token: string; boardName: string }
+  /** Opens the call's own URL, which organizers and moderators may see. */
+  | { kind: 'call'; url: string }
+  /** Emails a guest their personal link. */
+  | { kind: 'email-link'; email: string }
+  | { kind: 'board' }
+
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
 export const staysOpenMs = 60 * 60_000
 

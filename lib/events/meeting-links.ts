@@ -7,13 +7,15 @@ import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
 import {
+  isMeetingTime,
   type JoinBarrier,
+  type JoinOption,
   joinBarrierMessages,
   meetingLinkTokenScope,
   meetingOpensAt,
   meetingUrlOrRefusalOf,
 } from './api-meeting-links.ts'
-import { joinDetailsOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from './rules.ts'
+import { joinDetailsOf, meetingUrlOf, rsvpLinkExpiry, withOnlyPlaceOrMeetingLink } from './rules.ts'
 import type { EventPageView } from './view.ts'
 
 const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
@@ -101,7 +103,7 @@ export async function getMeetingLinkPageData(_actor: Actor, text: string): Promi
   const barrier = 'barrier' in access ? access.barrier : null
   return {
     name: person.name,
-    boardName: person.nameHidden || rsvp.participantId ? '' : person.name,
+    boardName: boardNameOf(rsvp),
     eventId: event.id,
     barrier,
     title: event.title,
@@ -116,6 +118,39 @@ export async function getMeetingLinkPageData(_actor: Actor, text: string): Promi
     details: barrier === null || barrier === 'no-address' ? joinDetailsOf(event) : '',
     hasNotes: event.notes?.status === 'published',
   }
+}
+
+function boardNameOf({ person, participantId }: Pick<JoinRsvp, 'person' | 'participantId'>): string {
+  return person.nameHidden || participantId ? '' : person.name
+}
+
+/**
+ * A guest who is known without being signed in. The link to an RSVP proves who they are. An invitation does not, because
+ * people forward it.
+ */
+export type KnownGuest = { email: string; by: 'rsvp-link' | 'invitation' }
+
+/** How this viewer gets into the meeting. Null unless it is about to start, or running. */
+export async function getJoinOption(
+  actor: Actor,
+  event: EventPageView,
+  guest: KnownGuest | null = null,
+): Promise<JoinOption | null> {
+  const now = new Date()
+  if (!event.hasTime || !isMeetingTime(event, now)) return null
+  const member = actor.kind === 'member' && guest?.by !== 'rsvp-link' ? actor : null
+  if (member && (isOrganizer(actor) || event.moderates)) {
+    const url = meetingUrlOf(await db().event.findUniqueOrThrow({ where: { id: event.id } }))
+    return url ? { kind: 'call', url } : { kind: 'board' }
+  }
+  const email = (member ?? guest)?.email
+  if (!email) return { kind: 'board' }
+  const where = { eventId: event.id, person: { email } }
+  const rsvp = await db().rsvp.findFirst({ where, include: { person: true, event: true } })
+  if (!rsvp || 'barrier' in meetingUrlOrRefusalOf(rsvp, rsvp.event, now)) return { kind: 'board' }
+  return member || guest?.by === 'rsvp-link'
+    ? { kind: 'personal-link', token: personalMeetingTokenOf(rsvp), boardName: boardNameOf(rsvp) }
+    : { kind: 'email-link', email }
 }
 
 /** The personal link of someone with a seat online; null for everyone else. */
@@ -136,12 +171,13 @@ export async function getMyMeetingLinkPath(
 /** The fields that a personal link to the meeting is built from. `event.mode` is how this guest attends. */
 export type JoinLinkFields = { id: string; generation: number; event: { id: string; endsAt: Date; mode: string } }
 
+function personalMeetingTokenOf({ id, generation, event }: JoinLinkFields): string {
+  return makeToken(id, rsvpLinkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation }))
+}
+
 /** The path of a guest's personal link to the meeting; null if they attend in person. */
-function personalMeetingPathOf({ id, generation, event }: JoinLinkFields): string | null {
-  if (event.mode === 'in-person') return null
-  return paths.join(
-    makeToken(id, rsvpLinkExpiry(event.endsAt), meetingLinkTokenScope({ eventId: event.id, generation })),
-  )
+function personalMeetingPathOf(rsvp: JoinLinkFields): string | null {
+  return rsvp.event.mode === 'in-person' ? null : paths.join(personalMeetingTokenOf(rsvp))
 }
 
 /** The absolute URL of a guest's personal link, for emails and calendars; null if they attend in person. */

@@ -1,5 +1,5 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
-import { cutAtWord, textOf } from './excerpt.ts'
+import { textOf } from './excerpt.ts'
 import { absoluteUrl } from './links.ts'
 
 const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|var|ins|tt)$/
@@ -7,18 +7,6 @@ const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|va
 /** Converts sanitized Markdown to plain text, for emails and sites without Markdown. A link's URL follows its text. */
 export function toPlainText(tree: Root, siteUrl: string): string {
   return blocksToPlainText(tree.children, siteUrl).join('\n\n')
-}
-
-/** The beginning of a text as plain text. Keeps line breaks and list markers, and drops the URLs of links. */
-export function plainTextExcerpt(tree: Root, length: number): string {
-  const lines = blocksToPlainText(tree.children.flatMap(withoutLinks), '').join('\n')
-  return cutAtWord(lines.replace(/\n+/g, '\n').replace(/^( *)- /gm, '$1•\u00a0'), length)
-}
-
-function withoutLinks(node: RootContent): ElementContent[] {
-  if (node.type !== 'element') return node.type === 'text' ? [node] : []
-  const children = node.children.flatMap(withoutLinks)
-  return node.tagName === 'a' || node.tagName === 'img' ? children : [{ ...node, children }]
 }
 
 function blocksToPlainText(nodes: readonly (RootContent | ElementContent)[], siteUrl: string): string[] {

@@ -23,7 +23,7 @@ const year = 365 * day
 /** All retention periods, the shortest first. */
 export const retentionRules: readonly RetentionRule[] = [
   {
-    what: 'What you typed into a form that we couldn’t accept',
+    what: 'What you typed into a form that we couldn’t accept, or that emails you a link',
     why: 'so you don’t have to type it again. Only your own browser gets it back. If your browser blocks cookies, the page it’s sent to does.',
     seconds: 10 * minute,
     table: 'FormDraft',

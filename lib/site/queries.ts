@@ -1,6 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
+import { excerptOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import * as store from './store.ts'
 import { defaultSite, markdownKindOfSiteText, type SiteTexts, type SiteView } from './view.ts'
@@ -28,6 +29,13 @@ export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
   return texts.conduct.markdown
     ? texts
     : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct, markdownKindOfSiteText('conduct')) }
+}
+
+/** The first paragraph of the About text, as plain text. Empty if there is none. */
+export async function getAboutExcerpt(_actor: Actor): Promise<string> {
+  const { children } = (await store.readSiteTexts(db())).about.tree
+  const paragraphs = children.filter((node) => node.type === 'element' && node.tagName === 'p')
+  return paragraphs.map((node) => excerptOf({ type: 'root', children: [node] }, 240)).find(Boolean) ?? ''
 }
 
 export async function getLogo(_actor: Actor): Promise<Awaited<ReturnType<typeof store.readLogo>>> {

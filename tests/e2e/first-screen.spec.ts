@@ -75,6 +75,7 @@ test('the next event leads home and Events, and home leads to the practice board
     }
     await expect(page.getByRole('heading', { level: 2 })).toContainText(['Later dates', 'Past events'])
   }
+  await expect(page.getByRole('main').getByRole('textbox')).toHaveCount(0)
   await page.getByRole('link', { name: 'Try a live board' }).click()
   await expect(page).toHaveURL('/practice')
 })

@@ -1,7 +1,7 @@
 import { type Member, visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
-import { saveRejectedForm } from '#lib/http/handler/form-drafts'
+import { saveFormDraft } from '#lib/http/handler/form-drafts'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
 import { submitConductReport } from '#lib/people/conduct-reports'
@@ -35,7 +35,7 @@ export async function aLife() {
   await db().offer.create({ data: { id: newId(), ...offer } })
   await db().offer.create({ data: { id: newId(), ...offer, name: 'Bo', email: bo.email, answeredById: ana.id } })
   valued(await submitConductReport(visitor, { what: 'Something', contact: ana.email }))
-  await saveRejectedForm('b', 'rsvp', {
+  await saveFormDraft('b', 'rsvp', {
     values: { email: ana.email },
     failure: { kind: 'invalid', code: 'invalid', message: 'x' },
   })

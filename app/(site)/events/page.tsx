@@ -1,6 +1,5 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
-import { BoardLink } from '#components/events/board-link.tsx'
 import { CalendarSubscription } from '#components/events/calendar/calendar-subscription.tsx'
 import { CoverTint } from '#components/events/event-cover.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
@@ -18,6 +17,7 @@ import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { calendarSubscribeLinks } from '#lib/calendar/subscribe'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
+import { getJoinOption } from '#lib/events/meeting-links'
 import { getNextEvent } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
 import { getNotesTeasers } from '#lib/notes/queries-highlights'
@@ -49,6 +49,7 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
   ])
   const later = pastPage > 1 ? [] : ahead.events.filter(({ id }) => id !== next?.id)
   const board = gathering?.board ?? null
+  const join = next && (await getJoinOption(actor, next, remembered && { ...remembered, by: 'invitation' }))
   return (
     <Page tight>
       {next ? <CoverTint event={next} /> : null}
@@ -69,11 +70,13 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
       </header>
       {next && gathering ? (
         <NextEvent event={next} gathering={gathering} readerZone={timeZoneOfActor(actor)}>
-          {board?.stage === 'running' ? (
-            <BoardLink slug={next.slug} board={board} />
-          ) : (
-            <NextEventButtons next={next} state={next.mine?.state ?? remembered?.state} later={[]} form={false} />
-          )}
+          <NextEventButtons
+            next={next}
+            state={next.mine?.state ?? remembered?.state}
+            later={[]}
+            board={board}
+            join={join}
+          />
         </NextEvent>
       ) : isFirstPage ? (
         <NoNextEvent>

@@ -4,7 +4,7 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubscribeForm } from '#components/layout/subscribe-form.tsx'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Card } from '#components/ui/card.tsx'
-import { currentFormDraft } from '#lib/auth/current-request'
+import { currentFormDraft, currentSentForm } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 
@@ -23,7 +23,11 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
       <PageHeader title="Invite me to future events" lead="One email when we announce a new event. That’s all." />
       <Card tone="act" as="section">
         {sent ? (
-          <CheckYourEmailNotice mailbox={env().mode === 'local' ? paths.localMail() : null} again={paths.subscribe()}>
+          <CheckYourEmailNotice
+            mailbox={env().mode === 'local' ? paths.localMail() : null}
+            again={paths.subscribe()}
+            sentTo={await currentSentForm('subscribe')}
+          >
             We sent you a link. Open it and confirm, and you’re on the list.
           </CheckYourEmailNotice>
         ) : (

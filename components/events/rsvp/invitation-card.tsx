@@ -9,6 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
+import type { JoinOption } from '#lib/events/api-meeting-links'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
@@ -20,11 +21,14 @@ export function InvitationCard({
   token,
   invitation: { event, forwarded, name, email, state, closed },
   board,
+  join,
   draft,
 }: {
   token: string
   invitation: InvitationView
   board: BoardState
+  /** The button that the page shows above this card, which the card doesn't repeat. */
+  join: JoinOption | null
   draft: Draft | null
 }): ReactNode {
   if (closed)
@@ -53,13 +57,15 @@ export function InvitationCard({
       {state ? (
         <>
           <InvitedRsvpStatus state={state} />
-          {state === 'going' ? <BoardLink slug={event.slug} board={board} wide /> : null}
-          <form method="post" action={paths.api.rsvpLink(event.slug)}>
-            <input type="hidden" name="email" value={email} />
-            <SubmitButton variant="quiet" wide>
-              Email me my RSVP link
-            </SubmitButton>
-          </form>
+          {state === 'going' && join?.kind !== 'board' ? <BoardLink slug={event.slug} board={board} wide /> : null}
+          {join?.kind === 'email-link' ? null : (
+            <form method="post" action={paths.api.rsvpLink(event.slug)}>
+              <input type="hidden" name="email" value={email} />
+              <SubmitButton variant="quiet" wide>
+                Email me my RSVP link
+              </SubmitButton>
+            </form>
+          )}
         </>
       ) : (
         <form method="post" action={paths.api.invitation(token)} className="grid gap-4">

@@ -19,7 +19,7 @@ export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
     <details className="fold mt-5" open={draft !== null}>
       <summary>{known ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
       <form method="post" action={paths.api.rsvpLink(slug)} className="mt-4 grid gap-4">
-        <p>We’ll email you the link again, to change or cancel your RSVP.</p>
+        <p>We’ll email you the link again, to join, or to change or cancel your RSVP.</p>
         <FormErrors failure={draft?.failure} scope={scope} />
         <TextInput
           scope={scope}

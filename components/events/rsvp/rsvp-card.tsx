@@ -15,7 +15,7 @@ import type { EventRole } from '#lib/events/roles/rules'
 import { type UndoView, undoCancelPromptTexts } from '#lib/events/rsvp/view-undo-cancellation'
 import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, missingNotesText } from '#lib/events/view'
-import type { Draft } from '#lib/http/handler/form-drafts'
+import type { Draft, SentForm } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
@@ -51,6 +51,7 @@ export type RsvpCardProps = {
   againDraft: Draft | null
   /** Which email was just sent: the guest's Confirm link, their RSVP link, or a Confirm link for someone else. */
   sent: 'request' | 'link' | 'other' | null
+  sentTo: SentForm | null
   /** Whether the member's last RSVP change was refused by the hourly rate limit. */
   later: boolean
   /** The URL of the local mailbox; null in production. */
@@ -98,7 +99,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         {upcoming && !event.moderates ? <SeatAvailability event={event} /> : null}
       </div>
       {canResendLink && props.sent === 'link' ? (
-        <CheckYourEmailNotice mailbox={props.mailbox} again={`${paths.event(event.slug)}#rsvp`}>
+        <CheckYourEmailNotice mailbox={props.mailbox} sentTo={props.sentTo} again={`${paths.event(event.slug)}#rsvp`}>
           If you have an RSVP with this address, we’ve sent you its link.
         </CheckYourEmailNotice>
       ) : open ? (
@@ -120,6 +121,7 @@ function RsvpCardBody({
   remembered,
   draft,
   sent,
+  sentTo,
   later,
   mailbox,
   full,
@@ -127,7 +129,7 @@ function RsvpCardBody({
 }: RsvpCardProps & { full: boolean; undo: UndoView | null }): ReactNode {
   if (sent && !member)
     return (
-      <CheckYourEmailNotice mailbox={mailbox} again={`${paths.event(event.slug)}#rsvp`}>
+      <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={`${paths.event(event.slug)}#rsvp`}>
         Open the link we sent you and confirm. Your RSVP isn’t final until you do.
       </CheckYourEmailNotice>
     )

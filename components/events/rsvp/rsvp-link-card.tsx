@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { BoardLink, type BoardState } from '#components/events/board-link.tsx'
 import { CancelReason } from '#components/events/cancel-reason.tsx'
+import { JoinNow } from '#components/events/join-now.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
@@ -8,6 +9,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { JoinOption } from '#lib/events/api-meeting-links'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { rolesPhrase } from '#lib/events/roles/view'
@@ -44,8 +46,10 @@ export type RsvpLinkCardProps = {
   past: boolean
   /** Whether the event is about to start, or running. */
   soon: boolean
-  /** The guest's personal link to the meeting, once it is about to start. */
-  joinUrl: string | null
+  /** How a guest with a seat gets into the meeting, once it is time. */
+  join: JoinOption | null
+  /** The offer of future events, after a seat was saved. */
+  offer: ReactNode
   /** The content of the guest's check-in QR code, if they have an in-person seat. */
   ticket: string | null
 }
@@ -80,7 +84,7 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
 }
 
 function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
-  const { token, link, done, changing, joinUrl, ticket } = props
+  const { token, link, done, changing, join, ticket } = props
   if (changing && link.mayActForGuest)
     return (
       <RsvpActionForm token={token} action="change">
@@ -104,6 +108,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   const isSaved = done !== null && ['save', 'change', 'party', 'answer', 'plus-one'].includes(done)
   return (
     <>
+      <JoinNow event={link.event} option={join} />
       {link.event.mine?.offeredUntil ? (
         <SeatOffer token={token} event={link.event} readerZone={props.readerZone} />
       ) : null}
@@ -135,20 +140,16 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {link.state === 'to-approve' ? 'goes on the board once you’re approved.' : 'isn’t on the board yet.'}
         </p>
       ))}
-      {joinUrl ? (
-        <ButtonLink href={joinUrl} plain wide>
-          Join online
-        </ButtonLink>
-      ) : null}
-      {link.state === 'to-approve' ? null : (
+      {link.state === 'to-approve' || join ? null : (
         <BoardLink
           slug={link.event.slug}
           board={props.board}
           wide
           // Use the secondary style if there is already a primary button above.
-          {...((asksStillComing || joinUrl || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
+          {...((asksStillComing || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
         />
       )}
+      {props.offer}
       {ticket ? <CheckInQrCode address={ticket} /> : null}
       <details
         className="fold"

@@ -1,15 +1,16 @@
 import type { ReactNode } from 'react'
 import { CheckYourEmailNotice } from '#components/people/check-your-email-notice.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import type { SentForm } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
 
-type Props = { kind: OfferKind; side: string | undefined; mailbox: string | null }
+type Props = { kind: OfferKind; side: string | undefined; mailbox: string | null; sentTo: SentForm | null }
 
 /** Asks a visitor to confirm their offer by email. The text must not reveal whether the address is known. */
-export function ConfirmOfferByEmailNotice({ kind, side, mailbox }: Props): ReactNode {
+export function ConfirmOfferByEmailNotice({ kind, side, mailbox, sentTo }: Props): ReactNode {
   return (
-    <CheckYourEmailNotice mailbox={mailbox} again={paths.getInvolvedAs(kind, { side })}>
+    <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.getInvolvedAs(kind, { side })}>
       Open the link we sent you and confirm. The organizers see your offer once you do.
     </CheckYourEmailNotice>
   )

@@ -100,7 +100,7 @@ export async function getRsvpFromInvitationCookie(
   const invited = tokenText && (await resolveInvitation(tokenText))
   if (!invited || invited.eventId !== eventId) return null
   const { name, state } = await readInviteeRsvpState(eventId, invited)
-  return state && state !== 'ended' ? { name, state } : null
+  return state && state !== 'ended' ? { name, email: invited.email, state } : null
 }
 
 /** Records that the invitation cookie's RSVP and a board participant are one person, who then counts only once. */

@@ -14,4 +14,4 @@ export type InvitationView = {
 }
 
 /** The RSVP that an invitation cookie points to. It reveals no more than the invitation's page does. */
-export type RememberedSeat = { name: string; state: 'going' | 'waitlisted' | 'to-approve' }
+export type RememberedSeat = { name: string; email: string; state: 'going' | 'waitlisted' | 'to-approve' }

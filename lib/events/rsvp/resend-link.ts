@@ -1,5 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
+import { isMeetingTime } from '#lib/events/api-meeting-links'
 import {
   eventCard,
   eventMailSubjectOf,
@@ -7,6 +8,7 @@ import {
   loadRsvpForMail,
   rsvpFooterReason,
 } from '#lib/events/mail-parts'
+import { personalMeetingUrlOf } from '#lib/events/meeting-links'
 import { manageRsvpUrl } from '#lib/events/queries-calendar'
 import { checkEventAcceptsRsvps, noSuchEvent } from '#lib/events/rules'
 import { findEventBySlug } from '#lib/events/store'
@@ -35,13 +37,27 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.event.status !== 'published') return null
   const site = await getSite(visitor)
+  const joinUrl = rsvp.status === 'going' && personalMeetingUrlOf(rsvp)
+  const manage = { label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) }
+  if (joinUrl && isMeetingTime(rsvp.event, new Date()))
+    return renderMail(
+      eventMailSubjectOf('Your link to join', rsvp.event),
+      site,
+      [
+        { text: 'Here’s your link. See you there.' },
+        { link: { label: 'Join', url: joinUrl } },
+        await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
+        { text: 'Can’t make it?', links: [manage] },
+      ],
+      rsvpFooterReason(rsvp),
+    )
   return renderMail(
     eventMailSubjectOf('Your RSVP', rsvp.event),
     site,
     [
       { text: 'Here’s the link to your RSVP again.' },
-      await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
-      { link: { label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) } },
+      await eventCard(rsvp.event, site, joinUrl, guestTimeZoneOf(rsvp)),
+      { link: manage },
       { small: 'Didn’t ask for it? Ignore this email. Your RSVP stays as it is.' },
     ],
     rsvpFooterReason(rsvp),

@@ -6,7 +6,6 @@ import {
   shortZoneName,
   zonesShowSameTime,
 } from '#lib/date-format'
-import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import type { SeatMode } from '#lib/events/schema'
 import type { Pools } from '#lib/events/view'
 import { formatCount } from '#lib/wording'
@@ -58,18 +57,6 @@ export function seatsLeftLabel(event: Seats): string {
 /** Like `seatsLeftLabel`, but empty instead of “0 going”, which would discourage people. */
 export function seatsLeftLabelOrEmpty(event: Seats): string {
   return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeftLabel(event)
-}
-
-/** A sentence about free seats for visitors without an RSVP, or the number of guests for people who have one. */
-export function seatAvailabilityText(event: Seats & { mine: { state: RsvpState } | null }): string {
-  const { going, capacity, mine } = event
-  if (isActiveRsvp(mine?.state)) return seatsTakenLabel(event)
-  if (isFull(event)) return 'Full for now, but seats do open up.'
-  const free = freeSeatCount(event)
-  if (capacity !== null && free !== null) return `${free} of ${seats(capacity)} left. One could be yours.`
-  return going === 0
-    ? 'No one has a seat yet. Be the first.'
-    : `${peopleCountText(going)} going. There’s room for more.`
 }
 
 export const waitlistExplanation =

@@ -17,16 +17,11 @@ const lifetimeMinutes = 10
 const maxDraftsPerBrowser = 20
 
 /**
- * Stores a rejected form for ten minutes, readable only by the same browser. Also deletes expired drafts and this
+ * Stores a form's values for ten minutes, readable only by the same browser. Also deletes expired drafts and this
  * browser's oldest ones. Returns the id for `?draft=`.
  * @param cookieless - whether the request had no cookies. A browser that blocks cookies can then open the draft by id.
  */
-export async function saveRejectedForm(
-  browser: string,
-  form: string,
-  draft: Draft,
-  cookieless = false,
-): Promise<string> {
+export async function saveFormDraft(browser: string, form: string, draft: Draft, cookieless = false): Promise<string> {
   const now = new Date()
   const owner = ownerOf(browser, form)
   await db().$executeRaw`
@@ -50,6 +45,26 @@ export async function saveRejectedForm(
     },
   })
   return id
+}
+
+/** The error that a form shows when it was accepted, and its sender then opens it again with “Wrong address?”. */
+export const wrongAddress: Failure = {
+  kind: 'invalid',
+  code: 'wrong-address',
+  message: 'Let’s try that again.',
+  fields: { email: ['Correct your email address.'] },
+}
+
+/** The address that a form sent an email to, and the draft that fills in the form again. */
+export type SentForm = { email: string; draftId: string }
+
+/** The form of this name that the browser sent last. Null if it was rejected, or its draft has expired. */
+export async function readSentForm(browser: string, form: string): Promise<SentForm | null> {
+  const where = { browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
+  const row = await db().formDraft.findFirst({ where, orderBy: { expiresAt: 'desc' } })
+  if (!row || parseStoredFailure(row.failure).code !== wrongAddress.code) return null
+  const { email } = row.values as Draft['values']
+  return email ? { email, draftId: row.id } : null
 }
 
 /** Reads a draft. Null unless it belongs to this browser and this form, and has not expired. */

@@ -7,7 +7,7 @@ import { requireRequestContext } from '#lib/http/request-context'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/error-and-redirect-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import type { Handler, Operation } from './api-operation.ts'
-import { saveRejectedForm } from './form-drafts.ts'
+import { saveFormDraft, wrongAddress } from './form-drafts.ts'
 import { fieldNames } from './form-field-names.ts'
 import {
   checkOrigin,
@@ -29,6 +29,8 @@ export type FormSpec<P extends Schema> = {
   neverStore?: readonly string[]
   /** The fields with long text, for which drafts have a higher length limit. */
   long?: readonly string[]
+  /** Keeps a draft of an accepted form too, so that “Check your email” can show the address and let people correct it. */
+  sendsEmail?: true
 }
 
 // The length limits of a rejected form's values, in characters. `address` applies to values in the Location header, the
@@ -73,6 +75,17 @@ export function redirectOrJsonResponse(
 /** Makes text valid for a JSON column and a URL: no NUL, no lone surrogates, limited length. */
 const truncate = (text: string, limit: number) => text.slice(0, limit).replaceAll('\u0000', '').toWellFormed()
 
+function draftValuesOf<P extends Schema>(
+  spec: FormSpec<P> & { body: z.ZodType },
+  data: unknown,
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(textValues(data))
+      .filter(([key]) => fieldNames(spec.body).has(key) && !spec.neverStore?.includes(key))
+      .map(([key, value]) => [key, truncate(value, spec.long?.includes(key) ? maxLength.long : maxLength.value)]),
+  )
+}
+
 /**
  * Sends the browser back to a rejected form, with a `?draft=` that restores the values and shows the errors. A
  * rate-limited client gets a page with a link to the form instead.
@@ -93,12 +106,7 @@ export async function redirectToForm<P extends Schema, B extends z.ZodType>(
   const back = () => `${url.pathname}${url.search}${url.hash}`
   const limited = await limitRejectedFormSaves(requireRequestContext().address)
   if (!limited.ok) return rateLimitPage(limited.failure, back(), null)
-  const draftValues = Object.fromEntries(
-    Object.entries(values)
-      .filter(([key]) => !spec.neverStore?.includes(key))
-      .map(([key, value]) => [key, truncate(value, spec.long?.includes(key) ? maxLength.long : maxLength.value)]),
-  )
-  const draft = await saveRejectedForm(browser.hash, spec.name, { values: draftValues, failure }, cookieless)
+  const draft = await saveFormDraft(browser.hash, spec.name, { values: draftValuesOf(spec, data), failure }, cookieless)
   url.searchParams.set('draft', draft)
   if (failure.retryAfter !== undefined) return rateLimitPage(failure, back(), browser.cookie)
   return redirectOrJsonResponse(303, [browser.cookie], back())
@@ -141,6 +149,8 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const { to, status = 200, json, cookies: own = [] } = done.value
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
     if (kind === 'json') return redirectOrJsonResponse(status, cookies, null, json)
+    if (spec.sendsEmail)
+      await saveFormDraft(browser.hash, spec.name, { values: draftValuesOf(spec, data), failure: wrongAddress })
     return to.startsWith('/') ? redirectOrJsonResponse(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 

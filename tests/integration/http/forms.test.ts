@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { db } from '#lib/db/client'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { operation } from '#lib/http/handler/api-operation'
-import { readCookielessDraft, readDraft, saveRejectedForm } from '#lib/http/handler/form-drafts'
+import { readCookielessDraft, readDraft, saveFormDraft } from '#lib/http/handler/form-drafts'
 import { type FormResult, handleForm } from '#lib/http/handler/handle-form'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { withRequestContext } from '#lib/http/request-context'
@@ -74,8 +74,8 @@ it('returns a refused form with its values, for this browser and ten minutes', a
 it("does not link a report to the browser's other forms", async () => {
   const draft = { values: { what: 'x' }, failure: { kind: 'invalid', code: 'x', message: 'x' } } as const
   const [report, offer] = [
-    await saveRejectedForm('a browser', 'report', draft),
-    await saveRejectedForm('a browser', 'offer', draft),
+    await saveFormDraft('a browser', 'report', draft),
+    await saveFormDraft('a browser', 'offer', draft),
   ]
   expect(await db().formDraft.findMany({ where: { browser: 'a browser' } })).toMatchObject([{ id: offer }])
   expect(await readDraft('a browser', 'report', report)).toMatchObject({ values: { what: 'x' } })
@@ -196,7 +196,7 @@ it('keeps errors in the order of the fields', async () => {
   const fields = { venue: ['Missing.'], city: ['Missing.'], name: ['Missing.'] }
   const failure = { kind: 'invalid', code: 'invalid', message: 'Check the marked fields.', fields } as const
   const browser = newId()
-  const id = await saveRejectedForm(browser, 'a-form', { values: {}, failure })
+  const id = await saveFormDraft(browser, 'a-form', { values: {}, failure })
   const kept = await readDraft(browser, 'a-form', id)
   expect(Object.keys(kept?.failure.fields ?? {})).toEqual(['venue', 'city', 'name'])
 })

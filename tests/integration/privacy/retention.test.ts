@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest'
 import * as saved from '#lib/db/backup/save-and-rotate'
 import { db, transaction } from '#lib/db/client'
-import { saveRejectedForm } from '#lib/http/handler/form-drafts'
+import { saveFormDraft } from '#lib/http/handler/form-drafts'
 import {
   closeRateLimiters,
   limitBoardJoins,
@@ -172,7 +172,7 @@ describe('the table matches the code', () => {
   })
 
   it('for drafts and sessions', async () => {
-    await saveRejectedForm('b', 'f', { values: {}, failure: { kind: 'invalid', code: 'x', message: 'x' } })
+    await saveFormDraft('b', 'f', { values: {}, failure: { kind: 'invalid', code: 'x', message: 'x' } })
     near((await db().formDraft.findFirst())?.expiresAt, secondsOf('FormDraft'))
     const { id } = await aPerson('Ana')
     await transaction((tx) => createSession(tx, id, '', new Date()))

@@ -34,9 +34,15 @@ const rest = {
 /** Every place that offers an RSVP to a member. */
 const offers = {
   'the event page': (change: object) =>
-    createElement(RsvpCard, { event: event(change), member, remembered: null, ...rest }),
+    createElement(RsvpCard, { event: event(change), member, remembered: null, sentTo: null, ...rest }),
   'the top of the home page': (change: object) =>
-    createElement(NextEventButtons, { next: event(change), state: event(change).mine?.state, later: [], form: false }),
+    createElement(NextEventButtons, {
+      next: event(change),
+      state: event(change).mine?.state,
+      later: [],
+      board: null,
+      join: null,
+    }),
 }
 
 it.each(Object.entries(offers))('%s does not offer the waitlist to a moderator of a full event', (_where, offer) => {

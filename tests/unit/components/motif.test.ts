@@ -2,8 +2,7 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
-import { layOutDotsOnRing } from '#components/ui/dot-ring.tsx'
-import { HeadCountCup } from '#components/ui/head-count-cup.tsx'
+import { DotRing, layOutDotsOnRing } from '#components/ui/dot-ring.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 
 function count(html: string, part: string): number {
@@ -44,12 +43,9 @@ describe('the ring', () => {
   })
 
   it('has no dots for zero people, and an arc for many', () => {
-    expect(renderToStaticMarkup(createElement(HeadCountCup, { total: 0, filled: 0, label: 'x' }))).not.toContain(
-      'class="dot',
-    )
-    const many = renderToStaticMarkup(createElement(HeadCountCup, { total: 60, filled: 36, label: 'x' }))
+    expect(renderToStaticMarkup(createElement(DotRing, { total: 0, filled: 0 }))).not.toContain('class="dot')
+    const many = renderToStaticMarkup(createElement(DotRing, { total: 60, filled: 36 }))
     expect(many).toContain('stroke-dasharray="600 1000"')
-    expect(many).toContain('36 of 60')
   })
 })
 

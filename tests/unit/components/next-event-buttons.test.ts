@@ -9,14 +9,13 @@ const event = (day: number, going: number) =>
     ...{ id: `e${day}`, slug: `chat-${day}`, title: 'Chat', status: 'published', capacity: 2, going, waiting: 0 },
     ...{ startsAt: `2099-01-0${day}T18:00:00Z`, timeZone: 'UTC', moderates: false, mine: null },
   }) as EventPageView
-const offeredTo = (form: boolean, [next, ...later]: [EventPageView, ...EventPageView[]]) => {
-  const props = { next, state: undefined, later, form }
+const offered = (...[next, ...later]: [EventPageView, ...EventPageView[]]) => {
+  const props = { next, state: undefined, later, board: null, join: null }
   const html = renderToStaticMarkup(createElement(NextEventButtons, props))
   return [...html.matchAll(/href="([^"]+)"[^>]*>(Save a seat|Join the waitlist)/g)].map(
     ([, href, words]) => `${words} ${href}`,
   )
 }
-const offered = (...events: [EventPageView, ...EventPageView[]]) => offeredTo(false, events)
 
 it('offers a seat where one is free, also at a later event, and says waitlist where none is', () => {
   expect(offered(event(1, 1), event(2, 0))).toEqual(['Save a seat /events/chat-1#rsvp'])
@@ -25,11 +24,10 @@ it('offers a seat where one is free, also at a later event, and says waitlist wh
     'Join the waitlist /events/chat-1#rsvp',
   ])
   expect(offered(event(1, 2), event(2, 2))).toEqual(['Join the waitlist /events/chat-1#rsvp'])
-  expect(offeredTo(true, [event(1, 1)])).toEqual(['Save a seat #save-a-seat'])
 })
 
 it('leads a visitor whose seat the browser remembers to their RSVP', () => {
-  const props = { next: event(1, 1), state: 'going' as const, later: [], form: false }
+  const props = { next: event(1, 1), state: 'going' as const, later: [], board: null, join: null }
   expect(renderToStaticMarkup(createElement(NextEventButtons, props))).toMatch(
     /href="\/events\/chat-1#rsvp"[^>]*>View my RSVP/,
   )

@@ -1,22 +1,18 @@
 import { expect, it } from 'vitest'
 import { expectedGuestsText } from '#components/events/guests/guest-counts.ts'
 import { eventPreviewContent } from '#components/events/link-preview-content.ts'
-import { isFull, seatAvailabilityText, seatsLeftLabel, seatsTakenLabel } from '#lib/events/seats/view'
-
-const mine = { state: 'going' } as const
+import { isFull, seatsLeftLabel, seatsTakenLabel } from '#lib/events/seats/view'
 
 it.each([
-  [0, null, null, '0 going', '0 going', 'No one has a seat yet. Be the first.'],
-  [1, null, null, '1 going', '1 going', '1 person going. There’s room for more.'],
-  [0, 1, null, '0 of 1 seat taken', '1 seat left', '1 of 1 seat left. One could be yours.'],
-  [4, 20, null, '4 of 20 seats taken', '16 seats left', '16 of 20 seats left. One could be yours.'],
-  [4, 20, mine, '4 of 20 seats taken', '16 seats left', '4 of 20 seats taken'],
-  [1, 1, null, '1 of 1 seat taken', 'Full', 'Full for now, but seats do open up.'],
-  [3, 1, null, '3 going, 1 seat', 'Full', 'Full for now, but seats do open up.'],
-])('describes %s guests with %s seats to someone with the RSVP %j', (going, capacity, rsvp, taken, left, invite) => {
+  [0, null, '0 going', '0 going'],
+  [1, null, '1 going', '1 going'],
+  [0, 1, '0 of 1 seat taken', '1 seat left'],
+  [4, 20, '4 of 20 seats taken', '16 seats left'],
+  [1, 1, '1 of 1 seat taken', 'Full'],
+  [3, 1, '3 going, 1 seat', 'Full'],
+])('describes %s guests with %s seats', (going, capacity, taken, left) => {
   expect(seatsTakenLabel({ going, capacity })).toBe(taken)
   expect(seatsLeftLabel({ going, capacity })).toBe(left)
-  expect(seatAvailabilityText({ going, capacity, mine: rsvp })).toBe(invite)
   expect(isFull({ going, capacity })).toBe(capacity !== null && going >= capacity)
 })
 

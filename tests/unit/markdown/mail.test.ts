@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { toMailHtml } from '#lib/markdown/mail-html'
-import { plainTextExcerpt, toPlainText } from '#lib/markdown/plain-text'
+import { toPlainText } from '#lib/markdown/plain-text'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 
 const site = 'https://site.example.org'
@@ -43,10 +43,4 @@ it('writes Markdown as HTML with inline styles, and nothing that is not listed',
   expect(html).toContain('<strong>you</strong>')
   expect(html).toContain('href="https://example.org/?a=1&amp;b=2"')
   expect(html).not.toMatch(/<script|="javascript:/)
-})
-
-it('keeps the lines and lists of a text’s opening, without addresses', () => {
-  const tree = treeOf('**Agenda**\n\n- 6:00 Coffee\n- 6:10 [Lean Coffee](https://example.org/)\n\n1. Bring a cup')
-  expect(plainTextExcerpt(tree, 320)).toBe('Agenda\n•\u00a06:00 Coffee\n•\u00a06:10 Lean Coffee\n1. Bring a cup')
-  expect(plainTextExcerpt(tree, 25)).toBe('Agenda\n•\u00a06:00 Coffee…')
 })

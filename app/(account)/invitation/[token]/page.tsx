@@ -1,15 +1,18 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
+import { JoinNow } from '#components/events/join-now.tsx'
 import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
+import { cx } from '#components/ui/cx.ts'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { timeZoneOfActor } from '#lib/auth/actor'
@@ -17,10 +20,12 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
+import { getJoinOption } from '#lib/events/meeting-links'
 import { formatShortPlace, isPast } from '#lib/events/view'
 import { statusOf } from '#lib/http/handler/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
+import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 
@@ -36,11 +41,11 @@ export default async function InvitationPage({
   const actor = await currentActor()
   const found = await getInvitation(actor, token)
   if (!found.ok) return brokenLinkPage({ lead: found.failure.message }, statusOf(found.failure))
-  const { event } = found.value
+  const { event, email, state } = found.value
   const past = isPast(event, new Date())
   const over = past || event.status === 'cancelled'
   // A guest with a seat gets a link to the board instead of the list of topics.
-  const showsTopics = found.value.state !== 'going'
+  const showsTopics = state !== 'going'
   const [site, gathering, lastTime, waiting, draft] = await Promise.all([
     currentSite(),
     getTopicsAndGuests(actor, event.id),
@@ -49,6 +54,8 @@ export default async function InvitationPage({
     currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
+  // Someone without an RSVP needs the button that saves a seat first.
+  const join = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
   const rules = privacySummaryRowsOf(privacy)
   return (
     <Page tight>
@@ -65,7 +72,18 @@ export default async function InvitationPage({
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
         aside={lastTime ? <TakeawaysCard heading="Last time" of={lastTime} /> : null}
       >
-        <InvitationCard token={token} invitation={found.value} board={board} draft={draft} />
+        <JoinNow event={event} option={join} />
+        <div className={cx('grid gap-3', join && 'second-choice')}>
+          <InvitationCard token={token} invitation={found.value} board={board} join={join} draft={draft} />
+          {state === 'going' && !over ? (
+            <FutureEventsOffer
+              eventId={event.id}
+              email={email}
+              path={paths.invitation(token)}
+              chose={(await searchParams).chose}
+            />
+          ) : null}
+        </div>
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}
         {event.summary ? (
           <Section title="About this event">

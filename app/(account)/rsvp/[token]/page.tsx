@@ -1,5 +1,6 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
+import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { brokenLinkPage } from '#app/guard'
 import { CarryOverQuestions } from '#components/board/topics/carry-over-questions.tsx'
 import { AddToCalendar } from '#components/events/calendar/add-to-calendar.tsx'
@@ -16,6 +17,7 @@ import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { placeLabelForViewer } from '#lib/events/api-venue'
 import { isOnWaitlist } from '#lib/events/guests/rules'
+import { getJoinOption } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getAddToCalendarLinks, getRsvpLinkPageData } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
@@ -32,7 +34,7 @@ export const metadata: Metadata = { title: 'Your RSVP' }
 export default async function RsvpPage({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
-  const { done, draft: draftId, change } = await searchParams
+  const { done, draft: draftId, change, chose } = await searchParams
   const actor = await currentActor()
   const link = await getRsvpLinkPageData(actor, token)
   if (!link.ok) return brokenLinkPage({ lead: link.failure.message }, statusOf(link.failure))
@@ -53,7 +55,8 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const photo = access ? await getVenuePhoto(actor, attended) : null
   const confirmed = state !== 'unconfirmed'
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
-  const joinUrl = soon && !past ? (access?.joinUrl ?? null) : null
+  const join =
+    state === 'going' ? await getJoinOption(actor, event, { email: link.value.email, by: 'rsvp-link' }) : null
   return (
     <Page width="narrow">
       <RsvpHeader kicker="Your RSVP" event={event}>
@@ -72,11 +75,16 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         readerZone={timeZoneOfActor(actor)}
         past={past}
         soon={soon}
-        joinUrl={joinUrl}
+        join={join}
         ticket={
           access && personId && attended.mode !== 'online'
             ? env().siteUrl + paths.organizeDoor(event.id, personId)
             : null
+        }
+        offer={
+          done === 'confirm' || chose ? (
+            <FutureEventsOffer eventId={event.id} email={link.value.email} path={paths.rsvp(token)} chose={chose} />
+          ) : null
         }
       />
       {questions && board?.stage !== 'closed' ? (
@@ -96,7 +104,10 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
           />
           <LabeledDetailsList
             items={[
-              ...guestAccessRowsOf(access && joinUrl ? { ...access, joinUrl: null } : access, link.value.event.slug),
+              ...guestAccessRowsOf(
+                access && join?.kind === 'personal-link' ? { ...access, joinUrl: null } : access,
+                link.value.event.slug,
+              ),
               ...(directions || photo
                 ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
                 : []),

@@ -16,7 +16,7 @@ import type { SeatChoices } from '#lib/events/rsvp/commands-seat-or-waitlist'
 import { answers, seatModes } from '#lib/events/schema'
 import { plusOnes } from '#lib/events/schema-settings'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
-import { saveRejectedForm } from '#lib/http/handler/form-drafts'
+import { saveFormDraft } from '#lib/http/handler/form-drafts'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
@@ -77,7 +77,7 @@ async function runRsvpCommand(
     // The input is invalid if the event's RSVP options changed while the form was open. Show the form again.
     const values = Object.fromEntries(Object.entries(read.data).map(([name, value]) => [name, String(value ?? '')]))
     redirect(
-      `${paths.event(slug)}?draft=${await saveRejectedForm(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,
+      `${paths.event(slug)}?draft=${await saveFormDraft(browser, 'rsvp', { values, failure: done.failure })}#rsvp`,
     )
   }
   // Redirect to a new URL. If only the hash (#rsvp) changed, the browser would scroll but keep showing the old page.

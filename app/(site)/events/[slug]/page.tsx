@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import { redirect } from 'next/navigation'
 import { cache, type ReactNode } from 'react'
+import { FutureEventsOffer } from '#app/future-events-offer.tsx'
 import { notFoundPage } from '#app/guard'
 import { BoardLink } from '#components/events/board-link.tsx'
 import { CancelReason } from '#components/events/cancel-reason.tsx'
@@ -8,6 +9,7 @@ import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.tsx'
 import { EventJsonLd } from '#components/events/event-json-ld.tsx'
 import { EventPageLayout } from '#components/events/event-page-layout.tsx'
+import { JoinNow } from '#components/events/join-now.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/location-and-directions.tsx'
 import { DraftEventPreviewNotice } from '#components/events/overview/draft-event-preview-notice.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
@@ -27,12 +29,12 @@ import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { Markdown } from '#components/ui/markdown.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { isOrganizer, timeZoneOfActor } from '#lib/auth/actor'
-import { currentActor, currentCookies, currentFormDraft } from '#lib/auth/current-request'
+import { currentActor, currentCookies, currentFormDraft, currentSentForm } from '#lib/auth/current-request'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
 import { placeLabelForViewer } from '#lib/events/api-venue'
-import { getMyMeetingLinkPath } from '#lib/events/meeting-links'
+import { getJoinOption, getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
 import { getEventRoles, getPublicTalkTopics } from '#lib/events/roles/queries'
@@ -90,7 +92,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const draftEvent = found.status === 'draft' ? await getEventWithGuestCounts(actor, found.id) : null
   const preview = draftEvent?.ok ? draftEvent.value : null
   const event = preview ? previewDraftAsPublished(found) : found
-  const { draft, sent, said } = await searchParams
+  const { draft, sent, said, chose } = await searchParams
   const past = isPast(event, new Date())
   const cancelled = event.status === 'cancelled'
   const over = past || cancelled
@@ -134,6 +136,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ? null
       : await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
   const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
+  const join = await getJoinOption(actor, found, remembered && { ...remembered, by: 'invitation' })
   const live = !over && board?.stage === 'running'
   const card: RsvpCardProps = {
     event,
@@ -155,6 +158,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     draft: formDraft,
     againDraft,
     sent: sent === undefined ? null : sent === 'link' || sent === 'other' ? sent : 'request',
+    sentTo: sent ? await currentSentForm(sent === 'link' ? 'rsvp-again' : 'rsvp') : null,
     later: said === 'later',
     mailbox: env().mode === 'local' ? paths.localMail() : null,
   }
@@ -165,7 +169,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ? { href: '#rsvp', plain: true, children: title }
       : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
   const facts = [
-    ...guestAccessRowsOf(access, event.slug),
+    ...guestAccessRowsOf(access && join ? { ...access, joinUrl: null } : access, event.slug),
     ...talkDetailRowsOf(talks),
     ...privacySummaryRowsOf(privacy),
     ...(event.rsvpsUntil && !over
@@ -178,6 +182,10 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       : []),
   ]
   const inert = preview !== null
+  // Newcomers read the summary before the RSVP form. Guests see their own RSVP first.
+  const summary = event.summary ? (
+    <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
+  ) : null
   return (
     <Page tight>
       {preview ? (
@@ -218,7 +226,8 @@ export default async function EventPage({ params, searchParams }: Props): Promis
           ) : null
         }
       >
-        {live ? (
+        <JoinNow event={event} option={join} />
+        {join ? null : live ? (
           <p inert={inert}>
             <BoardLink slug={event.slug} board={board} wide />
           </p>
@@ -228,20 +237,20 @@ export default async function EventPage({ params, searchParams }: Props): Promis
           </p>
         ) : null}
         {facts.length > 0 ? <LabeledDetailsList items={facts} /> : null}
-        <div inert={inert} className={cx('grid gap-3', shortcut && 'poster-last', live && 'second-choice')}>
+        {isNew || over ? summary : null}
+        <div inert={inert} className={cx('grid gap-3', shortcut && 'poster-last', (live || join) && 'second-choice')}>
           <RsvpCard {...card} />
+          {actor.kind === 'member' && (said === 'yes' || chose) ? (
+            <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={chose} />
+          ) : null}
           {!preview && (event.moderates || isOrganizer(actor)) ? (
             <ButtonLink href={paths.organizeEvent(event.id)} variant="secondary">
               {past ? 'See who RSVP’d' : 'See who’s going'}
             </ButtonLink>
           ) : null}
         </div>
+        {isNew || over ? null : summary}
         {highlights?.photo ? <UploadedPicture picture={highlights.photo} lazy /> : null}
-        {event.summary ? (
-          <Section title="About this event">
-            <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
-          </Section>
-        ) : null}
         <TopicsSoFar board={board} slug={event.slug} past={over} waiting={warmUp?.waiting} />
         {directions || photo ? (
           <Section title="Getting there">

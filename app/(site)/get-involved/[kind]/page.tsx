@@ -7,7 +7,7 @@ import { OfferOrRequestTalk } from '#components/people/offers/offer-or-request-t
 import { ConfirmOfferByEmailNotice, OfferReceivedNotice } from '#components/people/offers/offer-submitted-notices.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { currentActor, currentFormDraft } from '#lib/auth/current-request'
+import { currentActor, currentFormDraft, currentSentForm } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { isOfferKind, isTalkRequestForm, offerFormFor } from '#lib/people/offers/view-forms'
@@ -32,7 +32,9 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   return (
     <Page width="text">
       <PageHeader kicker="Get involved" title={title} lead={lead} />
-      {said === 'sent' ? <ConfirmOfferByEmailNotice kind={kind} side={side} mailbox={mailbox} /> : null}
+      {said === 'sent' ? (
+        <ConfirmOfferByEmailNotice kind={kind} side={side} mailbox={mailbox} sentTo={await currentSentForm('offer')} />
+      ) : null}
       {said === 'kept' ? <OfferReceivedNotice /> : null}
       {kind === 'speaker' && !said ? <OfferOrRequestTalk side={side} /> : null}
       {said ? null : (

@@ -7,7 +7,13 @@ import { SiteShell } from '#components/layout/site-shell.tsx'
 import { EmailMeTheNotesForm } from '#components/notes/email-me-the-notes-form.tsx'
 import { OpenActionItems } from '#components/notes/open-action-items.tsx'
 import { isOrganizer } from '#lib/auth/actor'
-import { currentActor, currentCookies, currentFormDraft, currentTheme } from '#lib/auth/current-request'
+import {
+  currentActor,
+  currentCookies,
+  currentFormDraft,
+  currentSentForm,
+  currentTheme,
+} from '#lib/auth/current-request'
 import { readSessionAndGuestCookies } from '#lib/board/guest-cookie'
 import { getBoard } from '#lib/board/queries'
 import { getEarlierTopicsForLoadedBoard } from '#lib/board/queries-carry-over'
@@ -99,6 +105,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
             email={actor.kind === 'member' ? actor.email : undefined}
             draft={formDraft}
             sent={said === 'sent'}
+            sentTo={said === 'sent' ? await currentSentForm('notes-request') : null}
             mailbox={env().mode === 'local' ? paths.localMail() : null}
           />
         )

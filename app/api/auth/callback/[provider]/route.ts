@@ -10,7 +10,7 @@ import { knownBrowserCookie } from '#lib/auth/signed-in-before-cookie'
 import type { SignInProvider } from '#lib/env'
 import { acceptModeratorInvitations } from '#lib/events/moderators'
 import { identifyBrowser } from '#lib/http/browser-identity'
-import { saveRejectedForm } from '#lib/http/handler/form-drafts'
+import { saveFormDraft } from '#lib/http/handler/form-drafts'
 import { redirectOrJsonResponse, redirectToForm } from '#lib/http/handler/handle-form'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { limitProviderSignIns } from '#lib/http/rate-limits'
@@ -65,7 +65,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
   if (!done.ok) return redirectWithFailure(done.failure)
   if ('link' in done.value) {
     const values = { name: checked.value.name ?? '' }
-    const draft = await saveRejectedForm(browser.hash, 'provider-name', {
+    const draft = await saveFormDraft(browser.hash, 'provider-name', {
       values,
       failure: nameRequiredError().failure,
     })

@@ -12,7 +12,7 @@ import { ok } from '#lib/result'
  */
 export const POST = handleForm(
   askForSeat,
-  { name: 'rsvp', back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },
+  { name: 'rsvp', sendsEmail: true, back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },
   async ({ actor, params, body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited

@@ -1,0 +1,33 @@
+'use client'
+
+import { useRouter } from 'next/navigation'
+import { type ReactNode, useEffect, useState } from 'react'
+
+// These components take durations rather than times, since the device's clock may be wrong.
+
+/** Counts `ms` down, in whole minutes rounded up. Stays right after the device has slept. */
+function useMinutesLeft(ms: number): number {
+  const [minutes, setMinutes] = useState(Math.ceil(ms / 60_000))
+  useEffect(() => {
+    const due = Date.now() + ms
+    const timer = setInterval(() => setMinutes(Math.ceil((due - Date.now()) / 60_000)), 1_000)
+    return () => clearInterval(timer)
+  }, [ms])
+  return minutes
+}
+
+export function StartsIn({ ms }: { ms: number }): ReactNode {
+  const minutes = useMinutesLeft(ms)
+  if (minutes <= 0) return 'Happening now'
+  return minutes === 1 ? 'Starts in 1 minute' : `Starts in ${minutes} minutes`
+}
+
+/** Loads the page's data again, once, when `ms` have passed. */
+export function RefreshAfter({ ms }: { ms: number }): ReactNode {
+  const router = useRouter()
+  const isDue = useMinutesLeft(ms) <= 0
+  useEffect(() => {
+    if (isDue) router.refresh()
+  }, [router, isDue])
+  return null
+}

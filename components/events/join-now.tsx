@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { buttonClass } from '#components/ui/button-class.ts'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { type JoinOption, meetingOpensAt } from '#lib/events/api-meeting-links'
+import type { EventView } from '#lib/events/view'
+import { paths } from '#lib/paths'
+import { RefreshAfter, StartsIn } from './countdown.tsx'
+import { JoinCallForm, JoinCallLink } from './join-call.tsx'
+
+const dayMs = 86_400_000
+
+/** “Starts in 5 minutes” and the button to join. Until it is time (`option` is null), it only waits to refresh the page. */
+export function JoinNow({ event, option }: { event: EventView; option: JoinOption | null }): ReactNode {
+  const startsAt = new Date(event.startsAt)
+  if (!option) {
+    const ms = +meetingOpensAt({ startsAt }) - Date.now()
+    return ms > 0 && ms < dayMs ? <RefreshAfter ms={ms} /> : null
+  }
+  return (
+    <div className="grid w-full gap-2">
+      <p className="heading text-lead">
+        <StartsIn ms={+startsAt - Date.now()} />
+      </p>
+      <JoinButton event={event} option={option} />
+    </div>
+  )
+}
+
+function JoinButton({ event: { id, slug }, option }: { event: EventView; option: JoinOption }): ReactNode {
+  if (option.kind === 'board')
+    return (
+      <ButtonLink href={paths.board(slug)} wide>
+        Join the board
+      </ButtonLink>
+    )
+  if (option.kind === 'email-link')
+    return (
+      <form method="post" action={paths.api.rsvpLink(slug)}>
+        <input type="hidden" name="email" value={option.email} />
+        <SubmitButton wide>Email me my link</SubmitButton>
+      </form>
+    )
+  return (
+    <>
+      {option.kind === 'call' ? (
+        <JoinCallLink url={option.url} slug={slug} className={buttonClass({ wide: true })} label="Join" />
+      ) : (
+        <JoinCallForm token={option.token} event={{ id, slug }} name={option.boardName} />
+      )}
+      <p className="text-fine text-muted">
+        The call opens in a new tab, and{' '}
+        <a href={paths.board(slug)} className="text-link">
+          the board
+        </a>{' '}
+        in this one.
+      </p>
+    </>
+  )
+}
