@@ -1,4 +1,5 @@
 import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
 import { roleHolderUpdateMail } from '#lib/events/changes/mail'
 import { summarizeChanges } from '#lib/events/changes/rules-change-mail-texts'
 import { guestState } from '#lib/events/guests/rules'
@@ -10,6 +11,7 @@ import {
   guestTimeZoneOf,
   isOver,
   loadRsvpForMail,
+  type RsvpForMail,
   rsvpFooterReason,
   upcomingEventsButton,
   withCalendarCancellation,
@@ -23,6 +25,7 @@ import { formatDeadline, freedSeatsText } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { renderMail } from '#lib/mail/render-html-and-text'
+import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
 import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './resend-link.ts'
 import { findRsvpRequestForMail } from './store.ts'
@@ -57,6 +60,15 @@ function waitlistReasonText(
 ): string {
   if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
   return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
+}
+
+/**
+ * If a guest gives up their seat and joins the waitlist before the first email is sent, that email is dropped. The waitlist's
+ * email must then remove the event from their calendar, with this SEQUENCE. Null in all other cases.
+ */
+async function sequenceOfUnsentCancellation({ id: rsvpId, person, sequence }: RsvpForMail): Promise<number | null> {
+  const unsent = await readUnsentMails(db(), { kinds: ['rsvp-cancelled'], to: person.email, rsvpId })
+  return unsent.some(({ payload }) => 'sequence' in payload && payload.sequence === sequence) ? sequence : null
 }
 
 export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
@@ -153,7 +165,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       ],
       rsvpFooterReason(rsvp),
     )
-    return withCalendarCancellation(mail, rsvp, sequence ?? null, site.name)
+    return withCalendarCancellation(mail, rsvp, sequence ?? (await sequenceOfUnsentCancellation(rsvp)), site.name)
   },
   'seat-offered': async ({ rsvpId, until }, to) => {
     const rsvp = await loadRsvpForMail(rsvpId, to)

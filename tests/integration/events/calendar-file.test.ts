@@ -4,7 +4,7 @@ import { type Actor, visitor } from '#lib/auth/actor'
 import type { Event } from '#lib/db/generated/client'
 import { env, setEnv } from '#lib/env'
 import { getAddToCalendarLinks, getEventIcsFile, getRsvpLinkPageData } from '#lib/events/queries'
-import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { cancelRsvpAsMember, cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { aMember, anEvent, aRequest, valued } from '#tests/support/factories'
 import { invitations } from '#tests/support/invitations'
 import { deliver, mailbox, tokenIn } from '#tests/support/mails'
@@ -94,3 +94,13 @@ it.each(['"Tea, Cake & <3" <hello@example.org>', 'hello@example.org', 'Tea <hell
     expect((await fileOf(await anEvent(), visitor)).value('organizer').toLowerCase()).toBe('mailto:hello@example.org')
   },
 )
+
+it('removes the event from the calendar of a guest who cancels and joins the waitlist while no email is sent', async () => {
+  const [event, ana, bo] = [await anEvent({ capacity: 1 }), await aMember('Ana'), await aMember('Bo')]
+  for (const guest of [ana, bo]) valued(await rsvpAsMember(guest, event.id))
+  await deliver()
+  valued(await cancelRsvpAsMember(ana, event.id))
+  valued(await rsvpAsMember(ana, event.id))
+  await deliver()
+  expect((await invitations(ana.email)).map(({ method }) => method)).toEqual(['REQUEST', 'CANCEL'])
+})
