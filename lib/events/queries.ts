@@ -7,6 +7,7 @@ import { checkMaySeeGuests } from '#lib/events/guests/queries'
 import { type GuestState, guestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { hasAgreedToBeNamed } from '#lib/events/guests/store-names'
 import { shouldAskIfStillComing } from '#lib/events/reminders/rules'
+import { hasFewerReminders } from '#lib/events/reminders/store'
 import type { EventRole } from '#lib/events/roles/rules'
 import { listRolesLostOnCancel } from '#lib/events/roles/store'
 import { previewCancellationUndo } from '#lib/events/rsvp/queries-undo-cancellation'
@@ -204,7 +205,10 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
     mayActForGuest,
     named: mayActForGuest && person !== null && (await hasAgreedToBeNamed(event.id, person.id)),
     asksStillComing:
-      link.rsvp !== null && row.status === 'published' && shouldAskIfStillComing(link.rsvp, row.startsAt, new Date()),
+      link.rsvp !== null &&
+      row.status === 'published' &&
+      shouldAskIfStillComing(link.rsvp, row.startsAt, new Date()) &&
+      !(await hasFewerReminders(row.id)),
   })
 }
 

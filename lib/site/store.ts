@@ -88,7 +88,8 @@ export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
 
 /** Creates the site’s settings. Returns false if there are some already. */
 export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 'name' | 'stage'>): Promise<boolean> {
-  const blank = { tagline: '', frequency: '', timeZone: 'UTC', topics: [] }
+  // A new site sends fewer reminders for events without a limit on seats. Older sites keep theirs.
+  const blank = { tagline: '', frequency: '', timeZone: 'UTC', topics: [], mutedReminders: ['without-limit'] }
   const made = await tx.site.createMany({ data: [{ id: siteId, ...blank, ...row }], skipDuplicates: true })
   return made.count === 1
 }

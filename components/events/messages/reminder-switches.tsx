@@ -11,11 +11,18 @@ import { formatCount } from '#lib/wording'
 
 const reminderTexts = {
   week: { title: 'A week before', text: 'Reminds guests of the event and its topics.' },
-  day: { title: 'A day before', text: 'Asks “Still coming?”, so people who can’t make it release their seat.' },
+  day: {
+    title: 'A day before',
+    text: 'Reminds guests and the organizer. If seats are limited, it asks guests “Still coming?”.',
+  },
   hour: { title: 'An hour before', text: 'Has the button to join online, or the ticket for the door.' },
   thanks: {
     title: 'After the event',
     text: 'Thanks guests when you publish the notes, and asks for a rating.',
+  },
+  'without-limit': {
+    title: 'Also without a limit on seats',
+    text: 'Such events remind a week before too, and ask “Still coming?”.',
   },
 }
 const order = Object.keys(reminderTexts)
@@ -45,7 +52,7 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
                   {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
                 </div>
                 {event && offForSite ? (
-                  <TextLink href={paths.organizeSettings()}>Off for all events</TextLink>
+                  <TextLink href={paths.organizeSettings()}>Off in Site settings</TextLink>
                 ) : (
                   <SubmitButton variant="secondary" size="small">
                     {on ? 'Turn off' : 'Turn on'}

@@ -20,7 +20,9 @@ export const listReminders = operation({
         z.strictObject({
           reminder: z.enum(optionalMails),
           on: z.boolean().describe('Whether the email is turned on for this event.'),
-          offForSite: z.boolean().describe('Whether the email is turned off for all events, which overrides `on`.'),
+          offForSite: z
+            .boolean()
+            .describe('Whether the email is turned off in the site’s settings, which overrides `on`.'),
           at: z.iso
             .datetime()
             .nullable()

@@ -19,7 +19,7 @@ import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { isReminderDue } from './rules.ts'
-import { markReminderUnsent } from './store.ts'
+import { hasFewerReminders, markReminderUnsent } from './store.ts'
 
 /** The reminder email for guests with a seat. It is skipped if the event has since been moved or canceled. */
 export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-reminder'> => ({
@@ -53,13 +53,16 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
         ],
         rsvpFooterReason(rsvp),
       )
+    const seatLimit = event.separateSeats && event.mode === 'online' ? event.onlineSeats : event.capacity
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
-    if (reminder === 'day')
+    if (reminder === 'day' && !(await hasFewerReminders(event.id)))
       return renderMail(
         `Still coming? ${isolateBidi(event.title)}`,
         site,
         [
-          { text: 'Are you still coming? If you can’t make it, release your seat, so someone else can have it.' },
+          {
+            text: `Are you still coming? If you can’t make it, release your seat, so ${seatLimit === null ? 'we know who to expect' : 'someone else can have it'}.`,
+          },
           about,
           { link: { label: 'Keep or release my seat', url: link } },
           { small: 'If you don’t answer, you keep your seat.' },

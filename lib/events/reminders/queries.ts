@@ -7,11 +7,11 @@ import { findEvent } from '#lib/events/store'
 import { readNotesEmailBacklog } from '#lib/events/store-feedback'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isTooLateForReminder, type OptionalMail, optionalMails, reminderTime } from './rules.ts'
+import { isTooLateForReminder, optionalMails, reminders, reminderTime, type SiteSwitch, siteSwitches } from './rules.ts'
 import * as store from './store.ts'
 
 export type ReminderView = {
-  reminder: OptionalMail
+  reminder: SiteSwitch
   /** Whether the reminder is on for this event. In the site-wide settings, whether it is on for all events. */
   on: boolean
   offForSite: boolean
@@ -30,15 +30,19 @@ export async function getReminders(
   if (!mayEditEvents(actor)) return { reminders: [], kept: 0 }
   const muted = await store.readMutedReminders()
   const counts = event && (await store.countReminders(event.id))
-  const view = (reminder: OptionalMail): ReminderView => ({
-    reminder,
-    on: !(event?.mutedReminders ?? muted).includes(reminder),
-    offForSite: muted.includes(reminder),
-    at: event && reminder !== 'thanks' ? reminderTime(reminder, event.startsAt) : null,
-    over: event !== null && reminder !== 'thanks' && isTooLateForReminder(reminder, event.startsAt, new Date()),
-    sent: counts?.[reminder] ?? 0,
-  })
-  return { reminders: optionalMails.map(view), kept: counts?.kept ?? 0 }
+  const hasFewer = event !== null && (await store.hasFewerReminders(event.id))
+  const view = (reminder: SiteSwitch): ReminderView => {
+    const timed = reminders.find((one) => one === reminder)
+    return {
+      reminder,
+      on: !(event?.mutedReminders ?? muted).includes(reminder),
+      offForSite: muted.includes(reminder) || (hasFewer && reminder === 'week'),
+      at: event && timed ? reminderTime(timed, event.startsAt) : null,
+      over: event && timed ? isTooLateForReminder(timed, event.startsAt, new Date()) : false,
+      sent: counts && reminder !== 'without-limit' ? counts[reminder] : 0,
+    }
+  }
+  return { reminders: (event ? optionalMails : siteSwitches).map(view), kept: counts?.kept ?? 0 }
 }
 
 export async function getRemindersByEventId(

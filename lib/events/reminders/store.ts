@@ -1,6 +1,13 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { type OptionalMail, type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
+import {
+  type OptionalMail,
+  type Reminder,
+  recentSeatMs,
+  reminderTimes,
+  resendAfterDelayMs,
+  type SiteSwitch,
+} from './rules.ts'
 
 const columns = {
   week: Prisma.raw('"weekReminder"'),
@@ -9,11 +16,24 @@ const columns = {
 }
 export const sqlInterval = (time: number) => Prisma.sql`make_interval(secs => ${time / 1000})`
 
+/** SQL: whether event `e` has no limit on seats, on a site that has turned the switch `without-limit` off. */
+const hasFewerRemindersSql = Prisma.sql`(e."capacity" IS NULL AND (NOT e."separateSeats" OR e."onlineSeats" IS NULL)
+  AND EXISTS (SELECT 1 FROM "Site" s WHERE 'without-limit' = ANY(s."mutedReminders")))`
+
+/** Whether an event skips the reminder a week before, and the question “Still coming?”. */
+export async function hasFewerReminders(eventId: string): Promise<boolean> {
+  const rows = await db().$queryRaw<
+    unknown[]
+  >`SELECT 1 FROM "Event" e WHERE e."id" = ${eventId}::uuid AND ${hasFewerRemindersSql}`
+  return rows.length > 0
+}
+
 /** In SQL: whether this reminder is due for the event `e`, and not switched off. */
 export const isReminderDueSql = (reminder: Reminder): Prisma.Sql => Prisma.sql`e."status" = 'published'
   AND e."startsAt" <= clock_timestamp() + ${sqlInterval(reminderTimes[reminder].from)}
   AND e."startsAt" > clock_timestamp() + ${sqlInterval(reminderTimes[reminder].until)}
   AND NOT ${reminder} = ANY(e."mutedReminders")
+  ${reminder === 'week' ? Prisma.sql`AND NOT ${hasFewerRemindersSql}` : Prisma.empty}
   AND NOT EXISTS (SELECT 1 FROM "Site" s WHERE ${reminder} = ANY(s."mutedReminders"))`
 
 /** SQL: whether RSVP `r` was already sent this reminder for the current date of event `e`. */
@@ -60,7 +80,7 @@ export async function markReminderUnsent(rsvpId: string, reminder: Reminder): Pr
 export async function setReminderMutedForEvent(
   tx: Tx,
   id: string,
-  reminder: OptionalMail,
+  reminder: SiteSwitch,
   muted: boolean,
 ): Promise<boolean> {
   const count = await tx.$executeRaw`
@@ -70,7 +90,7 @@ export async function setReminderMutedForEvent(
 }
 
 /** Switches a reminder off or on for all events. Returns false if the site has no settings yet. */
-export async function setReminderMutedForSite(tx: Tx, reminder: OptionalMail, muted: boolean): Promise<boolean> {
+export async function setReminderMutedForSite(tx: Tx, reminder: SiteSwitch, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Site" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
       || CASE WHEN ${muted} THEN ARRAY[${reminder}] ELSE '{}' END`

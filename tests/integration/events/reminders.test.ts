@@ -10,6 +10,7 @@ import { assignRole, removeRole } from '#lib/events/roles/commands-assign'
 import { cancelRsvpByLink, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { saveVenue } from '#lib/events/venue'
 import { newId } from '#lib/ids'
+import { createSite } from '#lib/site/store'
 import { aMember, anEvent, codeOf, day, fromNow, hour, linkOf, valued } from '#tests/support/factories'
 import { deliver, mailbox, queued, tokenIn } from '#tests/support/mails'
 import { actByRsvpLink } from '#tests/support/rsvp-link'
@@ -232,4 +233,25 @@ it('reminds an hour before with Join or the ticket, also guests who got their se
   expect(online?.html).toMatch(/class="on-button" href="[^"]*\/j\/[^>]*>Join</)
   expect(there?.html).toMatch(/class="on-button"[^>]*>Show my ticket</)
   expect(there?.text).not.toContain('/j/')
+})
+
+it.each([
+  [{ capacity: null }, 'as it is', ['Coming up', 'Starting soon']],
+  [{ capacity: null }, 'turned on', ['Coming up', 'Still coming', 'Starting soon']],
+  [{ capacity: 9 }, 'as it is', ['Coming up', 'Still coming', 'Starting soon']],
+])('on a new site, an event with %j and the switch %s sends %j', async (seats, state, subjects) => {
+  await createSite(db(), { name: 'Tea Club', stage: 'ready' })
+  if (state === 'turned on')
+    valued(await setReminderEnabled(await aMember('Olga', 'organizer'), { reminder: 'without-limit', to: 'on' }))
+  const event = await anEvent({ ...startingIn(8 * day), ...seats })
+  const ana = await aSeat('Ana', event)
+  for (const left of [6 * day, 20 * hour, hour / 2]) {
+    await move(event, left)
+    await sendDueInvitationsAndReminders()
+    await deliver()
+  }
+  const mails = (await mailbox(ana.email)).reverse()
+  expect(mails.map(({ subject }) => subject.split(/[:?]/)[0])).toEqual(subjects)
+  expect(mails.some(({ text }) => text.includes('someone else can have it'))).toBe(seats.capacity !== null)
+  expect(valued(await getRsvpLinkPageData(visitor, ana.link)).asksStillComing).toBe(subjects.includes('Still coming'))
 })
