@@ -10,6 +10,7 @@ import { queueWebhookDeliveries } from '#lib/events/commands-webhooks'
 import { guestMails } from '#lib/events/guests/mail'
 import { queueMessageMails } from '#lib/events/messages/commands'
 import { messageMails } from '#lib/events/messages/mail'
+import { organizerMails } from '#lib/events/organizers/mail'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { reminderMails } from '#lib/events/reminders/mail'
 import { roleHolderMails } from '#lib/events/reminders/mail-role-holders'
@@ -61,6 +62,7 @@ export const mailTemplates: MailTemplates = {
   ...announcementMails(teaserMailBlocks),
   ...reminderMails(teaserMailBlocks),
   ...roleHolderMails,
+  ...organizerMails,
   ...eventRoleMails,
   ...messageMails,
   ...approvalMails,

@@ -21,7 +21,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
   if (!isOrganizer(actor)) return []
   return db().$queryRaw<ToDo[]>`
     ${prepared} WITH next AS (
-      SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "status", "startsAt", "seriesId", "inviteDays" FROM "Event"
+      SELECT DISTINCT ON (coalesce("seriesId", "id")) "id", "title", "status", "startsAt", "seriesId", "inviteDays", "inviteHeld" FROM "Event"
        WHERE "status" <> 'cancelled' AND "skippedFrom" IS NULL AND "startsAt" > now()
        ORDER BY coalesce("seriesId", "id"), "startsAt")
     SELECT kind, id AS "eventId", title, count::int FROM (
@@ -41,7 +41,7 @@ export async function getToDos(actor: Actor): Promise<ToDo[]> {
       UNION ALL SELECT 6, 'publish', "id", "title", "startsAt", 1 FROM next WHERE "status" = 'draft'
       UNION ALL SELECT 6, 'announce', e."id", e."title", e."startsAt", 1 FROM next e
        WHERE e."status" = 'published' AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
-         AND coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId")) IS NULL
+         AND (e."inviteHeld" OR coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId")) IS NULL)
          AND EXISTS (SELECT 1 FROM "Subscription" WHERE "endedAt" IS NULL)
     ) waiting WHERE count > 0 ORDER BY rank, at, id LIMIT 12`
 }

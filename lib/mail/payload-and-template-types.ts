@@ -73,8 +73,13 @@ export type MailPayloads = {
   /** Combines the emails to one person about a change that affects several events. */
   'series-changed': { parts: MailPart[] }
   'event-reminder': { rsvpId: string; reminder: 'week' | 'day' | 'hour' }
-  /** Reminds people who have a role at an event but no seat. `startsAt` is the start time in the email (ISO string). */
+  /** Reminds an event's organizers and role holders without a seat. `startsAt` is the start time in the email (ISO string). */
   'role-reminder': { eventId: string; reminder: 'week' | 'day' | 'hour'; startsAt: string }
+  /** The calendar invite of an organizer who has no seat at their own event. */
+  'organizer-invited': { eventId: string; sequence: number }
+  'organizer-uninvited': { eventId: string; sequence: number }
+  /** Tells an organizer that subscribers will soon be invited automatically. */
+  'invitation-due': { eventId: string }
   'event-thanks': { rsvpId: string }
   'notes-request': { requestId: string }
   'notes-sent': { requestId: string }

@@ -35,6 +35,10 @@ export const storedUntilDeletion: readonly StoredData[] = [
   { what: 'If an organizer imported your RSVP: where their list is from.', columns: ['Rsvp.importedFrom'] },
   { what: 'The series you’re counted in for by default, and since when.', columns: ['SeriesRegular.*'] },
   {
+    what: 'The events and series that you organize, and the calendar invites that we sent you for them.',
+    columns: ['Owner.*', 'OrganizerInvite.*'],
+  },
+  {
     what: 'The access tokens you created as an organizer: their names, when you created them, and when they were last used.',
     columns: ['AccessToken.*'],
   },

@@ -18,6 +18,11 @@ export async function readPerson(tx: Tx, personId: string) {
       },
       accessTokens: { select: { name: true, createdAt: true, usedAt: true }, orderBy: { createdAt: 'asc' } },
       textVersions: { select: { markdown: true, savedAt: true }, orderBy: { savedAt: 'asc' } },
+      owns: {
+        select: { event: { select: { title: true } }, series: { select: { title: true } } },
+        orderBy: { id: 'asc' },
+      },
+      organizerInvites: { select: { title: true, startsAt: true }, orderBy: { startsAt: 'asc' } },
       regularAt: { select: { createdAt: true, series: { select: { title: true } } } },
       suggestions: { omit: { id: true, personId: true }, orderBy: { createdAt: 'asc' } },
       offerMessages: { select: { kind: true, createdAt: true }, orderBy: { createdAt: 'asc' } },

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { visitor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry-over'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
+import { acceptFutureEventsOption, getFutureEventsOptions } from '#lib/events/future-events'
 import { volunteerForRole } from '#lib/events/roles/commands'
 import { cancelRsvpAsMember, requestRsvp, rsvpAsMember, undoCancelAsMember } from '#lib/events/rsvp/commands'
 import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link-actions'
@@ -167,6 +168,11 @@ export const setRegular = step(
   ({ world, person }, { to }) => setOwnRegularStatus(person, world.seriesId, to),
 )
 
+const comeAgain = step('PERSON takes the offer after their seat at EVENT was saved', {}, async ({ person, event }) => {
+  const [option] = await getFutureEventsOptions(visitor, event.id, person.email)
+  return option ? acceptFutureEventsOption(option) : null
+})
+
 const offerToHost = step('PERSON offers to host EVENT', {}, ({ person, event }) =>
   volunteerForRole(person, event.id, 'host'),
 )
@@ -182,6 +188,7 @@ export const anyStep = weighted(
   [2, changeParty],
   [5, switchSeat],
   [1, setRegular],
+  [2, comeAgain],
   [1, offerToHost],
   [3, changeAddress],
   [1, joinList],

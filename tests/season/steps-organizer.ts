@@ -257,6 +257,10 @@ export const announce = step('EVENT is announced', {}, ({ world, event }) => {
   return announceEvent(world.organizer, event.id)
 })
 
+const holdInvitation = step('The invitation to EVENT is held, or resumed', {}, ({ world, event }) =>
+  announceEvent(world.organizer, event.id, { action: event.inviteHeld ? 'resume' : 'hold' }),
+)
+
 export const anyPeopleStep = weighted(
   [6, approve],
   [2, add],
@@ -267,4 +271,5 @@ export const anyPeopleStep = weighted(
   [1, block],
   [2, message],
   [1, announce],
+  [1, holdInvitation],
 )

@@ -29,6 +29,27 @@ async function about<P>(scene: Scene, payloadOf: (rsvpId: string) => P, change?:
 
 const hybrid = { mode: 'hybrid', place: 'Back room, 12 Main Street', joinUrl: 'https://meet.example.org/coffee' }
 
+async function newOrganizer({ site }: Scene) {
+  const id = randomUUID()
+  await site.client.query(`INSERT INTO "Person" ("id", "email", "name", "role") VALUES ($1, $2, 'Olga', 'organizer')`, [
+    id,
+    emailOf(id),
+  ])
+  return { id, to: emailOf(id) }
+}
+
+/** An organizer's calendar invite. Without `eventSequence`, it is canceled, and they no longer own the event. */
+async function organizerInvite(scene: Scene, eventSequence: number | null) {
+  const [event, { id, to }] = [await meeting(scene.site, hybrid), await newOrganizer(scene)]
+  await scene.site.client.query(
+    `WITH owned AS (INSERT INTO "Owner" ("id", "personId", "eventId") SELECT $1::uuid, $1::uuid, $2::uuid WHERE $3::int IS NOT NULL)
+     INSERT INTO "OrganizerInvite" ("personId", "eventId", "sequence", "eventSequence", "uid", "title", "startsAt", "endsAt")
+     SELECT $1, "id", 0, $3, 'organizer@example.org', "title", "startsAt", "endsAt" FROM "Event" WHERE "id" = $2`,
+    [id, event.id, eventSequence],
+  )
+  return [{ to, payload: { eventId: event.id, sequence: 0 } }]
+}
+
 async function reminder(scene: Scene, name: 'week' | 'day', inDays: number) {
   const startsAt = new Date(Date.now() + inDays * day)
   const times = { startsAt, endsAt: new Date(startsAt.getTime() + day / 24) }
@@ -187,6 +208,12 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
       [id, role],
     )
     return [{ to, payload: { eventId: scene.world.event.id, role } }]
+  },
+  'organizer-invited': (scene) => organizerInvite(scene, 0),
+  'organizer-uninvited': (scene) => organizerInvite(scene, null),
+  'invitation-due': async (scene) => {
+    const event = await meeting(scene.site, { ...hybrid, inviteDays: 1 })
+    return [{ to: (await newOrganizer(scene)).to, payload: { eventId: event.id } }]
   },
   'role-reminder': async (scene) => {
     const startsAt = new Date(Date.now() + 5 * day)

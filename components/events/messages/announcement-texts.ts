@@ -12,6 +12,7 @@ export function announcementStatusText(announcement: AnnouncementState, timeZone
     return announcement.finished
       ? `This event was emailed to ${subscriberCountText(announcement.mailed)}.`
       : 'We’re emailing subscribers about this event now.'
+  if (announcement.held) return 'The invitation is on hold. It won’t go out by itself.'
   if (announcement.recipients === 0) return 'There’s no one to email yet.'
   if (!announcement.sendsAt) return 'Not announced yet.'
   return `We’ll invite subscribers ${announcement.sendsAt > new Date() ? `on ${formatDay(announcement.sendsAt, timeZone)}` : 'in a few minutes'}.`

@@ -22,7 +22,9 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
         <p>
           {announcement.sendsAt
             ? `We’ll invite subscribers on ${formatMonthAndDay(announcement.sendsAt, timeZone)}. You can also do it now.`
-            : 'Your subscribers haven’t heard of this event yet.'}
+            : announcement.held
+              ? 'The invitation is on hold.'
+              : 'Your subscribers haven’t heard of this event yet.'}
         </p>
         <ButtonLink href={paths.organizeAnnounce(eventId)} variant={announcement.sendsAt ? 'secondary' : 'primary'}>
           Invite {subscriberCountText(announcement.recipients)}

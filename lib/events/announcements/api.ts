@@ -19,7 +19,13 @@ export const readAnnouncement = operation({
   params: eventParams,
   answers: {
     200: z.discriminatedUnion('state', [
-      z.strictObject({ state: z.literal('open'), recipients: count, sendsAt: z.iso.datetime().optional(), ...preview }),
+      z.strictObject({
+        state: z.literal('open'),
+        recipients: count,
+        sendsAt: z.iso.datetime().optional(),
+        held: z.literal(true).optional(),
+        ...preview,
+      }),
       z
         .strictObject({
           state: z.literal('sent'),
@@ -43,7 +49,7 @@ export const sendAnnouncement = operation({
   path: '/api/organize/events/{eventId}/announcement',
   tag: 'organizing',
   summary:
-    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note`, in Markdown, opens the email. It shows only the topics of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone.',
+    'Announces a published event to subscribers by email, except those who have an RSVP. Sending it again changes nothing; `send-late` invites those who have subscribed since. `note`, in Markdown, opens the email. It shows only the topics of the preview whose `topics` was last sent back. `save` only keeps `note`, `topics` and `inviteDays`, which sends it that many days before the start. `try` saves too, and sends it to you alone. `hold` stops it from going out by itself, until `resume`.',
   byToken: true,
   params: eventParams,
   body: announcementBody,
@@ -52,7 +58,7 @@ export const sendAnnouncement = operation({
   refusals: {
     403: ['organizers-only'],
     404: ['no-such-event'],
-    409: ['not-published', 'event-cancelled', 'event-over', 'no-recipients'],
+    409: ['not-published', 'event-cancelled', 'event-over', 'no-recipients', 'already-sent'],
     429: ['too-many'],
   },
 })

@@ -1,12 +1,14 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
+import { listEventOrganizerEmails } from '#lib/events/organizers/store'
 import { noSuchEvent } from '#lib/events/rules'
 import { wrongField } from '#lib/events/rules-event-row'
 import { lockSeats } from '#lib/events/store'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
+import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { checkInvitationLeadTime, checkMayAnnounceEvent } from './rules.ts'
 import type { AnnouncementAction } from './schema.ts'
@@ -31,6 +33,12 @@ export async function announceEvent(
     if (sent && action === 'send') return ok(null)
     const possible = checkMayAnnounceEvent(event, now)
     if (!possible.ok) return possible
+    if (action === 'hold' || action === 'resume') {
+      if (sent) return fail('conflict', 'already-sent', 'The invitation has already gone out.')
+      await store.saveAnnouncementSettings(tx, id, { inviteHeld: action === 'hold' })
+      await recordAuditEntry(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
+      return ok(null)
+    }
     if (action === 'save' || action === 'try') {
       const timed =
         inviteDays && inviteDays !== event.inviteDays ? checkInvitationLeadTime(event, inviteDays, now) : ok(null)
@@ -64,12 +72,30 @@ export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } 
   for (const { id, due } of await store.listUnannouncedEvents(tx, which)) if (due) await startAnnouncement(tx, id)
 }
 
-/** Starts the due announcements of all events. Idempotent, even if two workers run it at once. */
+/** Starts the due announcements of all events, and tells organizers about the next ones. Idempotent, also with two workers. */
 export async function startAllDueAnnouncements(): Promise<void> {
-  for (const { id: eventId } of (await store.listUnannouncedEvents(db())).filter(({ due }) => due))
+  for (const { id: eventId } of (await store.listUnannouncedEvents(db())).filter(
+    ({ due, needsNotice }) => due || needsNotice,
+  ))
     await transaction(async (tx) => {
-      if (await lockSeats(tx, eventId)) await startDueAnnouncements(tx, { eventId })
+      const seats = await lockSeats(tx, eventId)
+      if (!seats) return
+      await tellOrganizersBeforeAnnouncement(tx, eventId, seats.now)
+      await startDueAnnouncements(tx, { eventId })
     })
+}
+
+/** If the event has no organizer of its own, as after an import, all organizers are told. */
+async function tellOrganizersBeforeAnnouncement(tx: Tx, eventId: string, now: Date): Promise<void> {
+  const [waiting] = await store.listUnannouncedEvents(tx, { eventId })
+  if (!waiting?.needsNotice || (await store.countAnnouncementRecipients(tx, eventId)) === 0) return
+  const own = await listEventOrganizerEmails(tx, eventId)
+  const emails = own.length > 0 ? own : await listOrganizerEmails(tx)
+  await enqueueMails(
+    tx,
+    emails.map((to) => ({ kind: 'invitation-due', to, payload: { eventId } })),
+  )
+  await store.saveAnnouncementSettings(tx, eventId, { inviteNoticeAt: now })
 }
 
 /** Runs the job `announce-event`. Progress is saved with each batch of emails, so a restarted job repeats none. */

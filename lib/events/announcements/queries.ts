@@ -15,7 +15,7 @@ import { countAnnouncementRecipients, findAnnouncement, listUnannouncedEvents } 
 
 export type AnnouncementState =
   /** Not announced yet. `recipients` subscribers would get the email, automatically at `sendsAt` if that is set. */
-  | { state: 'open'; recipients: number; sendsAt?: Date | undefined }
+  | { state: 'open'; recipients: number; sendsAt?: Date | undefined; held?: true }
   /** The event was announced. `mailed` counts the emails so far; `late`, the subscribers who can still be invited. */
   | { state: 'sent'; at: Date; mailed: number; finished: boolean; late: number }
   /** The event cannot be announced, because it is a draft, canceled or over. */
@@ -24,7 +24,7 @@ export type AnnouncementState =
 /** The state of an event's announcement. Null for everyone but organizers. */
 export async function getAnnouncementState(
   actor: Actor,
-  event: Pick<Event, 'id' | 'status' | 'overAt'>,
+  event: Pick<Event, 'id' | 'status' | 'overAt' | 'inviteHeld'>,
 ): Promise<AnnouncementState | null> {
   if (!mayEditEvents(actor)) return null
   const sent = await findAnnouncement(event.id)
@@ -36,7 +36,7 @@ export async function getAnnouncementState(
   }
   if (!possible.ok) return { state: 'closed', reason: possible.failure.message }
   const [waiting] = await listUnannouncedEvents(db(), { eventId: event.id })
-  return { state: 'open', recipients, sendsAt: waiting?.sendsAt ?? undefined }
+  return { state: 'open', recipients, sendsAt: waiting?.sendsAt ?? undefined, ...(event.inviteHeld && { held: true }) }
 }
 
 /** A preview of the announcement and its state, for organizers. `topics` has the hashes of the topics shown. */

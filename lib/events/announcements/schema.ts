@@ -15,7 +15,7 @@ export const inviteDays = z
   )
 
 export const announcementBody = z.object({
-  action: z.enum(['send', 'send-late', 'save', 'try']),
+  action: z.enum(['send', 'send-late', 'save', 'try', 'hold', 'resume']),
   note: prose('The note', 1000).optional(),
   inviteDays,
   topics: z

@@ -1,6 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Announcement } from '#lib/db/generated/client'
-import { Prisma } from '#lib/db/generated/client'
+import { type Event, Prisma } from '#lib/db/generated/client'
 
 /** A subscription and its email address. */
 export type Recipient = { id: string; email: string }
@@ -35,19 +35,33 @@ export async function markNextRecipientsInvited(
     SELECT * FROM batch ORDER BY "id"`
 }
 
-/** SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, or RSVPs close first. */
+const rsvpsCloseAt = Prisma.sql`(e."startsAt" - make_interval(hours => coalesce(e."rsvpHours", 0)))`
+
+/**
+ * SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, is on hold, or RSVPs close
+ * first. If its organizers were told late, it waits three hours, so that they can hold it.
+ */
 const sendsAt = Prisma.sql`(
-  SELECT due FROM (SELECT e."startsAt" - make_interval(
+  SELECT greatest(due, e."inviteNoticeAt" + interval '3 hours') FROM (SELECT e."startsAt" - make_interval(
     days => coalesce(e."inviteDays", (SELECT "inviteDays" FROM "Series" WHERE "id" = e."seriesId"))) AS due) d
-   WHERE greatest(due, clock_timestamp()) < e."startsAt" - make_interval(hours => coalesce(e."rsvpHours", 0)))`
+   WHERE due IS NOT NULL AND NOT e."inviteHeld" AND greatest(due, clock_timestamp()) < ${rsvpsCloseAt})`
+
+/**
+ * SQL: whether to tell the organizers of event `e` about its automatic invitation now. That is two days ahead, and again
+ * if the event was postponed since. In the last six hours for RSVPs, the invitation can't wait for them.
+ */
+const needsNotice = Prisma.sql`(${sendsAt} <= clock_timestamp() + interval '2 days'
+  AND (e."inviteNoticeAt" IS NULL OR e."inviteNoticeAt" < ${sendsAt} - interval '3 days')
+  AND ${rsvpsCloseAt} > clock_timestamp() + interval '6 hours')`
 
 /** Upcoming published events that were not announced, soonest first: all, those of a series, or just one. */
 export async function listUnannouncedEvents(
   tx: Tx,
   { seriesId, eventId }: { seriesId?: string; eventId?: string } = {},
-): Promise<{ id: string; sendsAt: Date | null; due: boolean | null }[]> {
+): Promise<{ id: string; sendsAt: Date | null; due: boolean | null; needsNotice: boolean | null }[]> {
   return tx.$queryRaw`
-    SELECT e."id", ${sendsAt} AS "sendsAt", ${sendsAt} <= clock_timestamp() AS "due" FROM "Event" e
+    SELECT e."id", ${sendsAt} AS "sendsAt", ${sendsAt} <= clock_timestamp() AS "due", ${needsNotice} AS "needsNotice"
+      FROM "Event" e
      WHERE e."status" = 'published' AND e."overAt" > clock_timestamp()
        AND NOT EXISTS (SELECT 1 FROM "Announcement" a WHERE a."eventId" = e."id")
        ${seriesId ? Prisma.sql`AND e."seriesId" = ${seriesId}::uuid` : Prisma.empty}
@@ -58,7 +72,7 @@ export async function listUnannouncedEvents(
 export async function saveAnnouncementSettings(
   tx: Tx,
   id: string,
-  data: { inviteNote: string; inviteTopics: string; inviteDays?: number | null },
+  data: Partial<Pick<Event, 'inviteNote' | 'inviteTopics' | 'inviteDays' | 'inviteHeld' | 'inviteNoticeAt'>>,
 ): Promise<void> {
   await tx.event.update({ where: { id }, data })
 }

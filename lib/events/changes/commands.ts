@@ -4,6 +4,7 @@ import { readDatabaseTime, type Tx } from '#lib/db/client'
 import { lockAnnouncement } from '#lib/events/announcements/store'
 import { clearCheckIns } from '#lib/events/check-in/store'
 import { findUnusedEventSlug } from '#lib/events/commands-slugs'
+import { setEventOwner } from '#lib/events/organizers/store'
 import { reminderTimes } from '#lib/events/reminders/rules'
 import { seatSpeakers } from '#lib/events/roles/volunteer-offers'
 import { approveRsvps, fillFreeSeatsFromWaitlist, type QueueMails, sendSeatOffers } from '#lib/events/seats/commands'
@@ -62,6 +63,8 @@ export async function applyChanges(
       continue
     }
     await store.saveEventChange(tx, change, plan.after, now)
+    if (plan.becomesOpen && plan.before.status === 'draft' && !plan.before.skippedFrom)
+      await setEventOwner(tx, change.event.id, actor)
     await applyConsequences(tx, plan, now, async (more) => void mails.push(more))
     // Skipping or restoring a date is logged for the series, not for the event.
     if (actor && plan.before.skippedFrom === plan.after.skippedFrom) await recordChangeInAuditLog(tx, actor, plan)

@@ -2,6 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { transaction } from '#lib/db/client'
 import { startAllDueAnnouncements } from '#lib/events/announcements/commands'
+import { updateOrganizerCalendars } from '#lib/events/organizers/commands'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchEvent } from '#lib/events/rules'
 import { sendDueCalendarInvitations } from '#lib/events/series/commands-regulars'
@@ -15,6 +16,7 @@ import { findRoleHoldersToRemind } from './store-role-holders.ts'
 /** The job `remind-guests`, every few minutes: sends the invitations and reminders that are due. Idempotent, also with two workers. */
 export async function sendDueInvitationsAndReminders(): Promise<void> {
   await sendDueCalendarInvitations()
+  await updateOrganizerCalendars()
   await startAllDueAnnouncements()
   for (const reminder of reminders) {
     while ((await remindGuestBatch(reminder)) === mailBatchSize);

@@ -2,6 +2,7 @@ import { visitor } from '#lib/auth/actor'
 import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf } from '#lib/events/mail-parts'
 import { directionsBlocks } from '#lib/events/mail-venue'
+import { organizerReminderMail } from '#lib/events/organizers/mail'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { meetingUrlOf } from '#lib/events/rules'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
@@ -15,7 +16,8 @@ import { findRoleHolderWithoutSeat } from './store-role-holders.ts'
 export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
   'role-reminder': async ({ eventId, reminder }, to) => {
     const found = await findRoleHolderWithoutSeat(eventId, to)
-    if (found?.event.status !== 'published' || !isReminderDue(reminder, found.event.startsAt, new Date())) return null
+    if (!found) return reminder === 'day' ? organizerReminderMail(eventId, to) : null
+    if (found.event.status !== 'published' || !isReminderDue(reminder, found.event.startsAt, new Date())) return null
     const { event, roles, invited } = found
     const site = await getSite(visitor)
     const url = env().siteUrl

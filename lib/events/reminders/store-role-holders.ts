@@ -1,5 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
+import { Prisma } from '#lib/db/generated/client'
+import { eventOrganizersSql } from '#lib/events/organizers/store'
 import type { EventRole } from '#lib/events/roles/rules'
 import { listRolesOfPersonAtEvent } from '#lib/events/roles/store'
 import { type Reminder, recentSeatMs, reminderTimes, resendAfterDelayMs } from './rules.ts'
@@ -8,8 +10,9 @@ import { isReminderDueSql, sqlInterval } from './store.ts'
 export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
 
 /**
- * Finds role holders and invited moderators who have no seat and are due a reminder. Skips anyone who was already sent
- * this reminder, or recently the email about their role. A lock makes other workers wait until commit.
+ * Finds role holders and invited moderators who have no seat and are due a reminder; a day before, also the event's
+ * organizers. Skips anyone who was already sent this reminder, or recently the email about their role. A lock makes other
+ * workers wait until commit.
  */
 export async function findRoleHoldersToRemind(
   tx: Tx,
@@ -23,6 +26,7 @@ export async function findRoleHoldersToRemind(
             SELECT "eventId", "personId" FROM "EventModerator"
             UNION SELECT "eventId", "personId" FROM "EventRole" WHERE "role" <> 'moderator') r
           JOIN "Person" p ON p."id" = r."personId" AND p."removedAt" IS NULL
+        ${reminder === 'day' ? Prisma.sql`UNION SELECT "eventId", "email" FROM ${eventOrganizersSql} g` : Prisma.empty}
         UNION SELECT "eventId", "email" FROM "ModeratorInvitation") h ON h."eventId" = e."id"
      WHERE ${isReminderDueSql(reminder)}
        AND NOT EXISTS (
@@ -33,7 +37,7 @@ export async function findRoleHoldersToRemind(
           WHERE m."recipient" = h."email" AND m."payload"->>'eventId' = e."id"::text AND m."droppedAt" IS NULL
             AND CASE m."kind" WHEN 'role-reminder' THEN m."payload"->>'reminder' = ${reminder}
                 AND (m."payload"->>'startsAt')::timestamptz > e."startsAt" - ${sqlInterval(resendAfterDelayMs[reminder])}
-              ELSE m."kind" IN ('event-role-assigned', 'moderator-chosen')
+              ELSE m."kind" IN ('event-role-assigned', 'moderator-chosen', 'organizer-invited')
                 AND m."createdAt" > e."startsAt" - ${sqlInterval(reminderTimes[reminder].from + recentSeatMs[reminder])} END)
      ORDER BY e."id", h."email" LIMIT ${limit}`
 }

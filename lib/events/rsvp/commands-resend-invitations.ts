@@ -1,6 +1,7 @@
 import { type Tx, transaction } from '#lib/db/client'
 import type { Person } from '#lib/db/generated/client'
 import { guestState } from '#lib/events/guests/rules'
+import { markOrganizerInvitesOutdated } from '#lib/events/organizers/commands'
 import { nextCalendarSequence } from '#lib/events/rules'
 import { listActiveRsvpEventIds, setCalendarSequences } from '#lib/events/seats/store-rsvps'
 import { findRsvp, lockSeats } from '#lib/events/store'
@@ -18,6 +19,7 @@ export async function resendInvitationsToNewEmail(personId: string): Promise<voi
     if (!person) return
     for (const eventId of await listActiveRsvpEventIds(tx, personId))
       await resendInvitationToNewEmail(tx, eventId, person)
+    await markOrganizerInvitesOutdated(tx, personId)
   })
 }
 

@@ -179,6 +179,7 @@ export const recordSchemas = {
     ownFields: list,
     mutedReminders: list,
     inviteNote: text,
+    inviteHeld: z.boolean().default(false),
     boundLinks,
     /** Older exports lack the next three fields. They store `chathamHouse` and `notesHidden` in the board's record. */
     chathamHouse: flag.optional(),

@@ -49,7 +49,7 @@ it('keeps the topics of a scheduled invitation, also left-over ones after the bo
   const { event, olive, preview, received, propose } = await scene()
   valued(await announceEvent(olive, event.id, { action: 'save', topics: (await preview()).topics }))
   await propose(unseen)
-  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
+  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14, inviteNoticeAt: fromNow(-day) } })
   await startAllDueAnnouncements()
   const text = await received()
   expect(text).toContain('- Left over')
@@ -59,7 +59,7 @@ it('keeps the topics of a scheduled invitation, also left-over ones after the bo
 it.each(['by itself', 'by a program'])('has no topics if it is sent %s without a preview', async (how) => {
   const { event, olive, received, propose } = await scene()
   await propose(unseen)
-  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14 } })
+  await db().event.update({ where: { id: event.id }, data: { inviteDays: 14, inviteNoticeAt: fromNow(-day) } })
   if (how === 'by itself') await startAllDueAnnouncements()
   else valued(await announceEvent(olive, event.id))
   const text = await received()

@@ -147,7 +147,7 @@ it('sends a scheduled invitation with its note, at a time that moves with the ev
     [1, []],
     [4, ['ana']],
   ] as const) {
-    await db().event.updateMany({ data: startingIn(days * day) })
+    await db().event.updateMany({ data: { ...startingIn(days * day), inviteNoticeAt: fromNow(-day) } })
     await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
     expect(await invited()).toEqual(names)
   }
@@ -196,6 +196,9 @@ describe('a series', () => {
     valued(await createSeries(await aMember('Olga', 'organizer'), weekly({ inviteDays: '7' })))
     expect(await invited()).toEqual([])
     await aSubscriber('ana')
+    await sendDueInvitationsAndReminders()
+    // The organizer has now been told, and their time to hold the invitation passes.
+    await db().event.updateMany({ data: { inviteNoticeAt: fromNow(-day) } })
     await sendDueInvitationsAndReminders()
     expect(await invited()).toEqual(['ana'])
   })

@@ -33,9 +33,9 @@ it.each([
   ['going', {}],
   ['waitlisted', { capacity: 0 }],
   ['to-approve', { approves: true }],
-] as const)('remembers only a name and a state, and signs no one in: %s', async (state, change) => {
+] as const)('remembers only what the invitation shows, and signs no one in: %s', async (state, change) => {
   const { seat, cookie } = await aSavedSeat(change)
-  expect(await seat()).toEqual({ name: 'Ana', state })
+  expect(await seat()).toEqual({ name: 'Ana', email: 'ana@example.org', state })
   expect(await actorOfCookieHeader(cookie)).toEqual(visitor)
 })
 

@@ -15,7 +15,7 @@ const derived = words('SearchItem NotesTopic Mention Announcement')
 
 const onlyInBackups = words(`
   Session SignInRequest AddressChange AccessToken Webhook WebhookDelivery AuditEntry Report Offer OfferMessage OfferMatch
-  Installation NotesRequest BackupState SiteProblem
+  Installation NotesRequest BackupState SiteProblem Owner OrganizerInvite
   RsvpRequest SubscriptionRequest ModeratorInvitation GuestMessage OutgoingMail LocalMail InboundHook FormDraft RateLimit
   Participant MergedVote Round Thumb BoardAct BoardCommand TextVersion Suggestion LinkCheck ImportedItem _prisma_migrations`)
 
@@ -25,7 +25,7 @@ const otherColumns: Record<string, string> = {
   Person: 'id calendarGeneration',
   Picture: 'large small createdAt fromEditor',
   Venue: 'updatedAt',
-  Event: 'monthKey summaryTree overAt inviteTopics',
+  Event: 'monthKey summaryTree overAt inviteTopics inviteNoticeAt',
   Rsvp: `freedRoles assignedRoles hasJoinLink weekReminder dayReminder hourReminder keptAt repliedAt repliedTo repliedLeft
     rating comment participantId`,
   Board: `id version sealed locked clockId clockLengthMs clockEndsAt joinCode

@@ -15,13 +15,13 @@ const announcementForm = z.preprocess(
   announcementBody.extend({ id }),
 )
 
-/** Announces the event to subscribers, saves the invitation for later, or sends a test. */
+/** Announces the event to subscribers, saves or holds the invitation, or sends a test. */
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, announcementForm, {
     command: (actor, input) => announceEvent(actor, input.id, input),
     done: ({ id, action }) =>
-      action === 'save' || action === 'try'
-        ? redirectWithConfirmation(paths.organizeAnnounce(id), action === 'save' ? 'saved' : 'message-tried')
-        : redirect(`${paths.organizeEvent(id)}?done=announced`),
+      action === 'send' || action === 'send-late'
+        ? redirect(`${paths.organizeEvent(id)}?done=announced`)
+        : redirectWithConfirmation(paths.organizeAnnounce(id), action === 'try' ? 'message-tried' : 'saved'),
   })
 }

@@ -6,7 +6,9 @@ import { InviteSubscribersCard } from '#components/events/messages/invite-subscr
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { MailPreview } from '#components/mail/mail-preview.tsx'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
@@ -35,6 +37,18 @@ export default async function AnnouncePage({
         {announcementStatusText(announcement, event.timeZone)}{' '}
         <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
       </p>
+      {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
+        <SingleButtonForm
+          key={String(announcement.held)}
+          action={announce}
+          fields={{ id, intent: announcement.held ? 'resume' : 'hold' }}
+          className="mb-6"
+        >
+          <SubmitButton variant="secondary">
+            {announcement.held ? 'Resume the schedule' : 'Hold the invitation'}
+          </SubmitButton>
+        </SingleButtonForm>
+      ) : null}
       <MailPreview mail={mail} />
       <p className="mt-3 mb-8 text-fine text-muted wrap-anywhere">
         {mail.replyTo ? (

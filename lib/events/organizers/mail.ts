@@ -1,0 +1,130 @@
+import { visitor } from '#lib/auth/actor'
+import { toICalendar } from '#lib/calendar/ics'
+import { db } from '#lib/db/client'
+import type { Event } from '#lib/db/generated/client'
+import { env } from '#lib/env'
+import { countAnnouncementRecipients, listUnannouncedEvents } from '#lib/events/announcements/store'
+import { eventCard, eventMailSubjectOf, upcomingEventsButton } from '#lib/events/mail-parts'
+import { directionsBlocks } from '#lib/events/mail-venue'
+import { calendarOrganizerOf, toCalendarEntry } from '#lib/events/queries-calendar'
+import { isReminderDue } from '#lib/events/reminders/rules'
+import { meetingUrlOf } from '#lib/events/rules'
+import { formatDeadline, peopleCountText } from '#lib/events/seats/view'
+import { findEvent } from '#lib/events/store'
+import { readEventById } from '#lib/events/store-read'
+import type { MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
+import { organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
+import { paths } from '#lib/paths'
+import { listOrganizerEmails } from '#lib/people/store-manage-people'
+import { getSite } from '#lib/site/queries'
+import type { SiteView } from '#lib/site/view'
+import { formatCount } from '#lib/wording'
+import { listEventOrganizerEmails } from './store.ts'
+
+const footerReason = 'You got this email because you organize this event.'
+
+/** The event, if it is still upcoming and this person still organizes it. */
+async function findOwnEvent(eventId: string, email: string): Promise<Event | null> {
+  return (await listEventOrganizerEmails(db(), eventId)).includes(email) ? findEvent(eventId) : null
+}
+
+/** The invite that an email is about. Null if a newer email replaces it. */
+async function findInvite(where: { eventId: string; sequence: number }, email: string) {
+  const invite = await db().organizerInvite.findFirst({
+    where: { ...where, person: { email } },
+    include: { person: true },
+  })
+  return invite && { ...invite, attendee: { name: invite.person.name || email, email } }
+}
+
+async function renderOwnEventMail(event: Event, site: SiteView, subject: string, text: string): Promise<RenderedMail> {
+  const blocks = [
+    { text },
+    await eventCard(event, site, meetingUrlOf(event) ?? false),
+    ...(await directionsBlocks(event)),
+    { link: { label: 'Open in Organize', url: env().siteUrl + paths.organizeEvent(event.id) } },
+  ]
+  return renderMail(eventMailSubjectOf(subject, event), site, blocks, footerReason)
+}
+
+/** The reminder that an organizer gets a day before their event. */
+export async function organizerReminderMail(eventId: string, to: string): Promise<RenderedMail | null> {
+  const event = await findOwnEvent(eventId, to)
+  if (!event || !isReminderDue('day', event.startsAt, new Date())) return null
+  const going = (await readEventById(eventId))?.going ?? 0
+  return renderOwnEventMail(
+    event,
+    await getSite(visitor),
+    'Coming up',
+    `Your event starts within a day, with ${peopleCountText(going)} going so far.`,
+  )
+}
+
+export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organizer-uninvited' | 'invitation-due'> = {
+  'organizer-invited': async (payload, to) => {
+    const [event, invite] = [await findOwnEvent(payload.eventId, to), await findInvite(payload, to)]
+    if (!event || !invite) return null
+    const site = await getSite(visitor)
+    const { sequence, uid, attendee } = invite
+    const mail = await (sequence === 0
+      ? renderOwnEventMail(
+          event,
+          site,
+          'You’re organizing',
+          'Here’s the calendar invite to your event. You don’t need a seat.',
+        )
+      : renderOwnEventMail(event, site, 'Updated', 'Here’s the updated calendar invite to your event.'))
+    const description = `Check-in and the board: ${env().siteUrl}${paths.organizeEvent(event.id)}`
+    const entry = { ...toCalendarEntry(event, sequence, site.name, meetingUrlOf(event)), uid, description }
+    const text = toICalendar({ method: 'REQUEST', attendee, replies: false }, entry, calendarOrganizerOf(site.name))
+    return { ...mail, calendar: { method: 'REQUEST', text } }
+  },
+  'organizer-uninvited': async (payload, to) => {
+    const invite = await findInvite(payload, to)
+    if (!invite) return null
+    const site = await getSite(visitor)
+    const { attendee, uid, sequence, title, startsAt, endsAt } = invite
+    const [subject, news] = await uninvitedTextsOf(payload.eventId, to)
+    const mail = renderMail(
+      eventMailSubjectOf(subject, invite),
+      site,
+      [{ text: news }, upcomingEventsButton()],
+      'You got this email because we sent you a calendar invite as an organizer.',
+    )
+    const blank = { description: '', location: null, day: null, url: env().siteUrl }
+    const entry = { ...blank, uid, sequence, title, startsAt, endsAt, cancelled: true, stampedAt: new Date() }
+    const text = toICalendar({ method: 'CANCEL', attendee }, entry, calendarOrganizerOf(site.name))
+    return { ...mail, calendar: { method: 'CANCEL', text } }
+  },
+  'invitation-due': async ({ eventId }, to) => {
+    const [event, [waiting]] = [await findEvent(eventId), await listUnannouncedEvents(db(), { eventId })]
+    if (!event || !waiting?.sendsAt || !(await listOrganizerEmails(db())).includes(to)) return null
+    const site = await getSite(visitor)
+    const recipients = formatCount(await countAnnouncementRecipients(db(), eventId), 'subscriber')
+    const when = formatDeadline(waiting.sendsAt, event.timeZone, site.hourCycle, null)
+    return renderMail(
+      eventMailSubjectOf(`We’re about to invite ${recipients}`, event),
+      site,
+      [
+        { text: `The invitation goes to ${recipients} on ${when}. Are the time and the place right?` },
+        await eventCard(event, site, false),
+        { link: { label: 'Review or hold', url: env().siteUrl + paths.organizeAnnounce(eventId) } },
+        { small: 'All good? You don’t need to do anything.' },
+      ],
+      organizerFooter,
+    )
+  },
+}
+
+async function uninvitedTextsOf(eventId: string, to: string): Promise<[subject: string, text: string]> {
+  if (await findOwnEvent(eventId, to))
+    return [
+      'Invite replaced',
+      'You have a seat now, with its own calendar invite. This email removes the one that you got as organizer.',
+    ]
+  const isOn = (await findEvent(eventId))?.status === 'published'
+  return [
+    'Off your calendar',
+    `${isOn ? 'You no longer organize this event' : 'This event is no longer planned'}, so this email takes it off your calendar.`,
+  ]
+}

@@ -1,0 +1,124 @@
+import { describe, expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { announceEvent } from '#lib/events/announcements/commands'
+import { cancelEvent, deleteDraft, publishEvent, restoreEvent, unpublishEvent } from '#lib/events/commands'
+import { getToDos } from '#lib/events/organizer-to-dos'
+import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
+import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
+import { createSeries, editSeries } from '#lib/events/series/commands'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
+import { invitations } from '#tests/support/invitations'
+import { mailbox } from '#tests/support/mails'
+import { seriesInput } from '#tests/support/series'
+
+const startingIn = (ms: number) => ({ startsAt: fromNow(ms), endsAt: fromNow(ms + hour) })
+const move = (id: string, ms: number) => db().event.update({ where: { id }, data: startingIn(ms) })
+
+/** Runs the periodic job in two workers at once, and sends its emails. */
+async function runWorkers(): Promise<void> {
+  await Promise.all([sendDueInvitationsAndReminders(), sendDueInvitationsAndReminders()])
+  await runDueJobs()
+}
+
+const subjectsOf = async ({ email }: { email: string }) =>
+  (await mailbox(email)).reverse().map(({ subject }) => subject.split(':')[0])
+
+async function calendarOf({ email }: { email: string }): Promise<string[]> {
+  const own = (await invitations(email)).filter(({ uid }) => String(uid).startsWith('organizer-'))
+  return own.map(({ method, sequence }) => `${method} ${sequence}`)
+}
+
+async function publishedByOlga(change: Parameters<typeof anEvent>[0] = {}) {
+  const [olga, omar] = [await aMember('Olga', 'organizer'), await aMember('Omar', 'organizer')]
+  const { id } = await anEvent({ ...startingIn(20 * day), status: 'draft', ...change })
+  valued(await publishEvent(olga, id))
+  await runWorkers()
+  return { olga, omar, id }
+}
+
+describe('an organizer’s own event', () => {
+  it('sends its publisher an invite and the day’s reminder, and takes no seat', async () => {
+    const { olga, omar, id } = await publishedByOlga()
+    await db().outgoingMail.updateMany({ data: { createdAt: fromNow(-19 * day) } })
+    for (const left of [6 * day, 20 * hour, 19 * hour, hour / 2]) {
+      await move(id, left)
+      await runWorkers()
+    }
+    expect(await subjectsOf(olga)).toEqual(['You’re organizing', 'Coming up'])
+    expect([await subjectsOf(omar), await db().rsvp.count()]).toEqual([[], 0])
+  })
+
+  it('leaves the calendar when it is canceled or deleted, and returns when it is restored', async () => {
+    const { olga, omar, id } = await publishedByOlga()
+    valued(await cancelEvent(omar, id, 'Snow'))
+    await runWorkers()
+    valued(await restoreEvent(omar, id))
+    await runWorkers()
+    valued(await unpublishEvent(omar, id))
+    valued(await deleteDraft(omar, id))
+    await runWorkers()
+    expect(await calendarOf(olga)).toEqual(['REQUEST 0', 'CANCEL 1', 'REQUEST 2', 'CANCEL 3'])
+  })
+
+  it('is in the calendar once, with or without a seat', async () => {
+    const { olga, id } = await publishedByOlga()
+    valued(await rsvpAsMember(olga, id))
+    await runWorkers()
+    valued(await cancelRsvpAsMember(olga, id))
+    await runWorkers()
+    expect(await calendarOf(olga)).toEqual(['REQUEST 0', 'CANCEL 1', 'REQUEST 2'])
+  })
+
+  it('invites the owner of a series to its next event, and follows another organizer’s edit', async () => {
+    const [olga, omar] = [await aMember('Olga', 'organizer'), await aMember('Omar', 'organizer')]
+    const { id } = valued(await createSeries(olga, seriesInput({ ahead: '3' })))
+    await runWorkers()
+    const { revision } = await db().series.findFirstOrThrow()
+    valued(await editSeries(omar, id, revision, seriesInput({ ahead: '3', startTime: '08:00' })))
+    await runWorkers()
+    expect([await calendarOf(olga), await calendarOf(omar)]).toEqual([['REQUEST 0', 'REQUEST 1'], []])
+    const next = await db().event.findFirstOrThrow({ orderBy: { startsAt: 'asc' } })
+    expect((await invitations(olga.email)).at(-1)?.start).toEqual(next.startsAt)
+  })
+})
+
+describe('before an automatic invitation', () => {
+  async function scheduled() {
+    const ana = await aMember('Ana')
+    valued(await setOwnSubscription(ana, 'on'))
+    return { ana, ...(await publishedByOlga({ inviteDays: 10 })) }
+  }
+
+  it('the organizer is told once, and can hold it', async () => {
+    const { ana, olga, omar, id } = await scheduled()
+    await move(id, 12 * day - hour)
+    await runWorkers()
+    await runWorkers()
+    expect([await subjectsOf(olga), await subjectsOf(omar)]).toEqual([
+      ['You’re organizing', 'We’re about to invite 1 subscriber'],
+      [],
+    ])
+    valued(await announceEvent(olga, id, { action: 'hold' }))
+    await db().event.updateMany({ data: { ...startingIn(9 * day), inviteNoticeAt: fromNow(-3 * day) } })
+    await runWorkers()
+    expect(await subjectsOf(ana)).toEqual([])
+    expect(await getToDos(olga)).toMatchObject([{ kind: 'announce', eventId: id }])
+    valued(await announceEvent(olga, id, { action: 'resume' }))
+    await runWorkers()
+    expect(await subjectsOf(ana)).toEqual(['You’re invited'])
+    expect(codeOf(await announceEvent(olga, id, { action: 'hold' }))).toBe('already-sent')
+  })
+
+  it('a late notice leaves three hours, and goes to all organizers if the event has none', async () => {
+    const { ana, omar, id } = await scheduled()
+    await db().owner.deleteMany()
+    await move(id, 9 * day)
+    await runWorkers()
+    expect([await subjectsOf(omar), await subjectsOf(ana)]).toEqual([['We’re about to invite 1 subscriber'], []])
+    await db().event.updateMany({ data: { inviteNoticeAt: fromNow(-3 * hour) } })
+    await runWorkers()
+    expect(await subjectsOf(ana)).toEqual(['You’re invited'])
+  })
+})
