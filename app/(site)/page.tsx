@@ -90,16 +90,25 @@ export default async function HomePage(): Promise<ReactNode> {
           </>
         }
       />
-      {later.length > 0 ? (
-        <Section title="Later dates" aside={<TextLink href={paths.events()}>See all events</TextLink>}>
-          <LaterEvents events={later} />
-        </Section>
-      ) : null}
       {next ? (
         <TopicsSoFar title="Next on the table" board={board} slug={next.slug} past={false} waiting={waiting} most={4} />
       ) : null}
+      {/* Phones show only the first row of these two lists, to keep the page short. */}
+      {later.length > 0 ? (
+        <Section
+          title="Later dates"
+          className="max-sm:[&_li:nth-child(n+2)]:hidden"
+          aside={<TextLink href={paths.events()}>See all events</TextLink>}
+        >
+          <LaterEvents events={later} />
+        </Section>
+      ) : null}
       {recent.length > 0 ? (
-        <Section title="Past events" aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}>
+        <Section
+          title="Past events"
+          className="max-sm:[&_li:nth-child(n+3)]:hidden"
+          aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}
+        >
           <PastEvents events={recent} teasers={teasers} />
         </Section>
       ) : null}

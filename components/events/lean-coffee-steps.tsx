@@ -3,22 +3,22 @@ import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 
 const steps = [
-  { icon: StickyNote, title: 'Collect', text: 'Everyone adds topics, before the event or in the first few minutes.' },
-  { icon: CircleDot, title: 'Vote', text: 'Everyone gets a few votes. The topic with the most goes first.' },
+  { icon: StickyNote, title: 'Collect', text: 'Everyone can add topics.' },
+  { icon: CircleDot, title: 'Vote', text: 'The most wanted topic goes first.' },
   {
     icon: MessagesSquare,
     title: 'Discuss',
-    text: 'Five minutes per topic. The moderator keeps time, and anyone can take notes.',
+    text: 'Each topic gets five minutes.',
   },
   {
     icon: Coffee,
     title: 'Another sip?',
-    text: 'When the cup is empty, vote with your thumb: up for a few more minutes, down for the next topic.',
+    text: 'Thumbs up for more time, thumbs down for the next topic.',
   },
   {
     icon: NotebookPen,
     title: 'Keep',
-    text: 'The board turns into the notes. Topics we didn’t get to wait for next time.',
+    text: 'We share the notes afterward.',
   },
 ]
 

@@ -13,6 +13,10 @@ test.beforeAll(async () => {
 test.afterAll(() => site.remove())
 
 test('a visitor turns the sample into their own community', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await page.goto(site.url)
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(3_000)
+  await page.setViewportSize({ width: 1280, height: 720 })
   await page.goto(`${site.url}/notes/sample-slow-requests`)
   await expect(page.getByText('This is a sample')).toBeVisible()
   await expect(page.locator('meta[property="og:title"]')).toHaveAttribute('content', /\(sample\)$/)
@@ -20,6 +24,7 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   const zone = page.getByRole('combobox', { name: 'Time zone' })
   await expect(zone).toHaveValue('Asia/Kolkata')
   await page.getByLabel('Community name').fill(' ')
+  await page.getByLabel('What you’re about').fill('Oolong & <queues>.')
   await page.getByLabel('Your name').fill('Tara Rao')
   await page.getByRole('main').getByLabel('Your email').fill('tara@example.org')
   await page.getByLabel('Logo').setInputFiles('public/icon-192.png')
@@ -69,6 +74,8 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await page.goto(site.url)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Tea first, then questions.')
   await expect(page.getByText('This is a sample')).toBeHidden()
+  await expect(page.getByText('Oolong & <queues>.')).toBeVisible()
+  await expect(page.getByRole('link', { name: 'Try a live board' })).toBeHidden()
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme })
     expect(await axeFindings(page, ['color-contrast'])).toEqual([])

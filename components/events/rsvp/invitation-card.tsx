@@ -23,6 +23,7 @@ export function InvitationCard({
   board,
   join,
   draft,
+  offer,
 }: {
   token: string
   invitation: InvitationView
@@ -30,6 +31,8 @@ export function InvitationCard({
   /** The button that the page shows above this card, which the card doesn't repeat. */
   join: JoinOption | null
   draft: Draft | null
+  /** The offer of future events, after a seat was saved. */
+  offer: ReactNode
 }): ReactNode {
   if (closed)
     return (
@@ -58,6 +61,7 @@ export function InvitationCard({
         <>
           <InvitedRsvpStatus state={state} />
           {state === 'going' && join?.kind !== 'board' ? <BoardLink slug={event.slug} board={board} wide /> : null}
+          {offer}
           {join?.kind === 'email-link' ? null : (
             <form method="post" action={paths.api.rsvpLink(event.slug)}>
               <input type="hidden" name="email" value={email} />

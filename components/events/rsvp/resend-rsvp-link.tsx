@@ -8,16 +8,16 @@ import { paths } from '#lib/paths'
 type Props = {
   slug: string
   draft: Draft | null
-  /** Whether the page already shows the guest's RSVP. */
-  known: boolean
+  /** The address of the guest whose RSVP the page already shows. */
+  knownEmail: string | undefined
 }
 
 /** A form that emails guests their RSVP link again. Works without JavaScript. */
-export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
+export function ResendRsvpLink({ slug, draft, knownEmail }: Props): ReactNode {
   const scope = 'again'
   return (
     <details className="fold mt-5" open={draft !== null}>
-      <summary>{known ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
+      <summary>{knownEmail ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
       <form method="post" action={paths.api.rsvpLink(slug)} className="mt-4 grid gap-4">
         <p>We’ll email you the link again, to join, or to change or cancel your RSVP.</p>
         <FormErrors failure={draft?.failure} scope={scope} />
@@ -28,7 +28,7 @@ export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
           label="The address you used"
           autoComplete="email"
           required
-          defaultValue={draft?.values.email}
+          defaultValue={draft?.values.email ?? knownEmail}
           errors={draft?.failure.fields?.email}
         />
         <SubmitButton variant="secondary" wide>

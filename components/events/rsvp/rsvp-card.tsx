@@ -108,7 +108,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         <RsvpsClosed event={event} over={past} />
       )}
       {canResendLink && props.sent === null ? (
-        <ResendRsvpLink slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
+        <ResendRsvpLink slug={event.slug} draft={props.againDraft} knownEmail={props.remembered?.email} />
       ) : null}
     </Card>
   )

@@ -73,16 +73,24 @@ export default async function InvitationPage({
         aside={lastTime ? <TakeawaysCard heading="Last time" of={lastTime} /> : null}
       >
         <JoinNow event={event} option={join} />
-        <div className={cx('grid gap-3', join && 'second-choice')}>
-          <InvitationCard token={token} invitation={found.value} board={board} join={join} draft={draft} />
-          {state === 'going' && !over ? (
-            <FutureEventsOffer
-              eventId={event.id}
-              email={email}
-              path={paths.invitation(token)}
-              chose={(await searchParams).chose}
-            />
-          ) : null}
+        <div className={cx(join && 'second-choice')}>
+          <InvitationCard
+            token={token}
+            invitation={found.value}
+            board={board}
+            join={join}
+            draft={draft}
+            offer={
+              state === 'going' && !over ? (
+                <FutureEventsOffer
+                  eventId={event.id}
+                  email={email}
+                  path={paths.invitation(token)}
+                  chose={(await searchParams).chose}
+                />
+              ) : null
+            }
+          />
         </div>
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}
         {event.summary ? (

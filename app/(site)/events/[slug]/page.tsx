@@ -52,6 +52,9 @@ import { cancelSeat, claim, giveBack, publishDraft, saveSeat, showName, undoCanc
 
 type Props = PageProps<'/events/[slug]'>
 
+/** A summary of this many characters pushes the RSVP form off a laptop's first screen, so a button links to the form. */
+const longSummaryLength = 500
+
 // Cached, because metadata and page both need the event.
 const readEvent = cache(async (slug: string) => getEvent(await currentActor(), slug))
 
@@ -195,6 +198,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       )}
       <EventPageLayout
         event={event}
+        compact={join !== null}
         kicker={live ? <Badge tone="now">Live now</Badge> : null}
         facts={
           <>
@@ -212,7 +216,10 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             </DateTimeRow>
             <LocationRow
               event={withViewerAttendanceMode(event)}
-              words={placeLabelForViewer(withViewerAttendanceMode(event), past, { state: event.mine?.state, access })}
+              words={placeLabelForViewer(withViewerAttendanceMode(event), past, {
+                state: (event.mine ?? remembered)?.state,
+                access,
+              })}
               map={!over}
             />
           </>
@@ -232,7 +239,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             <BoardLink slug={event.slug} board={board} wide />
           </p>
         ) : shortcut ? (
-          <p inert={inert} className="lg:hidden">
+          <p inert={inert} className={cx(event.summary.length < longSummaryLength && 'lg:hidden')}>
             <ButtonLink {...shortcut} wide />
           </p>
         ) : null}
