@@ -3,14 +3,7 @@ import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { LocalTime } from '#components/ui/local-time.tsx'
 import { sameTimeText } from '#components/ui/local-time-text.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
-import {
-  formatDateTimeRange,
-  formatEventTime,
-  formatViewerTime,
-  type HourCycle,
-  isFarAhead,
-  zonesShowSameTime,
-} from '#lib/date-format'
+import { formatEventTime, formatViewerTime, type HourCycle, isFarAhead } from '#lib/date-format'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 
@@ -70,12 +63,5 @@ function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | nu
     return (
       <TimeText write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText} />
     )
-  const [start, end] = [new Date(startsAt), new Date(endsAt)]
-  return (
-    <LocalTime start={startsAt} end={endsAt} zone={timeZone}>
-      {zonesShowSameTime(start, timeZone, 'UTC') ? null : (
-        <TimeText write={(hourCycle) => `${formatDateTimeRange(start, end, 'UTC', hourCycle)} UTC`} />
-      )}
-    </LocalTime>
-  )
+  return <LocalTime start={startsAt} end={endsAt} zone={timeZone} />
 }

@@ -16,12 +16,12 @@ export function useDeviceZone(): string | null {
   )
 }
 
-type Props = { start: string; end: string; zone: string; children: ReactNode }
+type Props = { start: string; end: string; zone: string }
 
-/** Shows a time in the device's time zone. The server doesn't know that zone, so `children` show until hydration. */
-export function LocalTime({ start, end, zone, children }: Props): ReactNode {
+/** Shows a time in the device's time zone. The server doesn't know that zone, so it only reserves a line. */
+export function LocalTime({ start, end, zone }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()
-  if (reader === null) return children
+  if (reader === null) return <span className="noscript:hidden">&nbsp;</span>
   return formatViewerTime(start, end, zone, reader, hourCycle) ?? sameTimeText
 }

@@ -48,7 +48,7 @@ const day = String.raw`\w+, \w+ \d+, (?:\d{4}, )?`
 
 /** An event's time for the reader, whose zone only scripts know; here it is UTC. It may end on the next day. */
 const readersTime = new RegExp(
-  String.raw`That’s your local time|(?:Your time: )?${day}[\d:]+(?: [AP]M)? – (?:${day})?[\d:]+ [AP]M \(?UTC\)?`,
+  String.raw`That’s your local time|Your time: ${day}[\d:]+(?: [AP]M)? – (?:${day})?[\d:]+ [AP]M \(UTC\)`,
   'g',
 )
 

@@ -123,3 +123,8 @@ it('promises notes for a month', () => {
   const after = (days: number) => missingNotesText(anEvent(), new Date(Date.parse(anEvent().endsAt) + days * day))
   expect([after(29), after(31)]).toEqual(['Notes aren’t up yet.', 'There are no notes from this event.'])
 })
+
+it('shows only the event’s own time until the reader’s zone is known', () => {
+  const event = anEvent({ timeZone: 'America/Los_Angeles' })
+  expect(text(createElement(DateTimeRow, { event, readerZone: null })).trim()).toMatch(/12:00\sPM\sPT$/)
+})
