@@ -39,7 +39,7 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
       as="section"
       className="mb-5 grid grid-cols-[4.5rem_minmax(0,1fr)] items-center gap-4 sm:grid-cols-[10rem_minmax(0,1fr)] sm:gap-x-6 lg:grid-cols-[10rem_minmax(0,1fr)_auto]"
     >
-      <EventCover event={view} shape="square" decorative className="self-start sm:row-span-2" />
+      <EventCover event={view} shape="square" simple decorative className="self-start sm:row-span-2" />
       <div className="grid gap-1.5 self-end">
         {children}
         <p className="text-muted">

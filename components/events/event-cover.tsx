@@ -16,6 +16,7 @@ export function EventCover({
   event,
   shape,
   photo = null,
+  simple = false,
   lazy = false,
   decorative = shape === 'card',
   className,
@@ -25,6 +26,8 @@ export function EventCover({
   shape: 'square' | 'card'
   /** A photo of a past event, to show instead. It is cropped to fill the box. */
   photo?: PictureView | null | undefined
+  /** Draws a generated cover with few items. Use it in lists and for thumbnails. */
+  simple?: boolean
   /** Loads the picture lazily. Use it for pictures below the fold. */
   lazy?: boolean
   /** Hides the picture's alt text from screen readers. Cards do this, since their title says enough. */
@@ -40,7 +43,7 @@ export function EventCover({
         width: upload.width,
         height: upload.height,
       }
-    : { src: generatedCoverUrl(coverSpecOf(event)), ...generatedCoverSize }
+    : { src: generatedCoverUrl({ ...coverSpecOf(event), simple }), ...generatedCoverSize }
   const image = (alt: string, fit: string) => (
     // biome-ignore lint/performance/noImgElement: it is stored in the sizes that pages need
     <img

@@ -24,6 +24,7 @@ export function LaterEvents({ events }: { events: readonly EventView[] }): React
             <EventCover
               event={event}
               shape="square"
+              simple
               decorative
               lazy
               className={cx(status === 'cancelled' && 'grayscale')}

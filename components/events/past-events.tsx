@@ -27,6 +27,7 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
               event={event}
               photo={photo}
               shape="card"
+              simple
               lazy
               className={cx(status === 'cancelled' && 'grayscale')}
             />

@@ -15,7 +15,14 @@ export function NotesList({ notes }: { notes: readonly NotesListItem[] }): React
     <ul className="grid grid-cols-1 gap-5 sm:grid-cols-2 lg:grid-cols-3">
       {notes.map(({ slug, title, startsAt, timeZone, topics, excerpt, covered, photo }, at) => (
         <Card key={slug} as="li" className="card-linked p-2.5">
-          <EventCover event={covered} photo={photo} shape="card" lazy={at >= cardsAboveFold} className="aspect-video" />
+          <EventCover
+            event={covered}
+            photo={photo}
+            shape="card"
+            simple
+            lazy={at >= cardsAboveFold}
+            className="aspect-video"
+          />
           <div className="p-3 wrap-anywhere">
             <p className="fact text-muted">
               <time dateTime={startsAt}>{formatDay(new Date(startsAt), timeZone)}</time>

@@ -63,7 +63,14 @@ export function EventTable({ caption, events, toApprove, announced, now, empty }
 export function EventName({ event, children }: { event: EventView; children: ReactNode }): ReactNode {
   return (
     <span className="flex items-center gap-3">
-      <EventCover event={event} shape="square" lazy decorative className="w-11 flex-none [--cover-radius:0.5rem]" />
+      <EventCover
+        event={event}
+        shape="square"
+        simple
+        lazy
+        decorative
+        className="w-11 flex-none [--cover-radius:0.5rem]"
+      />
       <span className="min-w-0 wrap-anywhere">
         <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold">
           <bdi>{event.title}</bdi>

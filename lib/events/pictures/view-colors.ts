@@ -21,8 +21,8 @@ export type CoverColors = {
 /** How many background colors generated covers have. prisma/sql/covers.sql has the same number. */
 export const coverColorCount = 9
 
-/** Tomato, teal, mustard, violet, pink, leaf green and sky blue, ordered so that adjacent colors contrast. */
-const baseColors: readonly Oklch[] = [
+/** The colors of mugs, pens and other items: tomato, teal, mustard, violet, pink, leaf green and sky blue. */
+const itemColors: readonly Oklch[] = [
   [0.65, 0.185, 36],
   [0.54, 0.1, 182],
   [0.82, 0.155, 83],
@@ -77,21 +77,26 @@ const hueDistance = (one: number, other: number) => 180 - Math.abs(Math.abs(one 
 /** The hue to use for a dark shade. Dark yellow looks muddy, so yellow hues shift toward brown. */
 const darkHue = (hue: number) => (hue > 65 && hue < 120 ? 62 : hue)
 
-/** The site's accent color, a dark and a pale shade of it, and six other hues whose saturation follows the accent's. */
+/** Shades of the accent: a lightness, the highest chroma, and a small change of hue. Light and dark ones alternate. */
+const shades: readonly Oklch[] = [
+  [0.76, 0.1, -10],
+  [0.33, 0.08, 0],
+  [0.62, 0.13, 8],
+  [0.85, 0.06, 0],
+  [0.5, 0.09, -14],
+  [0.72, 0.12, 0],
+  [0.41, 0.11, 10],
+  [0.65, 0.1, -6],
+]
+
 function backgroundPaletteOf(accent: Oklch): Oklch[] {
-  const [lightness, chroma, hue] = accent
-  const deep: Oklch = [lightness < 0.38 ? 0.56 : 0.28, Math.min(chroma * 0.45, 0.07), darkHue(hue)]
-  const pale: Oklch = [
-    lightness > 0.78 ? 0.66 : 0.85,
-    Math.min(chroma * 0.5, 0.075),
-    lightness > 0.78 ? darkHue(hue) : hue,
+  const [, chroma, hue] = accent
+  const shadeOf = ([lightness, maxChroma, turn]: Oklch): Oklch => [
+    lightness,
+    Math.min(chroma * 0.85, maxChroma),
+    ((lightness < 0.7 ? darkHue(hue) : hue) + turn + 360) % 360,
   ]
-  const vivid = Math.min(1, 0.78 + chroma * 1.5)
-  const nearest = baseColors.reduce((best, one) => (hueDistance(one[2], hue) < hueDistance(best[2], hue) ? one : best))
-  const rest = baseColors.filter((one) => one !== nearest).map(([l, c, h]): Oklch => [l, c * vivid, h])
-  // Reverse the other hues if the first is too close to the accent color, which comes right before it.
-  if (hueDistance(rest[0]?.[2] ?? 0, hue) < 50) rest.reverse()
-  return [accent, ...rest.slice(0, 3), deep, ...rest.slice(3, 5), pale, ...rest.slice(5)]
+  return [accent, ...shades.map(shadeOf)]
 }
 
 /** The colors of the generated cover with this seed. The first background in the cycle is the site's accent color. */
@@ -103,9 +108,9 @@ export function coverColors(accent: string | null, seed: number): CoverColors {
   return {
     background: hex,
     shade: toHex([lightness * 0.5, chroma * 0.75, darkHue(hue)]),
-    ink: lightness > 0.72 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
+    ink: lightness > 0.7 ? toHex([0.27, Math.min(chroma, 0.07), darkHue(hue)]) : '#ffffff',
     rim,
-    contrasting: baseColors.filter(standsOut).map(toHex),
+    contrasting: itemColors.filter(standsOut).map(toHex),
     papers: papers.filter((paper) => toOklch(paper)[0] - lightness > 0.13 || hueDistance(toOklch(paper)[2], hue) > 45),
   }
 }

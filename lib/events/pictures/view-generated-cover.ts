@@ -70,7 +70,7 @@ function fitsCropEdges(one: PlacedItem, zone: Zone): boolean {
 }
 
 /** Places a cover's items so that none touch. The important ones are placed first, in the central square. */
-export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): PlacedItem[] {
+export function layOutCover({ seed, number, simple }: CoverSpec, colors: CoverColors): PlacedItem[] {
   const random = seededRandom(seed)
   const { between, pick } = random
   const placed: PlacedItem[] = []
@@ -119,6 +119,7 @@ export function layOutCover({ seed, number }: CoverSpec, colors: CoverColors): P
 
   const [first, ...large] = shuffled(largeItems).map((draw) => draw(random, colors))
   add(stickyNote(random, colors), 'whole', 1.1)
+  if (simple) return placed
   if (first) add(first, 'square', 1.1)
   add(pick([stickyNote, stickyNote, mug])(random, colors), 'square', 1.05)
   const rest = [
@@ -166,7 +167,7 @@ export function drawCover(spec: CoverSpec, use: keyof typeof frames = 'cover'): 
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="${left} ${-height / 2} ${width} ${height}">`,
     `<rect x="-600" y="-600" width="1200" height="1200" fill="${colors.background}"/>`,
-    `<g stroke="${colors.shade}">${backgroundPatternOf(seededRandom(-spec.seed))}</g>`,
+    spec.simple ? '' : `<g stroke="${colors.shade}">${backgroundPatternOf(seededRandom(-spec.seed))}</g>`,
     '<g stroke-linecap="round" stroke-linejoin="round">',
     `<g fill="${colors.shade}" color="${colors.shade}" opacity=".42">`,
     ...placed.map((one) => at(one, one.coverItem.height, one.coverItem.outline)),

@@ -9,8 +9,8 @@ export type GeneratedCover = { accent: string | null; seed: number }
 /** The event fields that a cover needs. SQL queries select them with `coverJson` and `generatedCoverJson`. */
 export type EventWithCover = { title: string; cover: PictureView | null; generatedCover: GeneratedCover }
 
-/** Everything that determines how a generated cover looks. */
-export type CoverSpec = GeneratedCover & { number: string | null }
+/** Everything that determines how a generated cover looks. A `simple` one has few items, for lists. */
+export type CoverSpec = GeneratedCover & { number: string | null; simple?: boolean }
 
 /** The size of a generated cover. Its center is designed to be cropped to 4:3 or a square. */
 export const generatedCoverSize = { width: 760, height: 400 } as const
@@ -26,11 +26,20 @@ export function coverSpecOf({ title, generatedCover }: Omit<EventWithCover, 'cov
 }
 
 /** The URL of a generated cover's SVG. It holds only color, seed and number, so it reveals nothing about drafts. */
-export function generatedCoverUrl({ accent, seed, number }: CoverSpec): string {
-  return paths.generatedCover(`${(accent ?? defaultAccent).slice(1)}-${seed}${number ? `-${number}` : ''}.svg`)
+export function generatedCoverUrl({ accent, seed, number, simple }: CoverSpec): string {
+  const parts = [simple ? 'simple' : 'full', (accent ?? defaultAccent).slice(1), seed, ...(number ? [number] : [])]
+  return paths.generatedCover(`${parts.join('-')}.svg`)
 }
 
+/** Also reads the names of earlier releases, which start with the color. */
 export function parseCoverFileName(name: string): CoverSpec | null {
-  const [, accent, seed, number] = /^([\da-f]{6})-(\d{1,9})(?:-(\d{1,6}))?\.svg$/.exec(name) ?? []
-  return accent ? { accent: `#${accent}`, seed: Number(seed), number: number ?? null } : null
+  const [, style, accent, seed, number] =
+    /^(?:(simple|full)-)?([\da-f]{6})-(\d{1,9})(?:-(\d{1,6}))?\.svg$/.exec(name) ?? []
+  if (!accent) return null
+  return {
+    accent: `#${accent}`,
+    seed: Number(seed),
+    number: number ?? null,
+    ...(style === 'simple' && { simple: true }),
+  }
 }

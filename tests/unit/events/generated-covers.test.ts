@@ -54,6 +54,25 @@ it('lets no two things touch, and fills the square', () => {
   }
 })
 
+it('reads the addresses of earlier releases', () => {
+  expect(parseCoverFileName('1a48bc-9-04.svg')).toEqual({ accent: '#1a48bc', seed: 9, number: '04' })
+})
+
+it('has only blue backgrounds on a blue site', () => {
+  for (const seed of upTo(coverColorCount)) {
+    const [red = 0, green = 0, blue] = Buffer.from(coverColors('#1a48bc', seed).background.slice(1), 'hex')
+    expect(blue).toBeGreaterThan(Math.max(red, green))
+  }
+})
+
+it('keeps only the number, the cup and one note on a simple cover, in the same places', () => {
+  const full = { accent: '#1a48bc', seed: 9, number: '04' }
+  const simple = { ...full, simple: true }
+  const colors = coverColors(null, 9)
+  expect(layOutCover(simple, colors)).toEqual(layOutCover(full, colors).slice(0, 3))
+  expect(parseCoverFileName(generatedCoverUrl(simple).split('/').at(-1) ?? '')).toEqual(simple)
+})
+
 it('shuffles to another color, also from the last seed', () => {
   for (const seed of [9, 17, largestSeed])
     expect(coverColors(null, nextCoverSeed(seed)).background).not.toBe(coverColors(null, seed).background)
@@ -62,7 +81,7 @@ it('shuffles to another color, also from the last seed', () => {
 
 it('keeps its drawings, which browsers cache for good', () => {
   const drawings = upTo(12).map((seed) => drawCover({ accent: null, seed, number: '04' }))
-  expect(createHash('sha256').update(drawings.join('')).digest('hex').slice(0, 16)).toBe('c33d556dc9fef599')
+  expect(createHash('sha256').update(drawings.join('')).digest('hex').slice(0, 16)).toBe('e10549a540e1be08')
 })
 
 it('adds at most 100 KB to a page with 24 covers', () => {
@@ -78,7 +97,7 @@ it('shows a photo before an uploaded cover, and that before the table', () => {
   const html = (props: object) =>
     renderToStaticMarkup(createElement(EventCover, { event: anEvent('Chat #4'), shape: 'square', ...props }))
   const event = { ...anEvent('Chat #4'), cover: picture('/pictures/cover') }
-  expect(html({})).toContain('src="/covers/tables/1a48bc-9-4.svg"')
+  expect(html({})).toContain('src="/covers/tables/full-1a48bc-9-4.svg"')
   expect(html({ event })).toMatch(/src="\/pictures\/cover"[^>]* alt="A cup"[^>]* class="event-cover-whole"/)
   expect(html({ event, photo: picture('/pictures/photo') })).not.toContain('/pictures/cover')
 })
