@@ -1,10 +1,10 @@
 import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-preview-image.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
-import { coverSpecOf } from '#lib/events/pictures/view'
+import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-generated-cover'
 import type { EventView } from '#lib/events/view'
-import { linkedInPostSize, pictureSize, respondWithPreviewPng } from '#lib/images/link-preview'
+import { linkedInPostSize, pictureSize, respondWithPreview } from '#lib/images/link-preview'
 import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
@@ -32,6 +32,6 @@ export function linkPreviewResponse(
       cover ? { logo, cover } : { logo, generatedCover: drawCover(generatedCover, 'preview') },
     )
   }
-  const shown = { ...facts, generatedCover, upload: (photo ?? event?.cover)?.url }
-  return respondWithPreviewPng(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
+  const shown = { ...facts, generatedCover: generatedCoverUrl(generatedCover), upload: (photo ?? event?.cover)?.url }
+  return respondWithPreview(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
 }

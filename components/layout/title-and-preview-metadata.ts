@@ -5,9 +5,10 @@ export function linkPreviewMetadata(
   siteName: string,
   picture: { url: string; alt: string },
 ): Pick<Metadata, 'openGraph' | 'twitter'> {
-  const image = { ...picture, width: 1200, height: 630, type: 'image/png' }
+  const image = { ...picture, width: 1200, height: 630 }
   return {
-    openGraph: { siteName, type: 'website', images: [image] },
+    // Next resolves `./` to the address of the current page, also when a layout sets it.
+    openGraph: { url: './', siteName, type: 'website', images: [image] },
     twitter: { card: 'summary_large_image', images: [{ url: picture.url, alt: picture.alt }] },
   }
 }

@@ -5,6 +5,7 @@ import { ImageResponse } from 'next/og'
 import type { ReactElement } from 'react'
 import { clientHasEtag } from '#lib/http/feed-response'
 import { lruCache } from '#lib/lru'
+import { loadSharp } from './load-sharp.ts'
 
 /** The size that other sites expect of a link preview. */
 export const pictureSize = { width: 1200, height: 630 }
@@ -38,7 +39,7 @@ async function readFonts(): Promise<Font[]> {
 type Draw = () => ReactElement | Promise<ReactElement>
 
 /** A cache of rendered pictures. Each takes about 120 KB. */
-const pictureCache = lruCache<Promise<ArrayBuffer> | null>(200)
+const pictureCache = lruCache<Promise<Blob> | null>(200)
 /** How many requests may wait for the renderer. */
 const maxQueued = 20
 let waiting = 0
@@ -60,12 +61,25 @@ export async function renderPreviewPng(element: ReactElement, size = pictureSize
   return new ImageResponse(element, { ...size, fonts: await fonts }).arrayBuffer()
 }
 
+/** WhatsApp may show a link without its picture if the file is larger. */
+const maxPreviewBytes = 300_000
+
+/** Keeps a PNG that is small enough, since its text is sharper. A larger one, as with a photo, becomes a JPEG. */
+async function compressIfLarge(png: ArrayBuffer): Promise<Blob> {
+  let file = new Blob([png], { type: 'image/png' })
+  for (let quality = 85; file.size >= maxPreviewBytes && quality > 0; quality -= 20) {
+    const jpeg = await (await loadSharp())(png).jpeg({ quality }).toBuffer()
+    file = new Blob([Uint8Array.from(jpeg)], { type: 'image/jpeg' })
+  }
+  return file
+}
+
 /**
- * Responds with a rendered PNG. Caches keep it for five minutes and then revalidate it by ETag, because its content
+ * Responds with a PNG or JPEG. Caches keep it for five minutes and then revalidate it by ETag, because its content
  * changes. Responds with 503 when too many are requested at once, because rendering blocks the event loop.
  * @param facts - everything that the picture shows; the cache key and ETag are derived from it
  */
-export async function respondWithPreviewPng(
+export async function respondWithPreview(
   request: Request,
   facts: object,
   draw: Draw,
@@ -77,9 +91,10 @@ export async function respondWithPreviewPng(
     .slice(0, 22)
   const headers = { etag: `"${key}"`, 'cache-control': 'public, max-age=300' }
   if (clientHasEtag(request, headers.etag)) return new Response(null, { status: 304, headers })
-  const picture = pictureCache(key, () => enqueueRender(async () => renderPreviewPng(await draw(), size)))
+  const render = async () => compressIfLarge(await renderPreviewPng(await draw(), size))
+  const picture = await pictureCache(key, () => enqueueRender(render))
   return picture
-    ? new Response(await picture, { headers: { ...headers, 'content-type': 'image/png' } })
+    ? new Response(picture, { headers: { ...headers, 'content-type': picture.type } })
     : rendererBusyResponse()
 }
 

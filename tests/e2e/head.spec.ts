@@ -39,6 +39,7 @@ test('the site, events and notes have link previews with alternative text', asyn
     expect(await said('description')).not.toBe('')
     const canonical = (await page.locator('link[rel=canonical]').getAttribute('href')) ?? ''
     expect(new URL(canonical).href).toBe(new URL(address, page.url()).href)
+    expect(await said('og:url')).toBe(canonical)
     const picture = await request.get(await said('og:image'))
     expect(picture.headers()['content-type']).toBe('image/png')
     seen.add(picture.url())

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { Sharp, SharpConstructor } from 'sharp'
+import { loadSharp } from '#lib/images/load-sharp'
 import { lruCache } from '#lib/lru'
 import { ok, type Result } from '#lib/result'
 import {
@@ -73,13 +74,6 @@ async function decodeAndTransformPicture<T>(
 
 /** The bytes left of a container's memory limit. Not `process.availableMemory`, which counts cached files as used. */
 const freeMemory = () => (process.constrainedMemory() || Number.POSITIVE_INFINITY) - process.memoryUsage.rss()
-
-/** Loads sharp on demand, since most processes convert no pictures. */
-async function loadSharp(): Promise<SharpConstructor> {
-  const { default: open } = await import('sharp')
-  open.cache(false)
-  return open
-}
 
 const within = (side: number) => ({ width: side, height: side, fit: 'inside', withoutEnlargement: true }) as const
 

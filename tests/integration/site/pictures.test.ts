@@ -1,10 +1,11 @@
+import { randomBytes } from 'node:crypto'
 import { createElement, type ReactElement } from 'react'
 import sharp from 'sharp'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { coverColors } from '#lib/events/pictures/view-colors'
-import { respondWithPreviewPng } from '#lib/images/link-preview'
+import { respondWithPreview } from '#lib/images/link-preview'
 import { anEvent } from '#tests/support/factories'
 import { GET as pictureOfEvent } from '../../../app/(site)/events/[slug]/picture.png/route.ts'
 import { GET as pictureOfNotes } from '../../../app/(site)/notes/[slug]/picture.png/route.ts'
@@ -34,6 +35,19 @@ describe('link previews', () => {
     await expectPicture(await pictureOfSite(ask()))
     await expectPicture(await pictureOfEvent(ask(), at(event.slug)))
     await expectPicture(await pictureOfNotes(ask(), at(event.slug)))
+  })
+
+  it('stay under 300 KB with the grainiest photo', async () => {
+    const size = { width: 1200, height: 630 }
+    const photo = await sharp(randomBytes(1200 * 630 * 3), { raw: { ...size, channels: 3 } })
+      .jpeg()
+      .toBuffer()
+    const src = `data:image/jpeg;base64,${photo.toString('base64')}`
+    const answer = await respondWithPreview(ask(), { src }, () => createElement('img', { src, ...size }))
+    const bytes = await answer.arrayBuffer()
+    expect(bytes.byteLength).toBeLessThan(300_000)
+    expect(answer.headers.get('content-type')).toBe('image/jpeg')
+    expect(await sharp(bytes).metadata()).toMatchObject({ format: 'jpeg', ...size })
   })
 
   it('show the event’s generated cover', async () => {
@@ -86,7 +100,7 @@ describe('link previews', () => {
     const gate = Promise.withResolvers<ReactElement>()
     const open = () => gate.resolve(createElement('div'))
     onTestFinished(open)
-    const held = respondWithPreviewPng(ask(), { id: first?.id }, () => gate.promise)
+    const held = respondWithPreview(ask(), { id: first?.id }, () => gate.promise)
     const asked = [...events.map(({ slug }) => pictureOfEvent(ask(), at(slug))), same()]
     let answered = 0
     for (const answer of asked) void answer.then(() => answered++)
