@@ -4,6 +4,7 @@ import { escapeHtml } from '#lib/html'
 import { paths } from '#lib/paths'
 import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
+import { themeColorsCss } from '#lib/theme-css'
 import { type EventView, formatShortPlace } from './view.ts'
 
 export const embeddedEventCount = 3
@@ -16,10 +17,16 @@ type Site = Pick<SiteView, 'name' | 'accent' | 'hourCycle'>
 /** The iframe's CSS. It sets its own background, since it can't know the host page's. */
 function embedCssOf(accent: string | null, theme: string | null): string {
   const { light, dark } = accentShades(accent)
-  return `
-html{color-scheme:${theme === 'dark' ? 'dark' : theme === 'auto' ? 'light dark' : 'light'};font:15px/1.3 system-ui,sans-serif;
---line:light-dark(#d9dfe9,#33405f);--muted:light-dark(#545e6f,#a8b3c7);--rim:light-dark(${light.rim},${dark.rim});
-background:light-dark(#fff,#131e3a);color:light-dark(#151d2d,#eef2f9)}
+  const colors = {
+    surface: ['#fff', '#131e3a'],
+    ink: ['#151d2d', '#eef2f9'],
+    muted: ['#545e6f', '#a8b3c7'],
+    line: ['#d9dfe9', '#33405f'],
+    rim: [light.rim, dark.rim],
+    soft: [light.soft, dark.soft],
+  } as const
+  return `${themeColorsCss(colors, theme === 'dark' || theme === 'auto' ? theme : 'light')}
+html{font:15px/1.3 system-ui,sans-serif;background:var(--surface);color:var(--ink)}
 *{box-sizing:border-box;margin:0}
 main{display:flex;flex-direction:column;min-height:100vh;padding:14px 8px 8px;border:1px solid var(--line);border-radius:16px}
 h1{padding:0 8px 6px;font-size:1rem}
@@ -27,7 +34,7 @@ ul{padding:0;list-style:none}
 a{color:inherit;text-decoration:none}
 a:focus-visible{outline:2px solid var(--rim)}
 li a{display:flex;align-items:center;gap:12px;height:92px;padding:0 8px;border-radius:12px}
-li a:hover{background:light-dark(${light.soft},${dark.soft})}
+li a:hover{background:var(--soft)}
 img{flex:none;width:76px;height:76px;border-radius:10px;object-fit:cover;background:var(--line)}
 .whole{object-fit:contain}
 li div{min-width:0}
@@ -42,7 +49,7 @@ function renderEventListItem(event: EventView, { hourCycle }: Site, siteUrl: str
   const { cover, timeZone } = event
   const start = new Date(event.startsAt)
   const time = event.hasTime ? `${formatTime(start, timeZone, hourCycle)} ${shortZoneName(timeZone)} · ` : ''
-  const picture = cover ? `${cover.url}?size=small` : generatedCoverUrl(coverSpecOf(event))
+  const picture = cover ? `${cover.url}?size=small` : generatedCoverUrl({ ...coverSpecOf(event), simple: true })
   return `<li><a href="${escapeHtml(siteUrl + paths.event(event.slug))}" target="_blank">
 <img src="${escapeHtml(picture)}" alt=""${cover ? ' class="whole"' : ''}><div><strong dir="auto">${escapeHtml(event.title)}</strong>
 <small><time datetime="${event.startsAt}">${escapeHtml(formatDayWithYearIfFar(start, timeZone, now))}</time></small>

@@ -27,9 +27,12 @@ export function contentSecurityPolicy(nonce: string, options: { dev: boolean; ht
 export const nonPagePolicy =
   "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
-/** The Content-Security-Policy of `/embed`, the only page that other sites may frame. It allows no scripts or forms. */
+/**
+ * The Content-Security-Policy of `/embed`, the only page that other sites may frame. It allows no scripts or forms.
+ * It has no `frame-ancestors`, because even `*` refuses a parent without an origin, such as a sandboxed frame.
+ */
 export const embedPolicy =
-  "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors *"
+  "default-src 'none'; img-src 'self'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'"
 
 /** Whether scripts of any origin may read this path (CORS). True for the public feeds and the list of events. */
 export function allowsAnyOrigin(path: string): boolean {
@@ -45,13 +48,20 @@ export function crossOriginResourcePolicyOf(path: string): 'same-origin' | 'cros
   return embeddablePictures.test(path) || path === paths.embed() ? 'cross-origin' : 'same-origin'
 }
 
+/** The pages that `/embed` links to, and the routes that take their RSVP and subscription forms. */
+const reachedFromEmbed = /^\/(?:events(?:\/[^/]+)?|subscribe|api\/events\/[^/]+\/rsvps|api\/subscriptions)$/
+
+/** The Cross-Origin-Opener-Policy. A tab that inherits a frame's sandbox refuses every response with `same-origin`. */
+export function crossOriginOpenerPolicyOf(path: string): 'same-origin' | 'unsafe-none' {
+  return reachedFromEmbed.test(path) ? 'unsafe-none' : 'same-origin'
+}
+
 export function securityHeaders(https: boolean): [string, string][] {
   return [
     ['X-Content-Type-Options', 'nosniff'],
     ['X-Frame-Options', 'DENY'],
     ['Content-Security-Policy', nonPagePolicy],
     ['Referrer-Policy', 'strict-origin-when-cross-origin'],
-    ['Cross-Origin-Opener-Policy', 'same-origin'],
     ['Permissions-Policy', 'camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=()'],
     // The HSTS header omits includeSubDomains, because other sites may live on this domain's subdomains.
     ...(https ? [['Strict-Transport-Security', 'max-age=63072000'] satisfies [string, string]] : []),

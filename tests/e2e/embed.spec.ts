@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
+import { aMeeting } from '#tests/support/dump'
 import { axeFindings } from '#tests/support/looks'
 import { signInAs, unfold } from '#tests/support/site'
 
@@ -56,6 +57,31 @@ test('another site shows both snippets, and can frame no other page', async ({ b
     expect(await axeFindings(page)).toEqual([])
   }
 })
+
+for (const sandbox of [
+  'allow-popups allow-popups-to-escape-sandbox',
+  'allow-popups allow-same-origin allow-scripts allow-forms',
+])
+  test(`the frame leads to an RSVP in a sandbox with ${sandbox}`, async ({ page, baseURL }) => {
+    const { slug } = await aMeeting('Tea in a frame')
+    const html = `<iframe sandbox="${sandbox}" width="500" height="400" srcdoc="<iframe src='${baseURL}/embed' height='360'></iframe>"></iframe>`
+    await onOtherSite(page, html, async () => {
+      const link = page.frameLocator('iframe').frameLocator('iframe').getByRole('link').first()
+      await expect
+        .poll(() => link.locator('img').evaluate((img: HTMLImageElement) => img.naturalWidth))
+        .toBeGreaterThan(0)
+      const title = String(await link.locator('strong').textContent())
+      const [opened] = await Promise.all([page.context().waitForEvent('page'), link.click()])
+      await expect(opened.getByRole('heading', { level: 1 })).toHaveText(title)
+      // The tab keeps its sandbox. The frame's first event may be another test's, and take no RSVPs.
+      await opened.goto(`${baseURL}/events/${slug}`)
+      const form = opened.locator('form[action$="/rsvps"]')
+      await form.locator('[name=name]').fill('Ana')
+      await form.locator('[name=email]').fill(`${newId()}@example.org`)
+      await form.getByRole('button', { name: 'Save my seat' }).click()
+      await expect(opened.getByText('Check your email').first()).toBeVisible()
+    })
+  })
 
 test('scripts of another site read the feeds and events as a visitor, and nothing else', async ({
   browser,

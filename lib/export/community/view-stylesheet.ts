@@ -1,22 +1,25 @@
 import { accentShades } from '#lib/site/rules-accent-color'
+import { themeColorsCss } from '#lib/theme-css'
 
 /** The stylesheet of the static site, in the community's color. It loads no fonts. */
 export function staticStylesheetOf(accent: string | null): string {
   const { light, dark } = accentShades(accent)
-  return `:root {
-  color-scheme: light dark;
-  --accent: light-dark(${light.rim}, ${dark.rim});
-  --soft: light-dark(${light.soft}, ${dark.soft});
-  --muted: light-dark(#555e70, #a6b2c6);
-  --line: light-dark(#d3d9e2, #303d57);
-}
+  const colors = themeColorsCss({
+    accent: [light.rim, dark.rim],
+    soft: [light.soft, dark.soft],
+    muted: ['#555e70', '#a6b2c6'],
+    line: ['#d3d9e2', '#303d57'],
+    ink: ['#151d2e', '#edf2f9'],
+    surface: ['#fcfdff', '#101829'],
+  })
+  return `${colors}
 body {
   max-width: 44rem;
   margin: 0 auto;
   padding: 0 1.25rem;
   font: 1.0625rem/1.6 system-ui, sans-serif;
-  color: light-dark(#151d2e, #edf2f9);
-  background: light-dark(#fcfdff, #101829);
+  color: var(--ink);
+  background: var(--surface);
   overflow-wrap: break-word;
 }
 header, nav, footer { display: flex; flex-wrap: wrap; align-items: center; gap: 0.5rem 1.5rem; }

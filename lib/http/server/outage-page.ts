@@ -1,3 +1,13 @@
+import { themeColorsCss } from '#lib/theme-css'
+
+const colors = themeColorsCss({
+  enamel: ['#f4f7fa', '#0d162c'],
+  ink: ['#171e2d', '#eef2f8'],
+  muted: ['#555f70', '#a7b1c2'],
+  rim: ['#1a47bd', '#7ba7ff'],
+  soft: ['#dfebff', '#1d2c52'],
+})
+
 /** The page for a database outage. It uses no React, scripts or data, since Next could only send an empty page. */
 export function outagePage(nonce: string, diskFull = false): string {
   return `<!doctype html>
@@ -7,8 +17,7 @@ export function outagePage(nonce: string, diskFull = false): string {
 <meta name="robots" content="noindex">
 <title>Back in a moment</title>
 <style nonce="${nonce}">
-  :root { color-scheme: light dark; --enamel: light-dark(#f4f7fa, #0d162c); --ink: light-dark(#171e2d, #eef2f8);
-    --muted: light-dark(#555f70, #a7b1c2); --rim: light-dark(#1a47bd, #7ba7ff); --soft: light-dark(#dfebff, #1d2c52) }
+  ${colors}
   body { display: grid; place-content: center; justify-items: center; min-height: 100dvh; margin: 0; padding: 1.5rem;
     box-sizing: border-box; border-top: 5px solid var(--rim); background: var(--enamel); color: var(--ink);
     font: 1.125rem/1.6 system-ui, sans-serif; text-align: center }

@@ -9,6 +9,7 @@ import { headerOf, isApiUrl, pathOf } from '#lib/http/request-url-and-headers'
 import {
   allowsAnyOrigin,
   contentSecurityPolicy,
+  crossOriginOpenerPolicyOf,
   crossOriginResourcePolicyOf,
   embedPolicy,
   securityHeaders,
@@ -48,6 +49,7 @@ export function makeRequestHandler(
     for (const [name, value] of headers) response.setHeader(name, value)
     watch(request)
     response.setHeader('Cross-Origin-Resource-Policy', crossOriginResourcePolicyOf(pathOf(url)))
+    response.setHeader('Cross-Origin-Opener-Policy', crossOriginOpenerPolicyOf(pathOf(url)))
     if (isStopping()) response.setHeader('Connection', 'close')
     const internalAddress = internalClientAddress(request)
     const verdict = internalAddress === null ? checkRequest(request, url, site) : ({ go: true } as const)
