@@ -6,9 +6,31 @@ type Size = 'small' | 'medium' | 'large'
 
 const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${size}`)
 
-/** The initials of the first and last word outside parentheses. A name without letters gives its first character. */
+const pronoun = '(?:she|hers?|he|him|his|they|them|theirs?|it|xe|ze|any|sie|er|ella|elle|[eé]l|il|ela|ele)'
+
+/** What people add to their name, in the order in which it is removed. */
+const additions = [
+  /\([^()]*\)|\[[^[\]]*\]/g,
+  new RegExp(String.raw`(?:^|[\s,])(?:${pronoun}(?: ?/ ?\p{L}+)+|(?:any|all) pronouns)`, 'giu'),
+  // An employer or a role, as in "Ana Lima | Acme". A comma is not enough, because of "Lima, Ana".
+  /(?:\s[-–—·•]\s|\s@|\|).*/,
+  /^\s*(?:(?:[Dd]ra?|[Pp]rof|Professor|[Mm](?:rs?|s|x)|Miss|Rev|Sir)(?:\.\s*|\s+))+/,
+  /[\s,](?:Jr|Sr|II|III|IV|Ph\.?D|M\.?D|MBA|Esq)\.?(?=,|\s|$)/g,
+]
+
+/** Removes titles, pronouns and the like, unless nothing would be left. */
+function withoutAdditions(name: string): string {
+  const bare = additions.reduce((rest, addition) => {
+    const shorter = rest.replace(addition, ' ')
+    return /[\p{L}\p{N}\p{So}]/u.test(shorter) ? shorter : rest
+  }, name)
+  // After a full name, a comma starts an addition too.
+  return /^\s*[^\s,]+\s+[^\s,][^,]*/.exec(bare)?.[0] ?? bare
+}
+
+/** The initials of a name's first and last word. A name without letters gives its first character. */
 export function initialsOf(name: string): string {
-  const words = name.replace(/\([^()]*\)/g, ' ').split(/\s+/)
+  const words = withoutAdditions(name).split(/\s+/)
   const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
   const [first = [...name.trim()][0] ?? '', ...others] = letters.map((letter) => letter.toUpperCase())
   // Arabic names get only one initial, because two Arabic letters would join and look like a word.

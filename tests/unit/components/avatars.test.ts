@@ -15,6 +15,18 @@ it.each([
   ['ليلى حسن', 'ل'],
   ['🦀', '🦀'],
   ['', ''],
+  ['Dr. Maya Patel', 'MP'],
+  ['Prof. Dr. Jo Weber Jr.', 'JW'],
+  ['Noor Khan she/her', 'NK'],
+  ['Noor, They / Them', 'N'],
+  ['Noor Khan [she/her] | Acme', 'NK'],
+  ['Ana Lima - Acme Inc', 'AL'],
+  ['Ana Lima, Staff Engineer', 'AL'],
+  ['Ana Lima @acme', 'AL'],
+  ['Lima, Ana', 'LA'],
+  ['Drew He', 'DH'],
+  ['Dr.', 'D'],
+  ['she/her', 'S'],
 ])('takes the initials of “%s”', (name, initials) => {
   expect(initialsOf(name)).toBe(initials)
 })
