@@ -116,7 +116,11 @@ async function backUpSample(): Promise<Result<null>> {
 }
 
 async function deleteAllSiteData(tx: Tx): Promise<void> {
-  const tables = Object.values(Prisma.ModelName).map((name) => Prisma.raw(`"${name}"`))
+  // Without the time of the last backup, the health check would warn until the next one is made.
+  const tables = Object.values(Prisma.ModelName)
+    .filter((name) => name !== 'BackupState')
+    .map((name) => Prisma.raw(`"${name}"`))
   await tx.$executeRaw`TRUNCATE ${Prisma.join(tables)}`
+  await tx.backupState.updateMany({ data: { dueAt: await readDatabaseTime(tx) } })
   await tx.$executeRaw`SELECT graphile_worker.complete_jobs(ARRAY(SELECT id FROM graphile_worker.jobs))`
 }

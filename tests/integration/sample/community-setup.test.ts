@@ -66,6 +66,14 @@ it('makes one first organizer of a local site that has only a name', async () =>
   expect([await db().person.count({ where: { role: 'organizer' } }), await db().session.count()]).toEqual([1, 1])
 })
 
+it('keeps the time of the last backup, and makes the next one due', async () => {
+  await seedSample()
+  const madeAt = new Date()
+  await db().backupState.create({ data: { madeAt, dueAt: new Date(Date.now() + 86_400_000) } })
+  valued(await start(visitor, true))
+  expect(await db().backupState.findMany({ where: { dueAt: { lte: new Date() } } })).toMatchObject([{ madeAt }])
+})
+
 it('replaces the sample after a backup, and does not bring it back', async () => {
   await seedSample()
   await scheduleUpcomingSampleEvents()
