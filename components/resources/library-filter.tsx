@@ -8,6 +8,7 @@ import {
   type Library,
   type LibraryChoices,
   type LibraryFilters,
+  type LibraryKind,
   type LibrarySort,
   libraryKinds,
   librarySorts,
@@ -23,6 +24,9 @@ type Props = {
 
 const discussedLabel = 'Discussed at our events'
 
+/** The kinds that always show above the list. The others are folded if there are many. */
+const mainKinds: readonly LibraryKind[] = ['page', 'book', 'paper', 'article', 'talk', 'tool']
+
 type LibraryFilterProps = Props & { library: Library; search: Filter | null }
 
 /**
@@ -33,7 +37,13 @@ export function LibraryFilter({ library, search, ...props }: LibraryFilterProps)
   const { href } = props
   const listQuery = { ...props.listQuery, page: undefined }
   const all = library.kinds.reduce((sum, { count }) => sum + count, 0)
-  const kinds = library.kinds.map(({ kind, count }) => ({ kind, count, label: libraryKinds[kind].many }))
+  const foldedKinds =
+    library.kinds.length > mainKinds.length
+      ? library.kinds.filter(({ kind }) => !mainKinds.includes(kind) && kind !== listQuery.kind)
+      : []
+  const kinds = library.kinds
+    .filter((one) => !foldedKinds.includes(one))
+    .map(({ kind, count }) => ({ kind, count, label: libraryKinds[kind].many }))
   const unsearched = href({ ...listQuery, q: undefined })
   return (
     <>
@@ -59,7 +69,7 @@ export function LibraryFilter({ library, search, ...props }: LibraryFilterProps)
         </div>
         <ActiveFilters {...props} listQuery={listQuery} />
       </div>
-      <MoreFilters {...props} listQuery={listQuery} />
+      <MoreFilters {...props} foldedKinds={foldedKinds} listQuery={listQuery} />
     </>
   )
 }
@@ -87,7 +97,13 @@ function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
   )
 }
 
-function MoreFilters({ listQuery, defaultSort: usualSort, choices, href }: Props): ReactNode {
+function MoreFilters({
+  listQuery,
+  defaultSort: usualSort,
+  choices,
+  href,
+  foldedKinds,
+}: Props & { foldedKinds: Library['kinds'] }): ReactNode {
   const { sort = usualSort } = listQuery
   const tag = listQuery.tag && tagSlug(listQuery.tag)
   // Tag counts cover the whole library, so hide them while another filter is active.
@@ -108,6 +124,9 @@ function MoreFilters({ listQuery, defaultSort: usualSort, choices, href }: Props
     Tag: choices.tags.map(({ key, name, uses }) =>
       toggle('tag', key, key === tag, name, showsCounts ? uses : undefined),
     ),
+  }
+  const foldedGroups = {
+    'Other types': foldedKinds.map(({ kind, count }) => toggle('kind', kind, false, libraryKinds[kind].many, count)),
     'Year published': choices.years.map((year) => toggle('year', year, year === listQuery.year, String(year))),
   }
   return (
@@ -124,6 +143,18 @@ function MoreFilters({ listQuery, defaultSort: usualSort, choices, href }: Props
             </nav>
           ) : null,
         )}
+        <div className="empty:hidden">
+          {Object.entries(foldedGroups).map(([label, chips]) =>
+            chips.length > 0 ? (
+              <details key={label} className="fold">
+                <summary>{label}</summary>
+                <nav aria-label={label} className="pb-3">
+                  <Chips>{chips}</Chips>
+                </nav>
+              </details>
+            ) : null,
+          )}
+        </div>
       </div>
     </details>
   )

@@ -76,3 +76,24 @@ describe('the filters', () => {
     })
   })
 })
+
+it('shows the main kinds and the chosen one, and folds the others', () => {
+  const kinds = (['page', 'book', 'course', 'paper', 'video', 'site', 'tool'] as const).map((kind, at) => ({
+    kind,
+    count: at + 1,
+  }))
+  const html = renderToStaticMarkup(
+    <LibraryFilter
+      {...{ listQuery: { kind: 'video' }, search: null, defaultSort: 'recent' }}
+      library={{ items: [], found: 0, kinds, page: 1, pages: 1 }}
+      choices={{ tags: [], years: [] }}
+      href={({ kind }) => paths.resources(kind)}
+    />,
+  )
+  const countsIn = (label: string) =>
+    Object.keys(linksOf(new RegExp(`aria-label="${label}".*?</nav>`).exec(html)?.[0] ?? '')).map((text) =>
+      Number(text.replace(/\D/g, '')),
+    )
+  expect(countsIn('Types')).toEqual([28, 1, 2, 4, 5, 7])
+  expect(countsIn('Other types')).toEqual([3, 6])
+})
