@@ -8,6 +8,11 @@ export type RingArc = { from: number; length: number; notches: number[] }
 // The gap between two arcs, in thousandths of the circle.
 const gap = 6
 
+/** Medium shades, which are visible in both themes. */
+const topicColors = ['#4f7fe0', '#c9821a', '#2a9d8a', '#dc6050', '#9670d6', '#6f9a35', '#d0619f', '#7c8aa0']
+
+const topicColor = (at: number) => topicColors[at % topicColors.length]
+
 /** One arc per topic, clockwise from the top. Its length shows the time spent, with a notch for each extension. */
 export function ringArcsOf(parts: readonly TopicTime[], wholeMs: number): RingArc[] {
   const spent = parts.reduce((sum, part) => sum + part.ms, 0)
@@ -57,11 +62,11 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
     <figure className="hour">
       <svg viewBox="0 0 200 200" aria-hidden="true" className="hour-ring">
         <circle cx="100" cy="100" r="80" fill="none" strokeWidth="24" className="stroke-rim-soft" />
-        {ringArcsOf(parts, wholeMs * parallelism).map(({ from, length, notches }) => (
+        {ringArcsOf(parts, wholeMs * parallelism).map(({ from, length, notches }, at) => (
           <g key={from} fill="none">
-            <circle {...arcProps(from, length)} strokeWidth="24" className="stroke-coffee" />
+            <circle {...arcProps(from, length)} strokeWidth="24" stroke={topicColor(at)} />
             {notches.map((notch) => (
-              <circle key={notch} {...arcProps(notch - 2, 4)} strokeWidth="24" className="stroke-now" />
+              <circle key={notch} {...arcProps(notch - 2, 4)} strokeWidth="10" className="stroke-surface" />
             ))}
           </g>
         ))}
@@ -78,6 +83,9 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
           <li key={at} className="grid grid-cols-[3.25rem_minmax(0,1fr)] gap-2">
             <span className="fact pt-0.5 text-muted">{minutes[at]} min</span>
             <span>
+              <svg viewBox="0 0 2 2" aria-hidden="true" className="me-[0.4em] inline size-[0.65em] align-baseline">
+                <circle cx="1" cy="1" r="1" fill={topicColor(at)} />
+              </svg>
               <span dir="auto" className="wrap-anywhere">
                 {label}
               </span>

@@ -41,52 +41,58 @@ export default async function AboutPage(): Promise<ReactNode> {
         title={`About ${site.name}`}
         lead={site.tagline}
       />
-      <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem]">
+      <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem] lg:grid-rows-[auto_1fr]">
         <div className="min-w-0">
           <SiteMarkdown text={texts.about} under={1} />
         </div>
-        <CommunityOverview site={site} />
+        <div className="lg:row-span-2">
+          <CommunityOverview site={site} />
+        </div>
+        <div className="min-w-0 [&_.steps]:grid-cols-1 [&_.steps>li]:flex-row">
+          <Section id="format" title="How Lean Coffee works here">
+            {texts.format.markdown ? <SiteMarkdown text={texts.format} /> : <LeanCoffeeSteps />}
+            <ButtonLink href={paths.practiceBoard()} variant="secondary" className="mt-6">
+              Try a live board
+            </ButtonLink>
+          </Section>
+          {books > 0 ? (
+            <Section
+              id="books"
+              title="Books"
+              aside={
+                books > maxBooks ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null
+              }
+            >
+              <ul className="grid gap-2">
+                {library.items.slice(0, maxBooks).map(({ slug, title, author }) => (
+                  <li key={slug} className="wrap-anywhere">
+                    <TextLink href={paths.resource(slug)}>
+                      <bdi>{title}</bdi>
+                    </TextLink>
+                    {author ? (
+                      <span className="text-muted">
+                        {' '}
+                        by <bdi>{author}</bdi>
+                      </span>
+                    ) : null}
+                  </li>
+                ))}
+              </ul>
+            </Section>
+          ) : null}
+          {texts.problems.markdown ? (
+            <Section id="problems" title="Problems worth a coffee">
+              <SiteMarkdown text={texts.problems} />
+            </Section>
+          ) : null}
+          {texts.credits.markdown ? (
+            <Section id="credits" title="Who runs this">
+              <SiteMarkdown text={texts.credits} />
+            </Section>
+          ) : null}
+          <GetInvolvedSection text={texts.call} contactEmail={site.contactEmail} />
+        </div>
       </div>
-      <Section id="format" title="How Lean Coffee works here">
-        {texts.format.markdown ? <SiteMarkdown text={texts.format} /> : <LeanCoffeeSteps />}
-        <ButtonLink href={paths.practiceBoard()} variant="secondary" className="mt-6">
-          Try a live board
-        </ButtonLink>
-      </Section>
-      {books > 0 ? (
-        <Section
-          id="books"
-          title="Books"
-          aside={books > maxBooks ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null}
-        >
-          <ul className="grid gap-2">
-            {library.items.slice(0, maxBooks).map(({ slug, title, author }) => (
-              <li key={slug} className="wrap-anywhere">
-                <TextLink href={paths.resource(slug)}>
-                  <bdi>{title}</bdi>
-                </TextLink>
-                {author ? (
-                  <span className="text-muted">
-                    {' '}
-                    by <bdi>{author}</bdi>
-                  </span>
-                ) : null}
-              </li>
-            ))}
-          </ul>
-        </Section>
-      ) : null}
-      {texts.problems.markdown ? (
-        <Section id="problems" title="Problems worth a coffee">
-          <SiteMarkdown text={texts.problems} />
-        </Section>
-      ) : null}
-      {texts.credits.markdown ? (
-        <Section id="credits" title="Who runs this">
-          <SiteMarkdown text={texts.credits} />
-        </Section>
-      ) : null}
-      <GetInvolvedSection text={texts.call} contactEmail={site.contactEmail} />
     </Page>
   )
 }
