@@ -28,15 +28,16 @@ export function countVotes(board: Pick<Board, 'ballots' | 'participants' | 'topi
  * Sorts topics as they are shown: open ones, parked ones, then discussed ones in the order of discussion. Among open
  * topics, the moderator's manual order comes first. The rest are sorted by votes once the discussion has begun and
  * votes may be seen, and otherwise by when they were proposed. A tie in votes goes to an author who has not had a topic
- * discussed, and then to a random draw.
+ * discussed, and then to a random draw. Under the Chatham House Rule only the draw decides, or the order would show
+ * which topics have the same author.
  */
 export function sortTopics(
   topics: readonly Topic[],
-  board: Pick<Board, 'phase' | 'lot' | 'topics'>,
+  board: Pick<Board, 'phase' | 'lot' | 'topics' | 'settings'>,
   votes: ReadonlyMap<Id, Votes> | null,
 ): Topic[] {
   const byVotes = votes !== null && (board.phase === 'discussing' || board.phase === 'closed')
-  const had = byVotes ? authorsOfDiscussedTopics(board) : new Set<Id>()
+  const had = byVotes && !board.settings.chathamHouse ? authorsOfDiscussedTopics(board) : new Set<Id>()
   const keys = new Map(topics.map((topic) => [topic.id, sortKeyOf(topic)]))
   function sortKeyOf(topic: Topic): number[] {
     if (topic.discussedOrder !== null) return [2, topic.discussedOrder]
