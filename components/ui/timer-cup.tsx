@@ -35,7 +35,7 @@ export function TimerCup({
 }): ReactNode {
   const left = Math.round(Math.min(1, Math.max(0, fraction)) * 1000)
   const shouldAnimate = useShouldAnimateCup(left)
-  const under = total > maxDots ? `${filled} of ${total}` : note
+  const under = note ?? (total > maxDots ? `${filled} of ${total}` : null)
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
       <DotRing total={total} filled={filled} />

@@ -53,6 +53,11 @@ describe('the timer', () => {
   const draw = (fraction: number): string =>
     renderToStaticMarkup(createElement(TimerCup, { fraction, label: '3:06', text: '3:06 left', total: 3, filled: 2 }))
 
+  it('says that it is paused, also with too many people for dots', () => {
+    const props = { fraction: 1, label: '3:06', text: '3:06 left', total: 30, filled: 28, note: 'paused' }
+    expect(renderToStaticMarkup(createElement(TimerCup, props))).toContain('>paused<')
+  })
+
   it('shows the remaining coffee, and none at zero or later', () => {
     expect(draw(0.62)).toContain('stroke-dasharray="620 1000"')
     expect(draw(1.2)).toContain('stroke-dasharray="1000 1000"')
