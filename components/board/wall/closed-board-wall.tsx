@@ -56,11 +56,12 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
   const cards = table ? reportOutCardsOf(view, table) : takeawayCardsOf(view)
   const asks = isClosingRoundOpen(publicView, useCurrentMinute()) && wasHeld
   const where = useWhereToTakePart()
+  const closedText = publicView.cancelled ? 'This event is canceled.' : 'This board is closed.'
   const heading = table ? (
     <h2 className="heading-tight wall-title">{tableLabelOf(view, table)}</h2>
   ) : (
     <div>
-      <h2 className="heading-tight wall-title">{wasHeld ? 'Thank you for coming.' : 'This board is closed.'}</h2>
+      <h2 className="heading-tight wall-title">{wasHeld ? 'Thank you for coming.' : closedText}</h2>
       {asks ? <p className="wall-request">{`Add your takeaway ${where}.`}</p> : null}
     </div>
   )

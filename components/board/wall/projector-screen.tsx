@@ -47,7 +47,7 @@ export function WallScreen({ first, ...wall }: Props & { first: InitialBoardStat
 }
 
 export function Wall({ event: first, address, table: asked, action }: Props): ReactNode {
-  const phase = useBoard(({ view }) => view.phase)
+  const phase = useBoard(({ view }) => (view.cancelled ? 'closed' : view.phase))
   const split = useBoard(({ view }) => view.tables !== undefined)
   const table = useBoard(({ view }) => view.tables?.find(({ number }) => number === asked)?.number)
   const tableLabel = useBoard(({ view }) => table && tableLabelOf(view, table))
@@ -55,9 +55,11 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
   const online = useIsOnline()
   const now = useCurrentMinute()
   const wasHeld = useBoard(
-    ({ view }) => now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed'),
+    ({ view }) =>
+      !view.cancelled &&
+      (now >= Date.parse(event.startsAt) || view.topics.some(({ status }) => status === 'discussed')),
   )
-  // A board that was closed before its event has nothing to join, and no notes to send.
+  // If the event was canceled, or its board was closed beforehand, there is nothing to join, and no notes to send.
   const howToJoin = address && (wasHeld || phase !== 'closed') ? <HowToJoin address={address} table={table} /> : null
   const join = online ? null : howToJoin
   return (

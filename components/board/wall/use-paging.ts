@@ -41,6 +41,16 @@ export function positionAfter(
   return { slide: slides[slide === undefined ? 0 : slides.indexOf(slide) + step], page: 0, held: true }
 }
 
+/** The nearest position that still exists. The next slide replaces a missing slide, and the last page a missing page. */
+export function positionWithin(
+  { slide, page, held }: PagingPosition,
+  pages: number,
+  slides: readonly number[],
+): PagingPosition {
+  const nearest = slide === undefined ? undefined : slides.find((number) => number >= slide)
+  return { slide: nearest, page: nearest === slide ? Math.min(page, pages - 1) : 0, held }
+}
+
 export type Paging = PagingPosition & { pages: number; setPages(pages: number): void }
 
 /**
@@ -49,10 +59,10 @@ export type Paging = PagingPosition & { pages: number; setPages(pages: number): 
  */
 export function usePaging(slides: readonly number[] = []): Paging {
   const [pages, setPages] = useState(1)
-  const [{ slide: requestedSlide, page: storedPage, held }, setPosition] = useState(start)
-  // If the shown topic is hidden or removed, the next one takes its place.
-  const slide = requestedSlide === undefined ? undefined : slides.find((number) => number >= requestedSlide)
-  const position = { slide, page: storedPage < pages ? storedPage : 0, held }
+  const [stored, setPosition] = useState(start)
+  const position = positionWithin(stored, pages, slides)
+  // Store the new position, or the wall would jump back when the missing slide or page returns.
+  if (position.slide !== stored.slide || position.page !== stored.page) setPosition(position)
   const turn = useEffectEvent(() => setPosition({ ...position, page: (position.page + 1) % pages }))
   const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const step = stepByKey[event.key]
@@ -60,7 +70,7 @@ export function usePaging(slides: readonly number[] = []): Paging {
     if (step !== 0 && pages === 1 && slides.length === 0) return
     setPosition(positionAfter(position, step, pages, slides))
   })
-  const rotates = pages > 1 && !held
+  const rotates = pages > 1 && !position.held
   useEffect(() => {
     if (!rotates) return
     const timer = setInterval(turn, pageMs)

@@ -3,7 +3,7 @@ import { findBestTextSize } from '#components/board/wall/find-best-text-size.ts'
 import { splitUrlForWrapping } from '#components/board/wall/how-to-join.tsx'
 import { type WallEvent, WallScreen } from '#components/board/wall/projector-screen.tsx'
 import { fontShrinkStepsOf } from '#components/board/wall/title.tsx'
-import { type PagingPosition, positionAfter } from '#components/board/wall/use-paging.ts'
+import { type PagingPosition, positionAfter, positionWithin } from '#components/board/wall/use-paging.ts'
 import { lastUndoableAction } from '#lib/board/evolve/undo'
 import type { Board, Meeting, ThumbValue } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
@@ -28,10 +28,18 @@ const event = {
   ...{ slug: 'may', title: 'May', timeZone: 'UTC', hasTime: true },
   ...{ startsAt: '2026-11-12T12:00:00Z', endsAt: '2026-11-12T13:00:00Z' },
 }
-const wall = (board: Board, present = 2, change: Partial<WallEvent & Meeting> = {}) => {
+const wall = (board: Board, present = 2, change: Partial<WallEvent & Meeting> = {}, cancelled = false) => {
   const viewer = { member: null, moderator: false, going: false }
   const meeting = { ...event, ...change }
-  const first = { boardId: 'board', view: viewBoard(board, 'public'), me: null, present, now: noon, viewer, meeting }
+  const first = {
+    boardId: 'board',
+    view: viewBoard(board, 'public', cancelled),
+    me: null,
+    present,
+    now: noon,
+    viewer,
+    meeting,
+  }
   return shownTo(null, board, WallScreen, {
     first,
     event: meeting,
@@ -268,4 +276,24 @@ it('turns the pages of the overview and of each slide with the keys', () => {
   expect(positionAfter(at(4), 1, 1, slides)).toEqual(at(undefined))
   expect(positionAfter(at(0), -1, 1, slides)).toEqual(at(undefined))
   expect(positionAfter(at(4, 1), 0, 2, slides)).toEqual(at(undefined, 0, false))
+})
+
+it('stays as near as it can to a held page or topic that is gone', () => {
+  const held = (slide: number | undefined, page: number) => ({ slide, page, held: true })
+  expect(positionWithin(held(undefined, 2), 2, [])).toEqual(held(undefined, 1))
+  expect(positionWithin(held(2, 1), 2, [1, 2, 3])).toEqual(held(2, 1))
+  expect(positionWithin(held(2, 1), 2, [1, 3])).toEqual(held(3, 0))
+  expect(positionWithin(held(3, 1), 2, [1])).toEqual(held(undefined, 0))
+})
+
+it('says that the event is canceled, and asks no one to join', () => {
+  for (const board of [
+    withTopics(),
+    votingOnTea(),
+    act(discussingTea(), by('mo'), { type: 'set-phase', phase: 'closed' }),
+  ]) {
+    const words = wordsOf(wall(board, 2, { mode: 'online' }, true))
+    expect(words).toContain('This event is canceled.')
+    expect(words).not.toMatch(/example|Propose|Up next|Thank you|Add your/)
+  }
 })
