@@ -108,6 +108,7 @@ test('alerts are offered once, and a moderator shares the wall and the link', as
   await button(page, 'Copy link for the chat').click()
   await expect(button(page, 'Copied')).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/\/b\/\w{6}$/)
+  await expect(button(page, 'Copy link for the chat')).toBeVisible()
   const wall = page.context().waitForEvent('page')
   await page.getByRole('link', { name: 'Share this screen' }).click()
   await expect(await wall).toHaveURL(`${url}/screen`)
@@ -135,4 +136,38 @@ test('someone who is typing a note votes by keyboard, and real thumbs need no vo
   await expect(button(ana, /^Thumb/)).toHaveCount(0)
   await button(page, 'More time').click()
   await expect(ana.getByText('2-minute extension')).toBeVisible()
+})
+
+test('the offer of alerts covers nothing in the footer', async ({ page, browser, baseURL }) => {
+  const { ana } = await aCall(page, browser, baseURL)
+  for (const [one, width] of [
+    [page, 1440],
+    [ana, 1440],
+    [ana, 1024],
+  ] as const) {
+    await one.setViewportSize({ width, height: 900 })
+    const offer = await one.locator('.board-offer').boundingBox()
+    const rightEdges = await one
+      .locator('.board-feet :is(a, button)')
+      .evaluateAll((controls) => controls.map((control) => control.getBoundingClientRect().right))
+    expect(Math.max(...rightEdges)).toBeLessThan(offer?.x ?? 0)
+  }
+})
+
+test('the wall stays on the topic that replaced a hidden one', async ({ page, browser, baseURL }) => {
+  const { ana: wall, moderate, timeboxId, url } = await aCall(page, browser, baseURL)
+  await moderate({ type: 'finish-topic', timeboxId })
+  await moderate({ type: 'set-phase', phase: 'collecting' })
+  const targetId = await moderate({ type: 'propose', title: 'Queues' })
+  await moderate({ type: 'propose', title: 'Leases' })
+  await wall.goto(`${url}/screen`)
+  await expect(wall.locator('.connection.on')).toBeAttached()
+  for (const number of [1, 2]) {
+    await wall.keyboard.press('ArrowRight')
+    await expect(wall.getByText(`Topic ${number} of 3`)).toBeVisible()
+  }
+  await moderate({ type: 'hide', what: 'topic', targetId })
+  await expect(wall.getByText('Topic 2 of 2')).toBeVisible()
+  await moderate({ type: 'restore', what: 'topic', targetId })
+  await expect(wall.getByText('Topic 3 of 3')).toBeVisible()
 })

@@ -1,11 +1,14 @@
 'use client'
 
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { linkWithCode } from '#components/board/live/labels-and-formatting.ts'
 import { Button } from '#components/ui/button.tsx'
 
 const notCopiedText = 'Your browser didn’t allow that. Copy it from here:'
+
+/** How long the button says “Copied” before its label returns. */
+const copiedLabelMs = 3_000
 
 type Props = { address: string; code: string | undefined; variant: 'secondary' | 'quiet'; children: string }
 
@@ -15,6 +18,11 @@ export function CopyLinkButton({ address, code, variant, children }: Props): Rea
   const link = linkWithCode(address, code)
   const [outcome, setOutcome] = useState<{ link: string; copied: boolean } | null>(null)
   const copied = outcome?.link === link ? outcome.copied : null
+  useEffect(() => {
+    if (!outcome?.copied) return
+    const timer = setTimeout(() => setOutcome(null), copiedLabelMs)
+    return () => clearTimeout(timer)
+  }, [outcome])
 
   async function copy(): Promise<void> {
     try {
