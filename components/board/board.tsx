@@ -1,6 +1,6 @@
 'use client'
 
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { ExportLinks } from '#components/board/closing/export-links.tsx'
 import { BoardShortcuts } from '#components/board/dialogs/shortcuts.tsx'
 import type { BoardServer } from '#components/board/live/board-api-client.ts'
@@ -31,6 +31,7 @@ import { usePrefilledProposeDialog } from '#components/board/topics/use-prefille
 import { OwnVotesSummary } from '#components/board/voting/own-votes-summary.tsx'
 import { useMarkEarlyVoterDone } from '#components/board/voting/use-voting.ts'
 import { VotesLeft } from '#components/board/voting/votes-left.tsx'
+import { readRememberedCallLink } from '#components/events/remembered-call-link.ts'
 import { contentId } from '#components/layout/skip-link.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
@@ -122,7 +123,7 @@ export function Board({
 type BoardShellProps = { event: BoardEvent; idea: string; notice: ReactNode; afterward: ReactNode; actions: ReactNode }
 
 function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShellProps): ReactNode {
-  const event = useLiveEvent(first)
+  const event = useRememberedCallLink(useLiveEvent(first))
   const phase = useBoard((state) => state.view.phase)
   const cancelled = useBoard((state) => state.view.cancelled)
   const board = useRef<HTMLDivElement>(null)
@@ -188,6 +189,13 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
       {meeting && !cancelled && phase !== 'closed' ? <meeting.MeetingAlerts /> : null}
     </div>
   )
+}
+
+/** The event with the personal link that this tab joined the call by, if the server gave this viewer no link. */
+function useRememberedCallLink(event: BoardEvent): BoardEvent {
+  const [callUrl, setCallUrl] = useState<string | null>(null)
+  useEffect(() => setCallUrl(readRememberedCallLink(event.id)), [event.id])
+  return callUrl && !event.callUrl ? { ...event, callUrl } : event
 }
 
 /** Scrolls to the top when the discussion starts or the board closes (the layout changes), unless the user types. */

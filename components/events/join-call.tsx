@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { rememberCallLink } from './remembered-call-link.ts'
 
 // Joining opens the call in a new tab, and the board in this one.
 
@@ -15,6 +16,7 @@ type Props = { token: string; event: { id: string; slug: string }; name: string 
 /** The button of a personal link. It also joins the board: as the signed-in member, or else as a guest with `name`. */
 export function JoinCallForm({ token, event, name }: Props): ReactNode {
   async function openBoard(): Promise<void> {
+    rememberCallLink(event.id, paths.join(token))
     // If this is refused, the board asks for what is missing: a name, a code or a sign-in.
     await fetch(paths.api.boardParticipants(event.id), {
       method: 'POST',

@@ -80,6 +80,25 @@ for (const scripts of [true, false])
     })
   })
 
+test('a guest returns to the call from the board, but the next guest of that browser can’t', async ({ page }) => {
+  const event = await aMeeting('A call to return to', { ...inMinutes(10), joinUrl: room })
+  await page.goto(await comes(page, event.slug))
+  const again = page.getByRole('button', { name: 'Join online' })
+  for (const button of [page.getByRole('button', { name: 'Join', exact: true }), again]) {
+    await expect(button).toBeVisible()
+    const call = page.context().waitForEvent('page')
+    await button.click()
+    await expect((await call).getByRole('heading', { name: 'You are in the meeting.' })).toBeVisible()
+    await expect(page).toHaveURL(`/events/${event.slug}/board`)
+  }
+  await page.getByRole('button', { name: 'Not Grace? Change name' }).click()
+  const reloaded = page.waitForEvent('load')
+  await page.getByRole('region', { name: 'Not you?' }).getByRole('button').click()
+  await reloaded
+  await expect(page.locator('.connection.on')).toBeAttached()
+  await expect(again).toHaveCount(0)
+})
+
 test('an organizer opens the call from the event’s page, and gets the board behind it', async ({ page }) => {
   const event = await aMeeting('A call to moderate', { ...inMinutes(5), joinUrl: room })
   await signInAs(page, 'organizer')

@@ -3,6 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { leaveBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { forgetCallLink } from '#components/events/remembered-call-link.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 
@@ -24,9 +25,10 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
 
   async function leave(): Promise<void> {
     const outcome = await leaveBoard(boardId)
+    if (!outcome.ok) return setErrors({ leave: outcome.refusal.message })
+    forgetCallLink(boardId)
     // Reload, so that no data of the previous guest stays on the page.
-    if (outcome.ok) location.reload()
-    else setErrors({ leave: outcome.refusal.message })
+    location.reload()
   }
 
   return (
