@@ -49,6 +49,13 @@ function timeUpMomentOf(state: BoardState): AlertPoint {
   return mayGiveThumb(state) ? 'thumbs' : 'zero'
 }
 
+const turnKeyOf = ({ view }: BoardState) => `turn ${view.current?.topicId}`
+
+/** The keys of occasions that are over and may come again: voting for topics, and a turn to speak on the current topic. */
+export function endedAlertKeysOf(state: BoardState): string[] {
+  return [...(state.view.phase === 'voting' ? [] : ['voting']), ...(isSpeaker(state) ? [] : [turnKeyOf(state)])]
+}
+
 export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
   const { view } = state
   const timer = timerOf(state, now)
@@ -57,10 +64,13 @@ export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
   if (timer && timer.endsAt !== null) {
     // Counted from the timer's start, so a moment is due for as long as an alert for it makes sense.
     const moment = findTimerAlertDueBetween(Number.POSITIVE_INFINITY, timer.seconds, timer.lengthMs / 1000)
-    if (moment) due.push({ key: `${moment} ${timer.id}`, moment: moment === 'zero' ? timeUpMomentOf(state) : moment })
+    // The key includes the timer's length, so that added time brings new alerts.
+    const key = `${moment} ${timer.id} ${timer.lengthMs}`
+    if (moment) due.push({ key, moment: moment === 'zero' ? timeUpMomentOf(state) : moment })
   }
-  if (view.round?.outcome === 'undecided' && mustDecide(state)) due.push({ key: 'decide', moment: 'decide' })
-  if (isSpeaker(state)) due.push({ key: 'turn', moment: 'turn' })
+  if (view.round?.outcome === 'undecided' && mustDecide(state))
+    due.push({ key: `decide ${view.round.id}`, moment: 'decide' })
+  if (isSpeaker(state)) due.push({ key: turnKeyOf(state), moment: 'turn' })
   return due
 }
 

@@ -1,6 +1,6 @@
 import type { AlertPoint } from '#components/board/live/alerts.ts'
 import type { BoardLive } from '#components/board/live/live-board.ts'
-import { dueAlertsOf, promptOf, shareableTitleOf, tabStatusTextOf, timerOf } from './due-alerts.ts'
+import { dueAlertsOf, endedAlertKeysOf, promptOf, shareableTitleOf, tabStatusTextOf, timerOf } from './due-alerts.ts'
 import { faviconOf } from './tab-status.ts'
 
 type Outputs = { alert(moment: AlertPoint, about: string): void; show(text: string, favicon: string | null): void }
@@ -19,14 +19,21 @@ export function watchBoardForAlerts(
   alertsAtOnce: boolean,
 ): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let alerted = alertsAtOnce ? [] : dueAlertsOf(store.get(), clock.now())
+  // Keys stay here while they aren't due, because a pause, an undo or a corrected clock can make them due again.
+  const alerted = new Set(alertsAtOnce ? [] : dueAlertsOf(store.get(), clock.now()).map(({ key }) => key))
 
   function check(): void {
     const state = store.get()
     const now = clock.now()
     const due = dueAlertsOf(state, now)
-    const latest = due.findLast(({ key }) => !alerted.some((earlier) => earlier.key === key))
-    alerted = due
+    const latest = due.findLast(({ key }) => !alerted.has(key))
+    for (const { key } of due) alerted.add(key)
+    for (const key of endedAlertKeysOf(state)) alerted.delete(key)
+    // A tab that has closed its stream has an outdated board, and another tab may be giving the alerts.
+    if (state.connectionState === 'asleep') {
+      show('', null)
+      return
+    }
     if (latest) alert(latest.moment, shareableTitleOf(state))
 
     const { seconds = null, endsAt = null } = timerOf(state, now) ?? {}
