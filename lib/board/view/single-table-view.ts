@@ -22,8 +22,24 @@ export function sortTopicsForTable(view: BoardView, number: number): BoardView {
   const marked = view.topics.map(
     (topic): TopicView => (topic.queue && topic.queue !== number ? { ...topic, elsewhere: topic.queue } : topic),
   )
-  const sortGroupOf = ({ status, elsewhere }: TopicView) => (elsewhere ? 1 : status === 'open' ? 0 : 2)
+  const spareId = view.phase === 'discussing' && spareTopicFor(view, number)?.id
+  const sortGroupOf = ({ id, status, elsewhere }: TopicView) => {
+    if (status !== 'open') return 2
+    return elsewhere && id !== spareId ? 1 : 0
+  }
   return { ...view, topics: marked.toSorted((a, b) => sortGroupOf(a) - sortGroupOf(b)) }
+}
+
+/**
+ * The topic to offer a table whose own queue is empty: one that no other table is about to start. Several such tables
+ * each get a different topic, and tables with people choose first. Undefined if the table needs none, or none is left.
+ */
+function spareTopicFor({ topics, tables = [] }: BoardView, number: number): TopicView | undefined {
+  const open = topics.filter(({ status, hidden }) => status === 'open' && !hidden)
+  const idle = tables.filter(({ current }) => !current).sort((a, b) => Math.sign(b.people) - Math.sign(a.people))
+  const firstTopics = idle.map((table) => open.find(({ queue }) => queue === table.number))
+  const turn = idle.filter((_, at) => !firstTopics[at]).findIndex((table) => table.number === number)
+  return open.filter((topic) => !firstTopics.includes(topic))[turn]
 }
 
 /** “Table 4”, or “Table 4: Online” if it has a name. */
