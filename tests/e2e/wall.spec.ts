@@ -38,7 +38,7 @@ function anHour(now: number): BoardView[] {
     take(by('bo'), { type: 'add-line', topicId, kind: 'note', text: 'A line that no wall shows.' })
     const { id: timeboxId, endsAt } = current(board).timebox
     const end = endsAt ?? now
-    take(site, { type: 'time-up', timeboxId, endsAt: end, headCount: 3 }, end)
+    take(site, { type: 'time-up', timeboxId, endsAt: end, countedIds: ['ana', 'bo', 'mo'] }, end)
     for (const value of ['up', 'down', 'sideways'] as const) take(by('bo'), { type: 'thumb', value }, end)
     take(by('mo'), { type: 'continue-topic' }, end)
     take(by('mo'), { type: 'finish-topic' }, end)

@@ -67,7 +67,12 @@ export function wallBoards(now = noon) {
     const timeboxId = tableStateOf(board, table).current?.timebox.id ?? ''
     const there = guests.filter((_, at) => (at % board.tableCount) + 1 === table)
     const ended = moderate(board, { type: 'end-timebox', timeboxId })
-    const opened = act(ended, site, { type: 'time-up', timeboxId, endsAt: now, headCount: there.length }, now)
+    const opened = act(
+      ended,
+      site,
+      { type: 'time-up', timeboxId, endsAt: now, countedIds: there.map(({ id }) => id) },
+      now,
+    )
     return values.reduce(
       (next, value, at) => act(next, by(there[at]?.id ?? ''), { type: 'thumb', timeboxId, value }, now),
       opened,

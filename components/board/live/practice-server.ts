@@ -3,7 +3,7 @@ import type { SystemCommand } from '#lib/board/decide/people'
 import type { Frames } from '#lib/board/live/server-sent-events'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Id } from '#lib/board/model/state'
-import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
+import { countedIdsForThumbVote } from '#lib/board/rules/thumb-vote'
 import { nextTimer } from '#lib/board/view/next-timer'
 import { diffViews } from '#lib/board/view/patch'
 import { nextSimulatedCommand, practiceModeratorId, simulatedIds } from '#lib/board/view/practice-board-simulation'
@@ -69,8 +69,8 @@ export function createPracticeServer(first: Board): PracticeServer {
         const id = newId()
         const { at } = next
         if (next.type === 'time-up') {
-          const headCount = headCountForThumbVote(board, next.timeboxId, [...board.participants.keys()])
-          execute({ type: 'time-up', id, timeboxId: next.timeboxId, endsAt: at, headCount }, { system: true })
+          const countedIds = countedIdsForThumbVote(board, next.timeboxId, [...board.participants.keys()])
+          execute({ type: 'time-up', id, timeboxId: next.timeboxId, endsAt: at, countedIds }, { system: true })
         } else if (next.type === 'round-up')
           execute({ type: 'round-up', id, roundId: next.roundId, endsAt: at }, { system: true })
         else execute({ type: 'outcome-due', id, roundId: next.roundId, actsAt: at }, { system: true })

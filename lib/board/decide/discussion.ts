@@ -2,7 +2,7 @@ import type { BoardEvent } from '#lib/board/model/board-events'
 import { refuse } from '#lib/board/model/refusals'
 import { type Board, type Id, type Instant, type Round, type Timebox, timeboxSeconds } from '#lib/board/model/state'
 import { type RunningTopic, runningTopicsOf, tableFieldOf } from '#lib/board/model/tables'
-import { earlierEndAfterThumb, OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
+import { headCountOf, OVERRULE_MS, thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
 import type { TimeboxCommand } from '#lib/board/rules/timebox'
 import { ok, type Result } from '#lib/result'
 import { withUndoableLogEntry } from './moderator-log.ts'
@@ -46,14 +46,8 @@ function eventsOfTimeboxCommand(
       return finishTopics(board, [current], at)
     case 'hold-outcome':
       return roundId ? [{ type: 'outcome-held', roundId, at }] : []
-    case 'thumb': {
-      const round = board.rounds.get(roundId ?? '')
-      if (!round) return []
-      const endsAt = earlierEndAfterThumb(board, round, participantId, at)
-      return [
-        { type: 'thumb-raised', roundId: round.id, participantId, value: command.value, ...(endsAt && { endsAt }), at },
-      ]
-    }
+    case 'thumb':
+      return roundId ? [{ type: 'thumb-raised', roundId, participantId, value: command.value, at }] : []
     default:
       return command satisfies never
   }
@@ -76,11 +70,12 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
     case 'time-up': {
       if (current.timebox.endsAt !== command.endsAt || current.roundId) return refuse('timebox-gone')
       if (at < command.endsAt) return refuse('not-time-yet')
-      const { timeboxId: roundId, headCount } = command
+      const { timeboxId: roundId, countedIds } = command
       const { romanVoteSeconds, realThumbs } = board.settings
       const endsAt = romanVoteSeconds > 0 && !realThumbs ? at + romanVoteSeconds * 1000 : null
       const { topicId, table } = current
-      return ok([{ type: 'round-opened', roundId, topicId, headCount, endsAt, ...tableFieldOf(board, table), at }])
+      const counted = { countedIds, headCount: countedIds.length }
+      return ok([{ type: 'round-opened', roundId, topicId, ...counted, endsAt, ...tableFieldOf(board, table), at }])
     }
     case 'round-up':
       if (round?.id !== command.roundId || round.endsAt !== command.endsAt) return refuse('timebox-gone')
@@ -95,7 +90,8 @@ export function decideTimerCommand(board: Board, command: TimerCommand, at: Inst
 }
 
 function thumbVoteClosedEventOf(board: Board, { timebox, table }: RunningTopic, round: Round, at: Instant): BoardEvent {
-  const outcome = thumbVoteOutcomeOf(round, timebox.number >= board.settings.ladder.length)
+  const headCount = headCountOf(board, round)
+  const outcome = thumbVoteOutcomeOf({ ...round, headCount }, timebox.number >= board.settings.ladder.length)
   const actsAt = outcome === 'undecided' ? null : at + OVERRULE_MS
   return {
     type: 'round-closed',

@@ -16,7 +16,7 @@ import { ok, type Result } from '#lib/result'
 
 /** Commands that only the site sends. In them, `hidden` means that an organizer has hidden the person's name. */
 export type SystemCommand =
-  | { type: 'time-up'; id: Id; timeboxId: Id; endsAt: Instant; headCount: number }
+  | { type: 'time-up'; id: Id; timeboxId: Id; endsAt: Instant; countedIds: readonly Id[] }
   | { type: 'round-up'; id: Id; roundId: Id; endsAt: Instant }
   | { type: 'outcome-due'; id: Id; roundId: Id; actsAt: Instant }
   | { type: 'moderator-back'; id: Id; deputyId: Id; at: Instant }

@@ -1,7 +1,8 @@
 import type { BoardEvent } from '#lib/board/model/board-events'
 import { withEntry, withFields } from '#lib/board/model/immutable-maps'
 import type { Board, Current, Id, Instant, Round, Topic } from '#lib/board/model/state'
-import { runningTopicsOf, tableNumberOf, tableStateOf, withTableState } from '#lib/board/model/tables'
+import { runningTopicsOf, tableNumberOf, tableStateOf, thumbVoteAtTable, withTableState } from '#lib/board/model/tables'
+import { hasEveryoneVoted, headCountOf } from '#lib/board/rules/thumb-vote'
 
 type DiscussionEvent = Extract<
   BoardEvent,
@@ -36,18 +37,27 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
     withTableState(next, table, { current: { ...current, ...change } })
   switch (event.type) {
     case 'round-opened': {
-      const { roundId: id, topicId, headCount, endsAt = null } = event
-      const round: Round = { ...OPEN_ROUND, id, topicId, openedAt: at, endsAt, headCount, thumbs: new Map() }
+      const { roundId: id, topicId, headCount, countedIds = [], endsAt = null } = event
+      const round: Round = {
+        ...OPEN_ROUND,
+        id,
+        topicId,
+        openedAt: at,
+        endsAt,
+        headCount,
+        countedIds,
+        thumbs: new Map(),
+      }
       return withCurrent({ ...board, rounds: withEntry(board.rounds, id, round) }, { roundId: id })
     }
     case 'thumb-raised': {
       const round = board.rounds.get(event.roundId)
       if (!round) return board
       const thumbs = withEntry(round.thumbs, event.participantId, event.value)
-      return withThumbVoteChange(board, round.id, { thumbs, endsAt: event.endsAt ?? round.endsAt })
+      return shortenCompleteThumbVotes(withThumbVoteChange(board, round.id, { thumbs }), at)
     }
     case 'round-closed':
-      return withThumbVoteChange(board, event.roundId, { closedAt: at, outcome: event.outcome, actsAt: event.actsAt })
+      return closeThumbVote(board, event.roundId, at, { outcome: event.outcome, actsAt: event.actsAt })
     case 'outcome-held':
       return withThumbVoteChange(board, event.roundId, { actsAt: null })
     case 'topic-continued': {
@@ -87,14 +97,48 @@ export function applyDiscussionEvent(board: Board, event: DiscussionEvent): Boar
 
 const OPEN_ROUND = { closedAt: null, outcome: null, actsAt: null } as const
 
+/** How long a thumb vote stays open after everyone has voted, in ms, so that the last voter can correct a slip. */
+const LAST_THUMB_MS = 2_000
+
+function openThumbVotesOf(board: Board): Round[] {
+  const rounds = runningTopicsOf(board).flatMap(({ table }) => thumbVoteAtTable(board, table) ?? [])
+  return rounds.filter(({ closedAt }) => closedAt === null)
+}
+
+/**
+ * Makes each thumb vote in which everyone has voted end soon, unless it has no time limit. Call it after a thumb, and
+ * after someone has left a table or the board.
+ */
+export function shortenCompleteThumbVotes(board: Board, at: Instant): Board {
+  const endsAt = at + LAST_THUMB_MS
+  return openThumbVotesOf(board)
+    .filter((round) => round.endsAt !== null && endsAt < round.endsAt && hasEveryoneVoted(board, round))
+    .reduce((next, { id }) => withThumbVoteChange(next, id, { endsAt }), board)
+}
+
+/** After a guest has signed in, an open thumb vote that counted the guest waits for the member. */
+export function countMemberInsteadOfGuest(board: Board, guestId: Id, memberId: Id): Board {
+  return openThumbVotesOf(board).reduce((next, round) => {
+    const countedIds = [...new Set(round.countedIds.map((id) => (id === guestId ? memberId : id)))]
+    return withThumbVoteChange(next, round.id, { countedIds })
+  }, board)
+}
+
+/** Also stores the vote's head count, so that the result doesn't change when people leave later. */
+function closeThumbVote(board: Board, roundId: Id, at: Instant, result: Partial<Round>): Board {
+  const round = board.rounds.get(roundId)
+  if (!round) return board
+  const closed = { closedAt: round.closedAt ?? at, headCount: headCountOf(board, round) }
+  return withThumbVoteChange(board, roundId, { ...closed, ...result })
+}
+
 /** The longest time after a timebox's end that counts as discussion, since a board may be left open by mistake. */
 const MAX_OVERTIME_MS = 30 * 60 * 1000
 
 /** Adds the timebox's elapsed time to the topic's total, and closes its thumb vote if there is one. */
 function endTimebox(board: Board, current: Current, at: Instant): Board {
   const { topicId, timebox, clockStartedAt, roundId } = current
-  const round = roundId === null ? undefined : board.rounds.get(roundId)
-  const closed = round ? withThumbVoteChange(board, round.id, { closedAt: round.closedAt ?? at, actsAt: null }) : board
+  const closed = roundId ? closeThumbVote(board, roundId, at, { actsAt: null }) : board
   return addSpentTime(closed, { topicId, timebox, clockStartedAt }, at)
 }
 

@@ -9,7 +9,13 @@ import {
   type Topic,
 } from '#lib/board/model/state'
 import { tableNumberOf, withTableState } from '#lib/board/model/tables'
-import { applyDiscussionEvent, parkTopic, startTopic } from './discussion.ts'
+import {
+  applyDiscussionEvent,
+  countMemberInsteadOfGuest,
+  parkTopic,
+  shortenCompleteThumbVotes,
+  startTopic,
+} from './discussion.ts'
 import { mergeTopics, unmergeTopic } from './merge-topics.ts'
 import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './participants-in-undo-data.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
@@ -115,7 +121,7 @@ export function evolve(board: Board, event: BoardEvent): Board {
     case 'table-named':
       return withTableName(board, event.number, event.name)
     case 'sat':
-      return moveParticipantToTable(board, event.participantId, event.table)
+      return shortenCompleteThumbVotes(moveParticipantToTable(board, event.participantId, event.table), event.at)
     case 'topic-started':
       return startTopic(board, event)
     case 'round-opened':
@@ -170,13 +176,15 @@ export function evolve(board: Board, event: BoardEvent): Board {
       return withParticipant(board, event.participantId, { name: event.name })
     case 'guest-claimed':
       return withParticipant(board, event.participantId, { personId: event.personId, name: event.name })
-    case 'guest-merged':
-      return mergeGuestIntoMember(board, event.guestId, event.participantId, event.at)
-    case 'participant-removed':
-      return withoutRolesAndVotes(
-        withParticipant(board, event.participantId, { ...RESET_ON_LEAVING, removedAt: event.at }),
-        event.participantId,
-      )
+    case 'guest-merged': {
+      const { guestId, participantId, at } = event
+      const merged = mergeGuestIntoMember(board, guestId, participantId, at)
+      return shortenCompleteThumbVotes(countMemberInsteadOfGuest(merged, guestId, participantId), at)
+    }
+    case 'participant-removed': {
+      const removed = withParticipant(board, event.participantId, { ...RESET_ON_LEAVING, removedAt: event.at })
+      return shortenCompleteThumbVotes(withoutRolesAndVotes(removed, event.participantId), event.at)
+    }
     case 'participant-readmitted':
       return withParticipant(board, event.participantId, { removedAt: null })
     case 'participant-forgotten': {
@@ -187,7 +195,8 @@ export function evolve(board: Board, event: BoardEvent): Board {
       )
       const apart = theirs.reduce(withPlaceholderAuthor, board)
       const left = withParticipant(withoutSpeakerAndDeputy(apart, event.participantId), event.participantId, nameless)
-      return { ...left, acts: removeRolesFromUndoData(left.acts, event.participantId) }
+      const acts = removeRolesFromUndoData(left.acts, event.participantId)
+      return shortenCompleteThumbVotes({ ...left, acts }, event.at)
     }
     case 'moderator-made':
     case 'moderator-ended':

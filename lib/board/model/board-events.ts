@@ -68,11 +68,17 @@ type TableEvent = { table?: number } & (
   | { type: 'timebox-paused'; leftMs: number }
   | { type: 'timebox-resumed'; endsAt: Instant }
   | { type: 'timebox-extended'; byMs: number }
-  | { type: 'round-opened'; roundId: Id; topicId: Id; headCount: number; endsAt?: Instant | null }
+  | {
+      type: 'round-opened'
+      roundId: Id
+      topicId: Id
+      headCount: number
+      countedIds?: readonly Id[]
+      endsAt?: Instant | null
+    }
   | { type: 'round-closed'; roundId: Id; outcome: Outcome; actsAt: Instant | null }
   | { type: 'outcome-held'; roundId: Id }
-  /** `endsAt` is the vote's new, earlier end, if this was the last missing thumb. */
-  | { type: 'thumb-raised'; roundId: Id; participantId: Id; value: ThumbValue; endsAt?: Instant }
+  | { type: 'thumb-raised'; roundId: Id; participantId: Id; value: ThumbValue }
   | { type: 'topic-continued'; topicId: Id; timebox: Timebox }
   | { type: 'topic-finished'; topicId: Id; discussedOrder: number }
   | { type: 'floor-given'; participantId: Id | null }

@@ -90,7 +90,9 @@ export type Round = {
   openedAt: Instant
   /** When the vote closes. Null if it stays open until the moderator decides. */
   endsAt: Instant | null
-  /** How many participants were present when the vote opened; the quorum depends on this number. */
+  /** The participants who were present when the vote opened. Empty in votes that an older release opened. */
+  countedIds: readonly Id[]
+  /** How many people count for the quorum. Set when the vote opens and closes; in between, use `headCountOf`. */
   headCount: number
   closedAt: Instant | null
   outcome: Outcome | null

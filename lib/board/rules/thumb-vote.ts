@@ -1,31 +1,36 @@
-import type { Board, Id, Instant, Outcome, Round, ThumbValue } from '#lib/board/model/state'
-import { runningTopicsOf } from '#lib/board/model/tables'
+import type { Board, Id, Outcome, Round, ThumbValue } from '#lib/board/model/state'
+import { runningTopicsOf, tableNumberOf } from '#lib/board/model/tables'
 
 /** How long a moderator can overrule the outcome of a thumb vote, in ms. */
 export const OVERRULE_MS = 5_000
 
 export type Tally = Record<ThumbValue, number>
 
-/** How long a thumb vote stays open after everyone has voted, in ms, so that the last voter can correct a slip. */
-const LAST_THUMB_MS = 2_000
-
-/** How many people of `room` may vote on this timebox. In a split room, only those who chose its table. */
-export function headCountForThumbVote(board: Board, timeboxId: Id, room: readonly Id[]): number {
+/** The people of `room` who count for the thumb vote on this timebox. In a split room, only those who chose its table. */
+export function countedIdsForThumbVote(board: Board, timeboxId: Id, room: readonly Id[]): Id[] {
   const table = runningTopicsOf(board).find(({ timebox }) => timebox.id === timeboxId)?.table
-  const people = room.map((id) => board.participants.get(id))
-  return people.filter((one) => one?.removedAt === null && (board.tableCount === 1 || one.table === table)).length
+  return room.filter((id) => {
+    const person = board.participants.get(id)
+    return person?.removedAt === null && (board.tableCount === 1 || person.table === table)
+  })
 }
 
 /**
- * The vote's new end if everyone has voted with this thumb, else null. People who joined during the vote aren't in its
- * head count, so their thumbs don't stand in for missing ones. A vote without a time limit stays open.
+ * The 5 in “3 of 5 voted”: everyone who has voted, plus the counted people who haven't and are still at the table.
+ * A vote that has closed, or that has no list of counted people, keeps its stored number.
  */
-export function earlierEndAfterThumb({ participants }: Board, round: Round, voterId: Id, at: Instant): Instant | null {
-  const { thumbs, headCount, openedAt, endsAt } = round
-  const voters = [...new Set(thumbs.keys()).add(voterId)]
-  const voted = voters.filter((id) => (participants.get(id)?.joinedAt ?? at) <= openedAt).length
-  const soon = at + LAST_THUMB_MS
-  return headCount > 0 && voted >= headCount && endsAt !== null && soon < endsAt ? soon : null
+export function headCountOf({ participants, topics }: Board, round: Round): number {
+  if (round.closedAt !== null || round.countedIds.length === 0) return round.headCount
+  const table = tableNumberOf(topics.get(round.topicId))
+  const missing = round.countedIds.filter((id) => {
+    const person = participants.get(id)
+    return !round.thumbs.has(id) && person?.removedAt === null && tableNumberOf(person) === table
+  })
+  return round.thumbs.size + missing.length
+}
+
+export function hasEveryoneVoted(board: Board, round: Round): boolean {
+  return round.countedIds.length > 0 && round.thumbs.size > 0 && round.thumbs.size === headCountOf(board, round)
 }
 
 export function thumbCountsOf(round: Pick<Round, 'thumbs'>): Tally {

@@ -110,6 +110,7 @@ export const roundTable: SqlTable<Round> = {
     topicId: 'uuid',
     openedAt: 'timestamptz',
     endsAt: 'timestamptz',
+    countedIds: 'uuid[]',
     headCount: 'int',
     closedAt: 'timestamptz',
     outcome: '"Outcome"',

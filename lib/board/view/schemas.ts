@@ -39,7 +39,7 @@ const round = z
     topicId: id,
     open: z.boolean(),
     endsAt: instant.nullable().describe('Null if the vote stays open until the moderator decides.'),
-    headCount: count.describe('How many participants were present when the vote opened.'),
+    headCount: count.describe('How many participants count: those who have voted, and those whom the vote waits for.'),
     thumbs: count.describe('How many participants have voted.'),
     tally: tally.nullable().describe('Null while the vote is open, except for moderators if it has no time limit.'),
     outcome: z

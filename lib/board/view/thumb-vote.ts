@@ -1,13 +1,13 @@
 import { type Board, findTopic, type Round } from '#lib/board/model/state'
 import { tableNumberOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
-import { thumbCountsOf } from '#lib/board/rules/thumb-vote'
+import { headCountOf, thumbCountsOf } from '#lib/board/rules/thumb-vote'
 import type { RoundView } from './schemas.ts'
 
 export function viewThumbVote(board: Board, kind: ViewKind, table: number): RoundView | null {
   const last = lastThumbVote(board, table)
   if (!last || !findTopic(board, last.topicId)) return null
-  const { id, topicId, endsAt, headCount, outcome, actsAt } = last
+  const { id, topicId, endsAt, outcome, actsAt } = last
   const open = last.closedAt === null
   const counts = !open || (kind === 'moderator' && endsAt === null)
   return {
@@ -15,7 +15,7 @@ export function viewThumbVote(board: Board, kind: ViewKind, table: number): Roun
     topicId,
     open,
     endsAt,
-    headCount,
+    headCount: headCountOf(board, last),
     thumbs: last.thumbs.size,
     tally: counts ? thumbCountsOf(last) : null,
     outcome,

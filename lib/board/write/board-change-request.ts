@@ -4,7 +4,7 @@ import type { Claim } from '#lib/board/guest-cookie'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Board, Hideable, Id } from '#lib/board/model/state'
 import { earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
-import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
+import { countedIdsForThumbVote } from '#lib/board/rules/thumb-vote'
 import type { Identity } from '#lib/board/store/read'
 import { isAdmissionCode } from './admission-code.ts'
 
@@ -25,9 +25,9 @@ export type BoardRequest =
   | { type: 'claim'; claim: Claim }
   | { type: 'due'; command: DueCommand }
 
-/** The commands that timers send. The head count for `time-up` is added later, under the lock. */
+/** The commands that timers send. `countedIds` is added to `time-up` later, while the board is locked. */
 export type DueCommand =
-  | Omit<Extract<SystemCommand, { type: 'time-up' }>, 'headCount'>
+  | Omit<Extract<SystemCommand, { type: 'time-up' }>, 'countedIds'>
   | Extract<SystemCommand, { type: 'round-up' | 'outcome-due' | 'moderator-back' | 'meeting-started' }>
 
 /** An audit log entry for a moderator who hid, restored or removed someone else's content. */
@@ -117,10 +117,10 @@ export function hiddenNameField(who: Identity | null): { hidden?: true } {
   return who?.nameHidden ? { hidden: true } : {}
 }
 
-/** Adds the number of people at the table to a `time-up` command, for the thumb vote's quorum. */
-export function withHeadCount(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
+/** Adds the people at the table to a `time-up` command, for the thumb vote's quorum. */
+export function withCountedIds(command: DueCommand, board: Board, room: readonly Id[]): SystemCommand {
   return command.type === 'time-up'
-    ? { ...command, headCount: headCountForThumbVote(board, command.timeboxId, room) }
+    ? { ...command, countedIds: countedIdsForThumbVote(board, command.timeboxId, room) }
     : command
 }
 

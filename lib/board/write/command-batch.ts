@@ -30,7 +30,7 @@ import {
   hiddenNameField,
   joinCommandOf,
   moderationAuditEntryOf,
-  withHeadCount,
+  withCountedIds,
 } from './board-change-request.ts'
 
 /**
@@ -202,7 +202,7 @@ export class CommandBatch {
     const hash = commandHashOf(command)
     const earlierAnswer = this.#earlierAnswer(command.id, hash, [null])
     if (earlierAnswer) return earlierAnswer
-    const counted = withHeadCount(command, this.#board, this.#extraFacts.room ?? [])
+    const counted = withCountedIds(command, this.#board, this.#extraFacts.room ?? [])
     return refuseIfCanceledOrDraft(this.#status, null) ?? this.system(counted, hash, null)
   }
 

@@ -96,7 +96,7 @@ describe('undo', () => {
   it('is refused if what the act changed has changed since', () => {
     const started = discussingTea()
     const end = noon + minutes(5)
-    const round = { type: 'time-up', timeboxId: 'box', endsAt: end, headCount: 3 } as const
+    const round = { type: 'time-up', timeboxId: 'box', endsAt: end, countedIds: ['ana', 'bo', 'mo'] } as const
     const due = act(started, { system: true }, round, end)
     expect(answer(due, mo, { type: 'undo', actId: lastOf(started) }, end)).toBe('changed-since')
   })

@@ -82,7 +82,7 @@ export function discussingTea(board: Board = withTopics()): Board {
 /** Time for Tea is up: the Roman vote has been open since 12:05. */
 export function votingOnTea(board: Board = discussingTea()): Board {
   const end = noon + minutes(5)
-  return act(board, site, { type: 'time-up', timeboxId: 'box', endsAt: end, headCount: 3 }, end)
+  return act(board, site, { type: 'time-up', timeboxId: 'box', endsAt: end, countedIds: ['ana', 'bo', 'mo'] }, end)
 }
 
 /** The same with Roman votes that stay open until the moderator decides. */

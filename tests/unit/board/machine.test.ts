@@ -41,9 +41,14 @@ describe('permissions', () => {
     expect(answer(discussingTea(), ana, order)).toBe('not-moderator')
   })
   it("accept the site's own commands from the site only, and no others from it", () => {
-    expect(answer(discussingTea(), mo, { type: 'time-up', timeboxId: 'box', endsAt: at5, headCount: 9 }, at5)).toBe(
-      'not-admitted',
-    )
+    expect(
+      answer(
+        discussingTea(),
+        mo,
+        { type: 'time-up', timeboxId: 'box', endsAt: at5, countedIds: ['ana', 'bo', 'mo'] },
+        at5,
+      ),
+    ).toBe('not-admitted')
     expect(answer(aBoard(), mo, { type: 'join', participantId: 'eve', personId: null, name: 'Eve' })).toBe(
       'not-admitted',
     )
@@ -213,7 +218,9 @@ describe('phases', () => {
     expect(answer(board, mo, { type: 'set-phase', phase: 'collecting' })).toBe('board-closed')
     expect(answer(board, ana, { type: 'thumb', value: 'up' })).toBe('board-closed')
     expect(answer(board, site, { type: 'join', participantId: 'x', personId: null, name: 'X' })).toBe('board-closed')
-    expect(answer(board, site, { type: 'time-up', timeboxId: 'box', endsAt: at5, headCount: 3 })).toBe('timebox-gone')
+    expect(
+      answer(board, site, { type: 'time-up', timeboxId: 'box', endsAt: at5, countedIds: ['ana', 'bo', 'mo'] }),
+    ).toBe('timebox-gone')
   })
 })
 

@@ -250,11 +250,14 @@ describe('the browser', () => {
       // What `unnamed` lists is compared in the view, where it is marked.
       const own = (one: typeof me) => ({ ...one, votes: one?.votes.toSorted(), unnamed: null })
       expect(own(shown.me)).toEqual(own(me))
-      // After the last thumb, the server's clock decides on the vote's earlier end.
+      // Only the server knows whom a vote counts, and only its clock decides on the earlier end of a complete vote.
+      const changesHeadCount = (roundId: string) =>
+        command.type === 'sit' || (command.type === 'thumb' && !after.rounds.get(roundId)?.countedIds.includes(by.id))
       const roundsOf = ({ round, tables = [] }: BoardView) =>
-        [round, ...tables.map((table) => table.round)].map((one) =>
-          one && command.type === 'thumb' && one.thumbs >= one.headCount ? { ...one, endsAt: null } : one,
-        )
+        [round, ...tables.map((table) => table.round)].map((one) => {
+          if (one?.open && changesHeadCount(one.id)) return { ...one, headCount: null, endsAt: null }
+          return one && command.type === 'thumb' && one.thumbs >= one.headCount ? { ...one, endsAt: null } : one
+        })
       expect(roundsOf(shown.view)).toEqual(roundsOf(saved))
       expect(content(shown.view)).toEqual(content(withOwnAuthorship(saved, me)))
     })

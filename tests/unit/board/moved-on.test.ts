@@ -20,7 +20,7 @@ const at = (minute: number) => noon + minutes(minute)
 const onNaps = (() => {
   const done = act(votingOnTea(), mo, { type: 'finish-topic' }, at(6))
   const started = act(done, mo, { type: 'start-topic', id: 'next', topicId: 'naps' }, at(6))
-  const timeUp = { type: 'time-up', timeboxId: 'next', endsAt: at(11), headCount: 3 } as const
+  const timeUp = { type: 'time-up', timeboxId: 'next', endsAt: at(11), countedIds: ['ana', 'bo', 'mo'] } as const
   return { running: started, voting: act(started, site, timeUp, at(11)) }
 })()
 

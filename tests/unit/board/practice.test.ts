@@ -77,7 +77,12 @@ describe('simulated participants', () => {
     const due = nextTimer(board)
     expect(due?.at).toBe(start + 20_000)
     if (due?.type !== 'time-up') throw new Error('No time is up.')
-    const timeUp = { type: 'time-up', timeboxId: due.timeboxId, endsAt: due.at, headCount: 13 } as const
+    const timeUp = {
+      type: 'time-up',
+      timeboxId: due.timeboxId,
+      endsAt: due.at,
+      countedIds: [...board.participants.keys()],
+    } as const
     board = goOn(act(board, site, timeUp, due.at), 60, due.at)
     expect(board.rounds.get(due.timeboxId)?.thumbs.size).toBe(simulatedIds.length)
   })

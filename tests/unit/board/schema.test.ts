@@ -121,7 +121,7 @@ describe('commands', () => {
     { type: 'hide', what: 'board', targetId: other },
     { type: 'hide', what: 'topic' },
     { type: 'hide-name', participantId: other },
-    { type: 'time-up', timeboxId: other, endsAt: 0, headCount: 1 },
+    { type: 'time-up', timeboxId: other, endsAt: 0, countedIds: ['ana'] },
     { type: 'toString' },
     {},
   ])('are refused: %j', (command) => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { decide } from '#lib/board/decide/decide'
 import type { Board, Settings } from '#lib/board/model/state'
 import { runningTopicsOf, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
-import { headCountForThumbVote } from '#lib/board/rules/thumb-vote'
+import { countedIdsForThumbVote } from '#lib/board/rules/thumb-vote'
 import { nextTimers } from '#lib/board/view/next-timer'
 import { applyPatch, diffViews } from '#lib/board/view/patch'
 import { sortTopicsForTable, tableLabelOf, viewForTable } from '#lib/board/view/single-table-view'
@@ -67,8 +67,8 @@ const talking = (board = ready()) => all(board, [ana, start('tea', 1)], [bo, sta
 function thumbing(board = talking()): Board {
   const endsAt = noon + minutes(5)
   return runningTopicsOf(board).reduce((next, { timebox: { id: timeboxId } }) => {
-    const headCount = headCountForThumbVote(next, timeboxId, [...next.participants.keys()])
-    return act(next, site, { type: 'time-up', timeboxId, endsAt, headCount }, endsAt)
+    const countedIds = countedIdsForThumbVote(next, timeboxId, [...next.participants.keys()])
+    return act(next, site, { type: 'time-up', timeboxId, endsAt, countedIds }, endsAt)
   }, board)
 }
 
@@ -144,6 +144,13 @@ describe('thumbs and hands', () => {
   it('have a quorum for each table, in which people without a table neither count nor vote', () => {
     expect(viewBoard(thumbing(), 'public').tables?.map(({ round }) => round?.headCount)).toEqual([1, 2, 1])
     expect(answer(thumbing(), mo, thumb('tea'))).toBe('no-table-yet')
+  })
+
+  it('don’t wait for someone who moves to another table, or let them vote in another’s place there', () => {
+    const board = all(thumbing(), [bo, thumb('naps')], [di, sit(3)], [di, thumb('cats')])
+    const [, left, joined] = viewBoard(board, 'public').tables ?? []
+    expect(left?.round).toMatchObject({ thumbs: 1, headCount: 1, endsAt: noon + minutes(5) + 2_000 })
+    expect(joined?.round).toMatchObject({ thumbs: 1, headCount: 2, endsAt: noon + minutes(5) + 20_000 })
   })
 
   it('count once for someone who moves during a vote', () => {
@@ -306,6 +313,14 @@ describe('a table’s queue', () => {
     const board = ready(all(seated(), [mo, topic('late')], [di, { ...topic('pay'), anonymous: true }]))
     const tableOfPay = (one: Board) => viewBoard(one, 'public').topics.find(({ id }) => id === 'pay')?.queue
     expect([tableOfPay(board), tableOfPay(act(board, mo, sit(3)))]).toEqual([2, 2])
+  })
+
+  it('offers each table a different first topic, even if all authors sit together', () => {
+    const board = ready(all(seated(), [bo, sit(1)], [cy, sit(1)], [mo, sit(3)]))
+    const [first = '', second = '', third] = [1, 2, 3].map((table) => String(firstOf(board, table)))
+    expect([first, second, third].toSorted()).toEqual(['cats', 'naps', 'tea'])
+    expect(firstOf(act(board, ana, start(first, 1)), 3)).toBe(third)
+    expect(firstOf(act(board, di, start(second, 2)), 3)).toBe(third)
   })
 
   it('is the same on the wall and for moderators', () => {

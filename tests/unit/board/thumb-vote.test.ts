@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { evolve } from '#lib/board/evolve/evolve'
 import type { Board, ThumbValue } from '#lib/board/model/state'
 import { thumbVoteOutcomeOf } from '#lib/board/rules/thumb-vote'
 import { viewBoard } from '#lib/board/view/view'
@@ -88,7 +89,7 @@ describe('a Roman vote', () => {
   it('stays open until the moderator decides, if it has no time limit', () => {
     const open = discussingTea()
     const board = { ...open, settings: { ...open.settings, romanVoteSeconds: 0 } }
-    const round = { type: 'time-up', timeboxId: 'box', endsAt: opened, headCount: 3 } as const
+    const round = { type: 'time-up', timeboxId: 'box', endsAt: opened, countedIds: ['ana', 'bo', 'mo'] } as const
     expect(act(board, site, round, opened).rounds.get('box')).toMatchObject({ endsAt: null })
   })
 
@@ -111,7 +112,7 @@ describe('a Roman vote', () => {
     const all = (board: Board, values: readonly ThumbValue[]): Board => {
       const { id, endsAt } = board.current?.timebox ?? { id: '', endsAt: null }
       const [up, voted] = [endsAt ?? 0, (endsAt ?? 0) + seconds(20)]
-      const open = act(board, site, { type: 'time-up', timeboxId: id, endsAt: up, headCount: 3 }, up)
+      const open = act(board, site, { type: 'time-up', timeboxId: id, endsAt: up, countedIds: ['ana', 'bo', 'mo'] }, up)
       const raised = [ana, bo, mo].reduce(
         (there, who, index) => act(there, who, { type: 'thumb', value: values[index] ?? 'up' }, voted - 1),
         open,
@@ -201,7 +202,7 @@ describe('a Roman vote', () => {
       // After another timebox, there can be a new one.
       const more = act(back, mo, { type: 'continue-topic', id: 'more' }, ended)
       const called = act(more, mo, { type: 'end-timebox' }, ended)
-      const again = { type: 'time-up', timeboxId: 'more', endsAt: ended, headCount: 3 } as const
+      const again = { type: 'time-up', timeboxId: 'more', endsAt: ended, countedIds: ['ana', 'bo', 'mo'] } as const
       expect(viewBoard(act(called, site, again, ended), 'participant').round).toMatchObject({ open: true, thumbs: 0 })
     },
   )
@@ -219,5 +220,37 @@ describe('a Roman vote', () => {
       const over = act(there, mo, { type: 'end-timebox' }, at + seconds(10))
       expect(over.current?.timebox).toMatchObject({ endsAt: at + seconds(10), leftMs: null })
     }
+  })
+})
+
+describe('the people whom a thumb vote waits for', () => {
+  const vote = (board: Board, ...ids: string[]) =>
+    ids.reduce((next, id) => act(next, by(id), { type: 'thumb', value: 'up' }, opened), board)
+  const roundOf = (board: Board) => viewBoard(board, 'public').round
+  const soon = opened + seconds(2)
+  const removeAna = { type: 'remove-participant', participantId: 'ana', id: 'removal' } as const
+
+  it('are not replaced by someone who joined long ago and was away when it opened', () => {
+    const joined = act(discussingTea(), site, { type: 'join', participantId: 'cy', personId: null, name: 'Cy' })
+    const board = vote(votingOnTea(joined), 'ana', 'bo', 'cy')
+    expect(roundOf(board)).toMatchObject({ thumbs: 3, headCount: 4, endsAt: ended })
+    expect(roundOf(vote(board, 'mo'))).toMatchObject({ thumbs: 4, headCount: 4, endsAt: soon })
+  })
+
+  it('include a guest who signs in as a member who was not counted', () => {
+    const joined = act(discussingTea(), site, { type: 'join', participantId: 'cy', personId: 'person-cy', name: 'Cy' })
+    const signIn = { type: 'guest-merged', guestId: 'ana', participantId: 'cy', at: opened } as const
+    const board = evolve(vote(votingOnTea(joined), 'bo', 'mo'), signIn)
+    expect(roundOf(board)).toMatchObject({ thumbs: 2, headCount: 3, endsAt: ended })
+    expect(roundOf(vote(board, 'cy'))).toMatchObject({ thumbs: 3, headCount: 3, endsAt: soon })
+  })
+
+  it('don’t include someone who was removed, unless that is undone', () => {
+    const board = act(vote(votingOnTea(), 'bo', 'mo'), mo, removeAna, opened)
+    expect(roundOf(board)).toMatchObject({ thumbs: 2, headCount: 2, endsAt: soon })
+    const undone = act(board, mo, { type: 'undo', actId: 'removal' }, opened)
+    expect(roundOf(undone)).toMatchObject({ thumbs: 2, headCount: 3, endsAt: ended })
+    const closed = act(board, site, { ...roundUp, endsAt: soon }, soon)
+    expect(roundOf(closed)).toMatchObject({ open: false, thumbs: 2, headCount: 2 })
   })
 })

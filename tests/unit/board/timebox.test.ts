@@ -14,7 +14,7 @@ import {
 
 const mo = by('mo')
 const at = (minute: number) => noon + minutes(minute)
-const timeUp = { type: 'time-up', timeboxId: 'box', endsAt: at(5), headCount: 3 } as const
+const timeUp = { type: 'time-up', timeboxId: 'box', endsAt: at(5), countedIds: ['ana', 'bo', 'mo'] } as const
 
 describe('a topic', () => {
   it('starts during the discussion, one at a time', () => {

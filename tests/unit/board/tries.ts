@@ -124,7 +124,8 @@ function chosenFor(
       return { type, id, participantId, ...(pick % 2 === 0 && { words: true as const }) }
     case 'time-up': {
       const { id: timeboxId = 'none', endsAt = null } = board.current?.timebox ?? {}
-      return { type, id, timeboxId, endsAt: endsAt ?? noon, headCount: pick }
+      const countedIds = Array.from({ length: pick % 8 }, (_, at) => person(at))
+      return { type, id, timeboxId, endsAt: endsAt ?? noon, countedIds }
     }
     case 'round-up': {
       const round = board.rounds.get(board.current?.roundId ?? '')

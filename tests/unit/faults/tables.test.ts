@@ -9,7 +9,7 @@ const split = act(withTopics(), by('mo'), { type: 'set-tables', count: 2 })
 const ready = act(act(split, by('bo'), { type: 'sit', table: 2 }), by('mo'), { type: 'set-phase', phase: 'discussing' })
 /** Bo discusses Tea at table 2. Ana, a guest, and Mo count at table 1. */
 const talking = act(ready, by('bo'), { type: 'start-topic', id: 'box', topicId: 'tea', table: 2 })
-const voting = act(talking, site, { type: 'time-up', timeboxId: 'box', endsAt: end, headCount: 1 }, end)
+const voting = act(talking, site, { type: 'time-up', timeboxId: 'box', endsAt: end, countedIds: ['ana'] }, end)
 
 const timebox = { id: 'other', number: 1, lengthMs: 1, endsAt: end, leftMs: null }
 const started = (topicId: Id, table: number) => ({ type: 'topic-started', topicId, table, timebox, at: end }) as const

@@ -144,7 +144,12 @@ it('only affects the topic that was shown, however late a click arrives', async 
 it('does not count a late thumb in the next Roman vote', async () => {
   const done = act(votingOnTea(), by('mo'), { type: 'finish-topic' }, noon + minutes(6))
   const onNaps = act(done, by('mo'), { type: 'start-topic', id: 'next', topicId: 'naps' }, noon + minutes(6))
-  const timeUp = { type: 'time-up', timeboxId: 'next', endsAt: noon + minutes(11), headCount: 3 } as const
+  const timeUp = {
+    type: 'time-up',
+    timeboxId: 'next',
+    endsAt: noon + minutes(11),
+    countedIds: ['ana', 'bo', 'mo'],
+  } as const
   const voting = act(onNaps, site, timeUp, noon + minutes(11))
   const there = behind('bo', votingOnTea(), voting, noon + minutes(11) + seconds(5))
   const stop = there.page.start()

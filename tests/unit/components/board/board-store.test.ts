@@ -146,7 +146,7 @@ describe('the board store', () => {
     const up = act(
       started,
       site,
-      { type: 'time-up', timeboxId: 'box', endsAt: noon + 300_000, headCount: 3 },
+      { type: 'time-up', timeboxId: 'box', endsAt: noon + 300_000, countedIds: ['ana', 'bo', 'mo'] },
       noon + 300_000,
     )
     for (const board of [started, up]) {

@@ -69,7 +69,7 @@ describe('the Roman vote on the stage', () => {
   it('shows the tally to the moderator if only they can end it', () => {
     const open = discussingTea()
     const endless = { ...open, settings: { ...open.settings, romanVoteSeconds: 0 } }
-    const round = { type: 'time-up', timeboxId: 'box', endsAt: opened, headCount: 3 } as const
+    const round = { type: 'time-up', timeboxId: 'box', endsAt: opened, countedIds: ['ana', 'bo', 'mo'] } as const
     const board = act(act(endless, site, round, opened), ana, { type: 'thumb', value: 'up' }, opened)
     expect(words(board, 'mo', opened)).toContain('▲ 1 more time')
     expect(stage(board, 'ana', opened)).not.toContain('class="tally')
@@ -79,7 +79,12 @@ describe('the Roman vote on the stage', () => {
   it('says after the last rung that no one may be against it', () => {
     const again = act(votingOnTea(), mo, { type: 'continue-topic', id: 'last' }, opened)
     const end = opened + minutes(3)
-    const board = act(again, site, { type: 'time-up', timeboxId: 'last', endsAt: end, headCount: 3 }, end)
+    const board = act(
+      again,
+      site,
+      { type: 'time-up', timeboxId: 'last', endsAt: end, countedIds: ['ana', 'bo', 'mo'] },
+      end,
+    )
     expect(words(board, 'bo', end)).toContain('From here on, one thumb down moves us on.')
   })
 

@@ -51,10 +51,15 @@ function aTab(first: Board, who = 'ana', alertsAtOnce = false) {
       store.applyMe(seen().me)
     })
   }
-  return Object.assign(tab, { happen, stop, heartbeat: clock.tick })
+  return Object.assign(tab, { happen, stop, store, heartbeat: clock.tick })
 }
 
-const timeUp = { type: 'time-up', timeboxId: 'box', endsAt: noon + minutes(5), headCount: 3 } as const
+const timeUp = {
+  type: 'time-up',
+  timeboxId: 'box',
+  endsAt: noon + minutes(5),
+  countedIds: ['ana', 'bo', 'mo'],
+} as const
 
 describe('the alerts of a timer', () => {
   it('come once with a minute left and once at the end, also when the vote opens just after', () => {
@@ -104,6 +109,46 @@ describe('the alerts of a timer', () => {
   it('skip what was due before the page opened, unless it opened in the background', () => {
     vi.setSystemTime(noon + minutes(5))
     expect([aTab(votingOnTea()).alerts, aTab(votingOnTea(), 'ana', true).alerts]).toEqual([[], [['thumbs', 300]]])
+  })
+})
+
+describe('an alert does not repeat', () => {
+  const momentsOf = ({ alerts }: ReturnType<typeof aTab>) => alerts.map(([moment]) => moment)
+
+  it('when the clock is corrected just before the vote opens', () => {
+    const tab = aTab(discussingTea())
+    for (const ms of [0, -300, 0]) {
+      vi.setSystemTime(noon + minutes(5) + ms)
+      tab.heartbeat()
+    }
+    tab.happen('site', timeUp)
+    expect(momentsOf(tab)).toEqual(['thumbs'])
+  })
+
+  it('after a pause, but does after added time', () => {
+    const tab = aTab(discussingTea())
+    vi.advanceTimersByTime(seconds(242))
+    tab.happen('mo', { type: 'pause-timebox' })
+    tab.happen('mo', { type: 'resume-timebox' })
+    expect(momentsOf(tab)).toEqual(['minute'])
+    tab.happen('mo', { type: 'extend-timebox', seconds: 60 })
+    vi.advanceTimersByTime(seconds(60))
+    expect(momentsOf(tab)).toEqual(['minute', 'minute'])
+  })
+
+  it('when Undo brings back the topic and its speaker', () => {
+    const tab = aTab(discussingTea())
+    tab.happen('mo', { type: 'call-on', participantId: 'ana' })
+    tab.happen('mo', { type: 'finish-topic', id: 'finish' })
+    tab.happen('mo', { type: 'undo', actId: 'finish' })
+    expect([tab.title, momentsOf(tab)]).toEqual(['Your turn · 5:00', ['turn']])
+  })
+
+  it('in a tab that has closed its stream because another tab shows the board', () => {
+    const tab = aTab(discussingTea())
+    tab.store.setConnectionState('asleep')
+    vi.advanceTimersByTime(minutes(6))
+    expect([tab.alerts, tab.title]).toEqual([[], ''])
   })
 })
 

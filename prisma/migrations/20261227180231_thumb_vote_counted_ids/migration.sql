@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "Round" ADD COLUMN     "countedIds" UUID[] DEFAULT ARRAY[]::UUID[];
