@@ -34,7 +34,7 @@ export type BoardEvent = {
   logoUrl: string | null
 }
 
-/** `children` are more buttons, beside the one that joins the call. */
+/** `children` are extra buttons for the header, shown after "Join online". */
 export function BoardHeader({ event, children }: { event: BoardEvent; children?: ReactNode }): ReactNode {
   const phase = useBoard((state) => state.view.phase)
   const isOpen = useBoard((state) => state.view.stage !== 'closed')
@@ -97,7 +97,10 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
   )
 }
 
-/** Opens the call in a new tab. A personal link's page would open a second board, so this sends that page's form. */
+/**
+ * Opens the call in a new tab. For a guest's personal link, it posts the join form directly, because the link's own
+ * page would open a second board.
+ */
 function JoinCallButton({ url }: { url: string }): ReactNode {
   const label = (
     <>

@@ -49,7 +49,7 @@ const useClosedSummaryModule = createLazyModuleHook(
   ({ view }) => view.phase === 'closed',
 )
 
-/** Loads as soon as the meeting is underway, in case the connection drops before the discussion starts. */
+/** Loads the discussion's layout and alerts as soon as the meeting is underway, in case the connection drops later. */
 const useMeetingModule = createLazyModuleHook(
   async () => {
     const [layout, alerts] = await Promise.all([
@@ -61,7 +61,7 @@ const useMeetingModule = createLazyModuleHook(
   ({ underway, view }) => underway || view.stage === 'running' || view.clock !== null,
 )
 
-/** What a meeting on a call needs: for participants while it is underway, and for moderators before that, too. */
+/** Loads the controls for a video call: for participants during the meeting, and for moderators before it, too. */
 const useCallBar = createLazyModuleHook(
   () => import('#components/board/call/call-bar.tsx'),
   ({ meeting, underway, view, me }) =>

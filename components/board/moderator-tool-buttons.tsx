@@ -21,7 +21,7 @@ const quiet = { size: 'small', variant: 'quiet' } as const
 
 const isChoosing = ({ view }: BoardState) => view.phase === 'collecting' || view.phase === 'voting'
 
-/** The moderator's tools. They are in a menu, except the one that a big room needs. */
+/** The moderator's "More" menu. With many participants, "Split into tables" also appears as a button beside it. */
 export function ModeratorToolButtons({
   event,
 }: {
@@ -49,7 +49,7 @@ export function ModeratorToolButtons({
         <MoreMenu name="this board" labeled>
           <ToolMenuItems onSetTimer={() => setSetsTimer(true)} onTables={openTables} />
         </MoreMenu>
-        {/* A shortcut can't press a button in a closed menu, so it presses this one. */}
+        {/* An invisible button for the Settings keyboard shortcut, which can't click a button in a closed menu. */}
         <button
           type="button"
           className="sr-only"

@@ -1,6 +1,6 @@
 'use client'
 
-// The end of the practice board. This module is loaded on demand, because it needs the Markdown parser.
+// What a practice board shows once it is closed. Loaded on demand, because it needs the Markdown parser.
 
 import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
@@ -12,7 +12,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { buildNotesDraftMarkdown, type DraftTopic, defaultDraftStyle } from '#lib/notes/rules'
 import { paths } from '#lib/paths'
 
-/** The notes that a real board would draft, and where to go from here. */
+/** Shows the notes that a real board would draft, and links to the next steps after practicing. */
 export function PracticeNotes(): ReactNode {
   const draft = useBoard(({ view }) => notesDraftOf(view))
   const organizer = useBoard(({ viewer }) => viewer.organizer === true)

@@ -34,7 +34,7 @@ type Limit = keyof typeof requestsPerWindow
 const hour = 3_600
 /**
  * The rate-limit windows that aren't an hour long, in seconds. Guests who join a board count for a day, because they
- * keep their place and a board can fill up (lib/board/rules/limits.ts). Wrong join codes count for only five minutes,
+ * keep their place and a board can fill up (lib/board/rules/limits.ts). Wrong admission codes count for only five minutes,
  * so that one guesser doesn't lock out a whole Wi-Fi for long. That still allows too few guesses to find a code.
  */
 const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes: 5 * 60 }
@@ -118,7 +118,7 @@ export async function limitGuestsPerNetwork(boardId: string, address: string): P
 const wrongCodesKeyOf = (boardId: string, address: string) =>
   counterKeyOf('codes-address', `${boardId} ${rateLimitKeyOf(address)}`)
 
-/** Refuses further join codes for this board after too many wrong ones from this IP address. */
+/** Refuses further admission codes for this board after too many wrong ones from this IP address. */
 export async function limitJoinCodeAttempts(boardId: string, address: string): Promise<Result<null>> {
   const tried = await limiters().of.codes.get(wrongCodesKeyOf(boardId, address))
   if (!tried || tried.consumedPoints < requestsPerWindow.codes) return ok(null)

@@ -14,7 +14,7 @@ const texts = {
   'sound-only': 'Sound is on. Your browser didn’t allow notifications.',
 }
 
-/** True also if the browser stores nothing, since it could not remember the alerts either. */
+/** Whether the offer was answered in this browser. Also true if storage is blocked, as alerts can't be saved then. */
 function wasAnswered(): boolean {
   try {
     return localStorage.getItem(storageKey) !== null || hasBackgroundAlerts()
@@ -35,7 +35,7 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
   }
 
   async function turnOn(): Promise<void> {
-    // Both start in the click, because browsers allow sound and the permission prompt only after a user gesture.
+    // Start both before any `await`: browsers allow sound and the permission prompt only during a user gesture.
     const sound = setAlertEnabled('sound', true)
     const notifications = isAlertSupported('notification') && setAlertEnabled('notification', true)
     if (await sound) playAlerts('minute', '')

@@ -26,7 +26,7 @@ export function CallBar({ event }: { event: BoardEvent }): ReactNode {
   )
 }
 
-/** The button for the board's header. */
+/** The "Pop out" button in the board's header, shown only during the meeting. */
 export function CallHeaderButton(): ReactNode {
   return useBoard((state) => state.underway) ? <PopOutButton /> : null
 }

@@ -8,7 +8,7 @@ import { formatCount } from '#lib/wording'
 
 // What someone who isn't looking at the board needs to know, computed from its state and the server's time.
 
-/** What the viewer should do now. If several apply, the one that can't wait. */
+/** What the viewer should do now: vote, decide whether the topic continues, or take their turn to speak. */
 export type Prompt = 'vote' | 'decide' | 'turn'
 
 /** `key` identifies one occasion, so that it causes one alert however often the state is checked. */
@@ -42,7 +42,7 @@ export function promptOf(state: BoardState): Prompt | null {
   return mayVoteForTopics(state) && me?.votesLeft && !me.done ? 'vote' : null
 }
 
-/** What the end of a timer asks of the viewer. */
+/** Which alert the viewer gets when a timer ends: to decide, to vote, or only that time is up (`zero`). */
 function timeUpMomentOf(state: BoardState): AlertPoint {
   if (!state.view.current) return 'zero'
   if (state.view.settings.realThumbs && mayRunDiscussion(state)) return 'decide'
@@ -62,7 +62,7 @@ export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
   const due: DueAlert[] = []
   if (mayVoteForTopics(state)) due.push({ key: 'voting', moment: 'voting' })
   if (timer && timer.endsAt !== null) {
-    // Counted from the timer's start, so a moment is due for as long as an alert for it makes sense.
+    // Passing infinity as the earlier time finds the alert that applies now, no matter when the last check ran.
     const moment = findTimerAlertDueBetween(Number.POSITIVE_INFINITY, timer.seconds, timer.lengthMs / 1000)
     // The key includes the timer's length, so that added time brings new alerts.
     const key = `${moment} ${timer.id} ${timer.lengthMs}`

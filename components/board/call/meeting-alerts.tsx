@@ -15,7 +15,7 @@ export function MeetingAlerts(): ReactNode {
   const live = useBoardLive()
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const screenOn = useAlertEnabled('screen')
-  // A hidden tab may load this code because of the very change that it should report.
+  // A hidden tab also alerts for what is already due: the start of voting may be what made it load this code.
   useEffect(() => watchBoardForAlerts(live, { alert: playAlerts, show: createTabStatus() }, isTabHidden()), [live])
   useEffect(() => onUserGesture(unlockAudio), [])
   useEffect(() => (screenOn && discussing ? keepScreenOn() : undefined), [screenOn, discussing])

@@ -19,8 +19,8 @@ async function openSmallWindow(): Promise<Window | null> {
 }
 
 /**
- * Opens and closes the pop-out window. This tab renders its content and keeps all state, so nothing is lost when the
- * browser closes the window, for example to make room for the call's own.
+ * Opens and closes the pop-out window. This tab renders the window's content and keeps all state, so nothing is lost
+ * when the browser closes the window, for example because the video call opens a floating window too.
  */
 export function PopOutButton(): ReactNode {
   const { store } = useBoardLive()
@@ -42,7 +42,7 @@ export function PopOutButton(): ReactNode {
 
   async function open(): Promise<void> {
     store.clearRefusal('board')
-    // The window opens before its code has loaded, because browsers allow it only right after a click.
+    // Open the window without waiting for its code, because browsers allow new windows only right after a click.
     const [target, code] = await Promise.all([openSmallWindow(), import('./pop-out.tsx').catch(() => null)])
     if (target && code) return target.closed ? undefined : show({ target, Content: code.PopOut })
     target?.close()

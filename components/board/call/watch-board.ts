@@ -5,13 +5,13 @@ import { faviconOf } from './tab-status.ts'
 
 type Outputs = { alert(moment: AlertPoint, about: string): void; show(text: string, favicon: string | null): void }
 
-/** A timeout that fires early would see the same second twice. */
+/** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const tickDelayMs = 8
 
 /**
- * Keeps the tab's status up to date, and gives one alert for each moment. It checks when a frame changes the board and
- * on each heartbeat, so it does not depend on timers, which hidden tabs run late. Returns a function that stops it.
- * @param alertsAtOnce - whether moments that are already due cause an alert
+ * Keeps the tab's title and favicon up to date, and gives one alert for each occasion. It checks on each change of the
+ * board and each heartbeat from the server, because hidden tabs run timers late. Returns a function that stops it.
+ * @param alertsAtOnce - whether occasions that are already due at the start cause an alert
  */
 export function watchBoardForAlerts(
   { store, clock }: Pick<BoardLive, 'store' | 'clock'>,

@@ -9,7 +9,7 @@ import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
 
-/** The discussed topics with their takeaways and decisions, any other topic that has some, and the actions. */
+/** Lists the discussed topics, any other topic with takeaways or decisions, and the action items. */
 export function BoardOutcomeList(): ReactNode {
   const view = useBoard((state) => state.view)
   const takeaways = new Map(takeawaysOf(view).topics.map(({ topicId, lines }) => [topicId, lines]))

@@ -40,10 +40,10 @@ export function handleShortcut(
   interruptedField = null
 }
 
-/** The note field that was left for a thumb vote. It gets the focus back after the vote's key. */
+/** The note field that the user left in order to vote by keyboard. It gets the focus back once they have voted. */
 let interruptedField: HTMLElement | null = null
 
-/** Moves the focus to the thumbs, or else just out of the field, so that the next key is a shortcut. */
+/** Moves the focus to the thumb vote's buttons, or else just out of the field, so that the next key is a shortcut. */
 function leaveNoteField(field: HTMLElement): void {
   const thumb = findVisibleControl(document, 'thumb-up')
   interruptedField = field

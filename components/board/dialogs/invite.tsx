@@ -16,7 +16,7 @@ const admissionTexts = {
   rsvps: 'Only people with an RSVP can join.',
 }
 
-/** The board's short link and QR code. Moderators also see the join code and can lock the board. */
+/** The board's short link and QR code. Moderators also see the admission code and can lock the board. */
 export function InviteDialogContent({ address, slug }: { address: string; slug: string }): ReactNode {
   const admission = useBoard((state) => state.view.settings.admission)
   const locked = useBoard((state) => state.view.locked)

@@ -19,7 +19,7 @@ export type StreamConnectionOptions = {
   open(since: string | null): EventStream
   onFrame(name: FrameName, data: string): void
   onState(state: ConnectionState): void
-  /** Whether someone is waiting for frames now, so that attempts to reconnect should be frequent. */
+  /** Whether the user needs live updates now, in which case attempts to reconnect are more frequent. */
   isUrgent(): boolean
 }
 

@@ -143,7 +143,7 @@ export function createBoardLive(
     hasReachedServer = true
     gap.recordFrame()
     bufferedFrames.push(() => applyFrame(name, JSON.parse(data)))
-    // A hidden tab's timers run late, and its alerts must not.
+    // In a hidden tab, apply the frames at once: timers run late there, which would delay the alerts.
     if (isTabHidden()) flushFrames()
     else if (bufferedFrames.length === 1) setTimeout(flushFrames, frameBatchMs)
   }
@@ -313,7 +313,7 @@ export function createBoardLive(
 
 /** Resolves after the next paint, or after a timeout, in case the tab is hidden before it paints. */
 function waitForPaint(): Promise<void> {
-  // Commands from the pop-out window are sent by the hidden tab, where the timeout could take a second.
+  // Don't wait in a hidden tab, where the timeout could take a second. Such a tab sends the pop-out window's commands.
   if (isTabHidden()) return Promise.resolve()
   return new Promise((resolve) => {
     requestAnimationFrame(() => setTimeout(resolve))

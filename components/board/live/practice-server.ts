@@ -20,14 +20,14 @@ const heartbeatMs = 15_000
 
 type FrameListener = Parameters<EventStream['addEventListener']>[1]
 
-/** The moderator's page gets one view of the board, and the wall gets the other. */
+/** The kinds of view that a practice board serves: `moderator` for the board's page, and `public` for its wall. */
 type Kind = 'moderator' | 'public'
 
 export type PracticeServer = { serverFor(kind: Kind): BoardServer; snapshot(kind: Kind): Snapshot }
 
 /**
- * Runs a practice board in the browser, with the same rules as a real one. It has one stream at a time, and simulated
- * people take part while that is open.
+ * Runs a practice board in the browser, with the same rules as a real one. It serves one event stream at a time.
+ * Simulated people act only while a stream is open.
  */
 export function createPracticeServer(first: Board): PracticeServer {
   let board = first

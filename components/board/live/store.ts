@@ -263,7 +263,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
         ...(hasModeratorLeft && { news: announcement('The moderator has stepped away.') }),
       })
     },
-    /** Updates `underway`, which also changes as time passes, and returns it. */
+    /** Recomputes and returns whether the meeting is underway, which depends on the time as well as on the board. */
     checkUnderway(): boolean {
       if (state.underway !== isMeetingUnderway(state.view, state.meeting, now())) setState({})
       return state.underway

@@ -29,7 +29,7 @@ export function watchTabVisibility(boardId: Id, callbacks: TabVisibilityCallback
   let timer: ReturnType<typeof setTimeout> | undefined
   let tabs: BroadcastChannel | null = null
   let isAsleep = false
-  /** Another tab with the same board has taken over. */
+  /** True once another tab shows the same board, and keeps the stream open instead of this tab. */
   let isReplaced = false
 
   const mustStayConnected = (): boolean => callbacks.isMeetingUnderway() || hasBackgroundAlerts()
@@ -70,7 +70,7 @@ export function watchTabVisibility(boardId: Id, callbacks: TabVisibilityCallback
   /** Reacts only to a restore from the back/forward cache. A freshly loaded page has just connected anyway. */
   const onPageShow = ({ persisted }: PageTransitionEvent): void => (persisted ? onVisibilityChange() : undefined)
 
-  // A replaced tab has no stream that another tab would have to take over.
+  // Tell the other tabs that this one is closing, so that one of them opens a stream. Not needed if it was replaced.
   const onPageHide = (): void => broadcast({ front: false, ...(!isReplaced && { closed: true }) })
 
   function onTabMessage({ data: other }: MessageEvent<TabMessage>): void {

@@ -16,7 +16,7 @@ export function needsManualThumbDecision({ current, round }: Pick<TableView, 'cu
   return round !== null && round.id === current?.roundId && round.actsAt === null && !(round.open && round.endsAt)
 }
 
-/** Whether a thumb vote on screens is open, and the viewer may vote in it but hasn't. */
+/** Whether the viewer has yet to vote in an open thumb vote. False if the group votes with real thumbs. */
 export function isThumbMissing(state: BoardState): boolean {
   const { round, current, settings } = state.view
   const isOpen = round?.open === true && round.id === current?.roundId

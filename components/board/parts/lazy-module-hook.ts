@@ -4,7 +4,7 @@ import { use, useEffect, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 
-/** For a button whose code could not be downloaded. */
+/** The error to show when the code that a button needs could not be downloaded. */
 export const openFailedRefusal = {
   code: 'unreachable',
   message: 'We couldn’t open that. Check your connection and try again.',

@@ -23,7 +23,7 @@ export function ownParticipantId({ me }: BoardState): Id | null {
 export function RaiseHandButton({ topicId, variant }: { topicId: Id; variant: 'secondary' | 'quiet' }): ReactNode {
   const me = useBoard(ownParticipantId)
   const up = useBoard(({ index }) => index.people.get(me ?? '')?.hand !== undefined)
-  // Someone without a table only follows table 1, but can lower a hand that was up before the split.
+  // Someone without a table can't raise a hand, but can lower one that they raised before the room was split.
   const onlyFollows = useBoard((state) => hasNoTableYet(state) && !state.me?.moderator)
   if (me === null || (onlyFollows && !up)) return null
   return (

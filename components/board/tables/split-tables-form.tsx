@@ -92,7 +92,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
     if (typed === null) return
     const name = typed.trim()
     const isSaved = name === saved || (await run({ type: 'name-table', table, name: name || null }, place)).ok
-    // The field follows the board again, unless more was typed meanwhile.
+    // Show the saved name again instead of the typed text, unless more was typed meanwhile.
     if (isSaved) setTyped((now) => (now === typed ? null : now))
   }
 

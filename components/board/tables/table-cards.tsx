@@ -4,7 +4,7 @@ import { QrCode } from '#components/ui/qr-code.tsx'
 
 type Props = {
   eventTitle: string
-  /** One for each table. Empty for a table without a name. */
+  /** The tables' names, from table 1. A table without a name has an empty string. */
   names: readonly string[]
   address: string
   /** The admission code, if the board requires one and the viewer may see it. */

@@ -36,7 +36,7 @@ export function NameAndJoinCodeForm({ scope, signIn, lead, asksName = false, ask
   const input = (name: Field) => form.current?.querySelector<HTMLInputElement>(`[name=${name}]`)
 
   useEffect(() => {
-    // Invitation links have the join code in the URL fragment, which browsers do not send to servers.
+    // Invitation links have the admission code in the URL fragment, which browsers do not send to servers.
     const codeFromUrl = /^#([\w-]{8,20})$/.exec(location.hash)?.[1]
     const code = form.current?.querySelector<HTMLInputElement>('[name=code]')
     if (asksCode && codeFromUrl && code && !code.value) code.value = codeFromUrl

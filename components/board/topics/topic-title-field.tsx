@@ -40,7 +40,8 @@ export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props)
 }
 
 export function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
-  // Safari ends a composition before it reports the Enter that ended it. Only the key code gives it away.
+  // Ignore an Enter that confirms IME input, as in Japanese. In Safari `isComposing` is already false by then, so only
+  // the key code identifies such an Enter.
   if (event.key !== 'Enter' || event.nativeEvent.isComposing || event.keyCode === 229) return
   event.preventDefault()
   event.currentTarget.form?.requestSubmit()

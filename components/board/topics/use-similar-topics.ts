@@ -9,7 +9,7 @@ import { formatCount } from '#lib/wording'
 
 const debounceMs = 350
 
-/** The similar topics, and the components that show them. Those load with the first lookup. */
+/** The similar topics, and the components that show them, which are downloaded with the first lookup. */
 type Found = SimilarTopics & { components?: typeof import('./similar-topics.tsx') }
 
 const noResults: Found = { here: [], earlier: [] }

@@ -15,7 +15,7 @@ export function AutoFitPages(props: Props): ReactNode {
   return <FittedPages {...props} paging={usePaging()} />
 }
 
-/** The same, for a parent that needs to know the page or slide. */
+/** Like `AutoFitPages`, but the parent calls `usePaging`, so that it knows which page or slide is shown. */
 export function FittedPages({ heading, className, children, paging }: Props & { paging: Paging }): ReactNode {
   const flow = useRef<HTMLDivElement>(null)
   const { page, pages, setPages } = paging

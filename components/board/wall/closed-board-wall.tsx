@@ -44,7 +44,7 @@ type Props = {
 
 /**
  * The wall of a closed board: the takeaways (or the topics if there are none) and the next date. If the room was split,
- * the keys show one table at a time.
+ * the arrow keys show one table at a time.
  */
 export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
   const publicView = useBoard(({ view }) => view)

@@ -15,7 +15,7 @@ import { ColumnHeading, DiscussedColumn, ToDiscussColumn } from './topic-columns
 
 type Props = { event: MeetingEnd; join: ReactNode; table: number | undefined }
 
-/** The wall during the discussion: To discuss, Discussing and Discussed. A thumb vote replaces all of it. */
+/** The wall during the discussion: To discuss, Discussing and Discussed. A thumb vote replaces all three columns. */
 export function DiscussionWall({ event, join, table }: Props): ReactNode {
   const current = useBoard(({ view }) => view.current)
   const title = useBoard(({ view, index }) => index.topics.get(view.current?.topicId ?? '')?.title ?? '')
@@ -53,7 +53,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
   )
 }
 
-/** The topic that phones offer next. Once a table's own queue is empty, that is one from another table's. */
+/** Shows the same next topic as the participants' boards. If a table's queue is empty, the topic is another table's. */
 function NextTopicOnWall(): ReactNode {
   const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
   const from = useBoard(({ view }) => (next?.elsewhere ? `From ${tableLabelOf(view, next.elsewhere)}` : null))

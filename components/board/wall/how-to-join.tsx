@@ -17,10 +17,13 @@ export function splitUrlForWrapping(address: string): string[] {
 /** Whether everyone follows the wall on a shared screen, where a link is of more use than a QR code. */
 export const useIsOnline = (): boolean => useBoard(({ meeting }) => meeting?.mode === 'online')
 
-/** The end of a request such as "Vote on your phone". */
+/** The words that tell people where to act, such as "on your phone" in "Vote on your phone". */
 export const useWhereToTakePart = (): string => (useIsOnline() ? 'on the board' : 'on your phone')
 
-/** The board's URL, and in a room its QR code. They preselect `table`. Once the board is closed, they lead to the notes. */
+/**
+ * Shows the board's URL and, unless the event is online, its QR code. Both open the board at `table`. Once the board is
+ * closed, they lead to the notes.
+ */
 export function HowToJoin({ address, table }: { address: string; table?: number | undefined }): ReactNode {
   const closed = useBoard(({ view }) => view.stage === 'closed')
   const shut = useBoard(({ view }) => view.cancelled || (view.locked && !closed))

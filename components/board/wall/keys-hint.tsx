@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { Paging } from './use-paging.ts'
 
-/** Names the keys that turn the wall's pages. `oneAtATime` is what its slides show, if it has any. */
+/** Names the keys that turn the wall's pages. `oneAtATime` says whether they also step through topics or tables. */
 export function KeysHint({ paging, oneAtATime }: { paging: Paging; oneAtATime: 'topic' | 'table' | null }): ReactNode {
   const { held, slide, pages } = paging
   if (!oneAtATime && pages === 1) return null

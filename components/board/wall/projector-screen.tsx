@@ -81,7 +81,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
       {phase === 'closed' ? (
         <ClosedBoardWall event={event} wasHeld={wasHeld} join={join} />
       ) : phase !== 'discussing' ? (
-        // A new `key` remounts it, so the wall returns to the overview when voting starts.
+        // A new `key` resets the paging, so that the wall shows all topics again when voting starts.
         <ProposeAndVoteWall key={phase} join={join} table={table} />
       ) : split && !table ? (
         <Tiles join={join} />

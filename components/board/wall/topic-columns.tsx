@@ -15,10 +15,10 @@ import { AutoFitPages } from './auto-fit-pages.tsx'
 const maxTopics = 4
 const maxTopicsWithQrCode = 3
 const maxTopicsWithTakeaways = 2
-/** Further topics are drawn as thin strips, at most this many. */
+/** Discussed topics that don't fit are drawn as thin strips under the pile, at most this many. */
 const maxEdges = 8
 
-/** A topic as a sticky note, in the color that it has all hour. */
+/** A topic as a sticky note. Its color depends on its id, so it is the same in every phase. */
 export function TopicNote({ topic: { id, title, votes, status } }: { topic: TopicView }): ReactNode {
   return (
     <StickyNote as="li" seed={id}>
@@ -54,7 +54,7 @@ export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact
   )
 }
 
-/** The discussed topics, in that order. With `table`, only its own and those from before the room was split. */
+/** The discussed topics in the order of discussion. With `table`, only that table's and those from before the split. */
 export function discussedTopicsOf({ topics }: BoardView, table?: number): TopicView[] {
   return topics
     .filter((topic) => topic.status === 'discussed' && !topic.hidden && (!table || (topic.table ?? table) === table))

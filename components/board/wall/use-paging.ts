@@ -5,7 +5,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 /** How long each page shows, in ms. */
 const pageMs = 12_000
 
-/** Forward, back, or 0 to let the pages turn by themselves again. */
+/** What a key does: 1 goes forward, -1 goes back, and 0 lets the pages turn automatically again. */
 type Step = 1 | -1 | 0
 
 /** Presenters' clickers send PageDown and PageUp. */
@@ -24,7 +24,7 @@ export type PagingPosition = { slide: number | undefined; page: number; held: bo
 
 const start: PagingPosition = { slide: undefined, page: 0, held: false }
 
-/** Where a key leads: through the pages of the overview or a slide, and from their end to the next slide. */
+/** The position after a key press. Keys step through the current pages, and from the last page to the next slide. */
 export function positionAfter(
   position: PagingPosition,
   step: Step,

@@ -26,7 +26,7 @@ import { Channel } from './view-patch-channel.ts'
 const readDelayMs = 5
 const retryMs = 1_000
 const presenceDelayMs = 1_000
-/** If this process stalls, all its clients reconnect. They are told to spread out, so that only this many come a second. */
+/** If this process stalls, all its clients reconnect. They are told to spread their attempts to this many a second. */
 const reconnectsPerSecond = 200
 
 type Timer = 'flush' | 'read' | 'count'

@@ -32,7 +32,7 @@ export const participantName = label('The name', 60)
 
 export const boardParams = z.object({ boardId: z.uuid().toLowerCase() })
 
-/** The body for joining a board. */
+/** The request body for joining a board. */
 export const participantBody = z.strictObject({
   id: id.describe('A UUID that the client makes. It becomes the participant’s id.'),
   name: participantName,

@@ -131,7 +131,7 @@ export type Participant = {
   hidden: boolean
   /** The participant was made a moderator of this board only. */
   moderates: boolean
-  /** The participant joined or used the board during the meeting. See `tookPart`. */
+  /** The participant joined or used the board during the meeting. `tookPart` in rules/policy.ts also counts check-ins. */
   attended: boolean
   /**
    * Whether the participant has opened the board. Under the Chatham House Rule, only those who have are listed. The
@@ -145,7 +145,7 @@ export type Participant = {
   spoke: number
   /** The participant's rating of the meeting, from 1 to 5. */
   rating: number | null
-  /** The table that the participant chose. Without one, they follow table 1, but have no thumb in its vote. */
+  /** The table that the participant chose. In a split room, people without one see table 1 but can't vote there. */
   table: number | null
 }
 
@@ -222,14 +222,14 @@ export type Board = {
   clock: PhaseClock | null
   /** The random seed that breaks ties between topics. */
   lot: number
-  /** The board's secret join code is derived from this number. Incrementing the number changes the code. */
+  /** The board's secret admission code is derived from this number. Incrementing the number changes the code. */
   codeNumber: number
   /** How many people without a device the moderator enters votes for. */
   paperVoters: number
   deputy: Deputy | null
   /** How many tables the room is split into; 1 if it is not split. */
   tableCount: number
-  /** The names that a moderator gave to the tables, from table 1. An empty or missing one means none. */
+  /** The tables' names, from table 1. A table without a name has an empty string, or no entry. */
   tableNames: readonly string[]
   /** `current` and `speakerId` belong to table 1. Use `tableStateOf` to read them for any table. */
   current: Current | null

@@ -13,7 +13,7 @@ export function checkControlsTable(situation: Situation, table: number): Refusal
   return situation.tables.length === 1 ? 'not-moderator' : checkSitsAtTable(situation, table)
 }
 
-/** Unless the room is split, everyone sits at its one table. */
+/** Refuses a sender who doesn't sit at this table. In a room that isn't split, everyone sits at table 1. */
 export function checkSitsAtTable({ me, tables }: Situation, table: number): RefusalCode | null {
   if (tables.length === 1) return null
   if (!me?.table) return 'no-table-yet'

@@ -8,7 +8,7 @@ export async function readBoardIdsOfPerson(tx: Tx, personId: Id): Promise<Id[]> 
   return [...new Set([...members, ...guests].map(({ boardId }) => boardId))].toSorted()
 }
 
-/** Guests who joined a board through one of the person's RSVPs, and still have the name that it gave them. */
+/** Guests who joined a board through one of the person's RSVPs, and whose name there is still the person's name. */
 export function readGuestsNamedAfterPerson(tx: Tx, personId: Id): Promise<{ boardId: Id; id: Id }[]> {
   return tx.$queryRaw`
     SELECT p."boardId", p."id" FROM "Rsvp" r JOIN "Person" q ON q."id" = r."personId"

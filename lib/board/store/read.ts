@@ -284,7 +284,7 @@ export async function readEventModerators(tx: Tx, boardId: Id): Promise<Readonly
 /** A board's version and its connected participants, for presence and for detecting missed notifications. */
 export type PresenceRow = {
   boardId: Id
-  /** How long no moderator or deputy has been connected since the meeting started, in ms. Null before that. */
+  /** How long no moderator or acting moderator has been connected, in ms. Null before the meeting starts. */
   awayMs: number | null
   version: number
   status: EventStatus

@@ -27,7 +27,7 @@ export const simulatedIds: readonly Id[] = names.map((_, at) => practiceIdOf(at 
 
 /** The timeboxes in seconds. The first is short, so that a visitor sees a thumb vote within half a minute. */
 const ladder = [20, 60, 60]
-/** The most topics on the board, and the most lines under a topic. */
+/** Simulated people stop adding at this many topics on the board, and this many notes under a topic. */
 const maxTopics = 9
 const maxLines = 3
 
@@ -125,7 +125,10 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
   return withFirstTopics(joined.reduce<Board>(evolveWithHiddenVotes, board), now)
 }
 
-/** Proposes the first topics, and votes early if the settings allow it. The server and the browser get the same board. */
+/**
+ * Proposes the first topics, and votes early if the settings allow it. The result is deterministic, so that the server
+ * and the browser render the same board.
+ */
 function withFirstTopics(empty: Board, now: Instant): Board {
   let board = empty
   let lastId = simulatedIds.length

@@ -27,10 +27,10 @@ export function viewTables(board: Board, kind: ViewKind): TableView[] {
 }
 
 /**
- * The table in whose queue each topic waits, by topic id: that of its introducer, or else of its author. Only names
- * that participants see count, so a queue reveals no one. During the discussion, the other topics are dealt out to the
- * tables that have people. A topic's turn is its rank by votes among all topics, so it keeps its table when others are
- * started or their authors move.
+ * The table in whose queue each topic waits, by topic id: the table of its introducer, or else of its author. Only
+ * people whom participants see named on the topic count, so a queue reveals no author. During the discussion, the other
+ * topics go round-robin to the tables that have people. That uses a topic's rank by votes among all topics, so it keeps
+ * its table when other topics are started or their authors move.
  */
 export function assignTopicsToTables(board: Board): ReadonlyMap<Id, number> {
   const merged = groupByMergeTarget(board)

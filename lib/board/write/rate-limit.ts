@@ -8,7 +8,7 @@ import type { BoardRequest } from './board-change-request.ts'
 const burst = { points: 500, duration: 5 }
 /** The hourly limit for one participant, since each accepted command is stored permanently. */
 const hour = { points: 2_000, duration: 3_600 }
-/** A shared limit for all guests of a board, since one person can join as many guests. 500 voters stay far below it. */
+/** A shared limit for all guests of a board, since one person can join under many names. 500 voters stay far below it. */
 const guests = { points: 20_000, duration: 600 }
 /** The limit for the guests of one IP address, so that they cannot use up the limit of all guests. */
 const guestsPerAddress = { points: 10_000, duration: 600 }

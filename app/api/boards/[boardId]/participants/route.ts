@@ -25,7 +25,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
   if (guests && !guests.ok) return guests
   let isNewParticipant = false
   try {
-    // After too many wrong join codes, try to join without the code. That fails only for newcomers who need a code.
+    // After too many wrong admission codes, try to join without the code. That fails only for newcomers who need a code.
     const { joinToken, ...typed } = body
     const { code, ...name } = typed
     const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
