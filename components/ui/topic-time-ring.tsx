@@ -43,21 +43,21 @@ export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): nu
 }
 
 /** How long the topics took together. Tables talk at the same time, so only the table that talked longest counts. */
-function msOnTheClock(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
+function elapsedMsOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
   const msAt = (number: number) => parts.reduce((sum, { ms, table }) => ((table ?? 0) === number ? sum + ms : sum), 0)
   return msAt(0) + Math.max(0, ...parts.map(({ table }) => (table ? msAt(table) : 0)))
 }
 
 /** The same in whole minutes: at least one, unless there are no topics. */
 export function minutesOnTheClock(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
-  return parts.length === 0 ? 0 : Math.max(1, Math.round(msOnTheClock(parts) / 60_000))
+  return parts.length === 0 ? 0 : Math.max(1, Math.round(elapsedMsOf(parts) / 60_000))
 }
 
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
   const minutes = roundToWholeMinutes(parts)
   const total = minutesOnTheClock(parts)
   // Parallel tables share the same minutes, so the ring stands for the meeting's length at all of them together.
-  const parallelism = parts.reduce((sum, { ms }) => sum + ms, 0) / Math.max(msOnTheClock(parts), 1)
+  const parallelism = parts.reduce((sum, { ms }) => sum + ms, 0) / Math.max(elapsedMsOf(parts), 1)
   return (
     <figure className="hour">
       <svg viewBox="0 0 200 200" aria-hidden="true" className="hour-ring">
