@@ -49,13 +49,13 @@ function elapsedMsOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number 
 }
 
 /** The same in whole minutes: at least one, unless there are no topics. */
-export function minutesOnTheClock(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
+export function elapsedMinutesOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
   return parts.length === 0 ? 0 : Math.max(1, Math.round(elapsedMsOf(parts) / 60_000))
 }
 
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
   const minutes = roundToWholeMinutes(parts)
-  const total = minutesOnTheClock(parts)
+  const total = elapsedMinutesOf(parts)
   // Parallel tables share the same minutes, so the ring stands for the meeting's length at all of them together.
   const parallelism = parts.reduce((sum, { ms }) => sum + ms, 0) / Math.max(elapsedMsOf(parts), 1)
   return (

@@ -11,7 +11,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { minutesOnTheClock } from '#components/ui/topic-time-ring.tsx'
+import { elapsedMinutesOf } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'
 import { formatCount } from '#lib/wording'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
@@ -31,7 +31,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
   const isEarly = !practice && pageTime < Date.parse(event.startsAt)
   const wasHeld = !isEarly || discussed.length > 0
   const next = wasHeld ? event.next : null
-  const minutes = minutesOnTheClock(discussed.map(({ spentMs: ms, table }) => ({ ms, table })))
+  const minutes = elapsedMinutesOf(discussed.map(({ spentMs: ms, table }) => ({ ms, table })))
   return (
     <div className="board-body board-closed">
       {isEarly ? <ClosedEarlyNotice /> : null}

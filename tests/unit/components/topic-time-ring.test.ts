@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { minutesOnTheClock, ringArcsOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
+import { elapsedMinutesOf, ringArcsOf, roundToWholeMinutes } from '#components/ui/topic-time-ring.tsx'
 
 const minute = 60_000
 const part = (minutes: number, extensions = 0) => ({ label: 'x', ms: minutes * minute, extensions })
@@ -49,7 +49,7 @@ describe('minutes beside the ring', () => {
 
 it('counts the minutes of parallel tables once, after those before the split', () => {
   const at = (table: number, minutes: number) => ({ ...part(minutes), table })
-  expect(minutesOnTheClock([part(5), at(1, 5), at(2, 8), at(1, 7), at(3, 10)])).toBe(17)
-  expect(minutesOnTheClock([part(5), part(8)])).toBe(13)
-  expect(minutesOnTheClock([part(0.2), part(0.2), part(0.2)])).toBe(1)
+  expect(elapsedMinutesOf([part(5), at(1, 5), at(2, 8), at(1, 7), at(3, 10)])).toBe(17)
+  expect(elapsedMinutesOf([part(5), part(8)])).toBe(13)
+  expect(elapsedMinutesOf([part(0.2), part(0.2), part(0.2)])).toBe(1)
 })
