@@ -119,7 +119,7 @@ const wrongCodesKeyOf = (boardId: string, address: string) =>
   counterKeyOf('codes-address', `${boardId} ${rateLimitKeyOf(address)}`)
 
 /** Refuses further admission codes for this board after too many wrong ones from this IP address. */
-export async function limitJoinCodeAttempts(boardId: string, address: string): Promise<Result<null>> {
+export async function limitAdmissionCodeAttempts(boardId: string, address: string): Promise<Result<null>> {
   const tried = await limiters().of.codes.get(wrongCodesKeyOf(boardId, address))
   if (!tried || tried.consumedPoints < requestsPerWindow.codes) return ok(null)
   return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')

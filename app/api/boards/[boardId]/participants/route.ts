@@ -8,9 +8,9 @@ import { browserHashOf } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
 import {
   countWrongJoinCode,
+  limitAdmissionCodeAttempts,
   limitBoardJoins,
   limitGuestsPerNetwork,
-  limitJoinCodeAttempts,
 } from '#lib/http/rate-limits'
 import { ok } from '#lib/result'
 
@@ -28,7 +28,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     // After too many wrong admission codes, try to join without the code. That fails only for newcomers who need a code.
     const { joinToken, ...typed } = body
     const { code, ...name } = typed
-    const codes = code === undefined ? ok(null) : await limitJoinCodeAttempts(boardId, address)
+    const codes = code === undefined ? ok(null) : await limitAdmissionCodeAttempts(boardId, address)
     const claim = await readSessionAndGuestCookies(cookies, boardId)
     const joined = await joinBoard(claim, boardId, codes.ok ? typed : name, browserHashOf(cookies))
     if (!joined.ok) {
