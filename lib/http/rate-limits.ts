@@ -125,7 +125,7 @@ export async function limitAdmissionCodeAttempts(boardId: string, address: strin
   return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
 }
 
-export async function countWrongJoinCode(boardId: string, address: string): Promise<void> {
+export async function countWrongAdmissionCode(boardId: string, address: string): Promise<void> {
   await limiters().of.codes.penalty(wrongCodesKeyOf(boardId, address))
 }
 

@@ -7,7 +7,7 @@ import { linkMeetingRsvpToParticipant } from '#lib/events/meeting-links'
 import { browserHashOf } from '#lib/http/browser-identity'
 import { handle } from '#lib/http/handler/handle-json-route'
 import {
-  countWrongJoinCode,
+  countWrongAdmissionCode,
   limitAdmissionCodeAttempts,
   limitBoardJoins,
   limitGuestsPerNetwork,
@@ -32,7 +32,7 @@ export const POST = handle(api.joinBoard, async ({ request, params: { boardId },
     const claim = await readSessionAndGuestCookies(cookies, boardId)
     const joined = await joinBoard(claim, boardId, codes.ok ? typed : name, browserHashOf(cookies))
     if (!joined.ok) {
-      if (joined.failure.code === 'wrong-code') await countWrongJoinCode(boardId, address)
+      if (joined.failure.code === 'wrong-code') await countWrongAdmissionCode(boardId, address)
       return joined.failure.code === 'code-needed' && !codes.ok ? codes : joined
     }
     const { guest, joined: isNew, ...answer } = joined.value
