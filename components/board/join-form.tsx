@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, durationText } from '#components/board/live/labels-and-formatting.ts'
-import { NameAndJoinCodeForm } from '#components/board/topics/name-and-join-code-form.tsx'
+import { NameAndAdmissionCodeForm } from '#components/board/topics/name-and-admission-code-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
@@ -37,9 +37,9 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
         </p>
       </Notice>
     )
-  if (refused === null) return <NameAndJoinCodeForm scope={scope} signIn={signIn} lead={lead} asksName />
+  if (refused === null) return <NameAndAdmissionCodeForm scope={scope} signIn={signIn} lead={lead} asksName />
   if (refused === 'code-needed')
-    return <NameAndJoinCodeForm scope={scope} signIn={signIn} lead={lead} asksName={member === null} asksCode />
+    return <NameAndAdmissionCodeForm scope={scope} signIn={signIn} lead={lead} asksName={member === null} asksCode />
   return (
     <Notice silent className="board-join">
       <p>

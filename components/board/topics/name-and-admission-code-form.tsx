@@ -21,7 +21,13 @@ type Props = {
   asksCode?: boolean
 }
 
-export function NameAndJoinCodeForm({ scope, signIn, lead, asksName = false, asksCode = false }: Props): ReactNode {
+export function NameAndAdmissionCodeForm({
+  scope,
+  signIn,
+  lead,
+  asksName = false,
+  asksCode = false,
+}: Props): ReactNode {
   const { join, store } = useBoardLive()
   const form = useRef<HTMLFormElement>(null)
   const [busy, setBusy] = useState(false)
