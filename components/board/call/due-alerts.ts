@@ -1,4 +1,4 @@
-import { type AlertPoint, findTimerAlertDueBetween } from '#components/board/live/alerts.ts'
+import { type AlertMoment, findTimerAlertDueBetween } from '#components/board/live/alerts.ts'
 import { formatMinutesSeconds } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import type { BoardState } from '#components/board/live/store.ts'
@@ -12,7 +12,7 @@ import { formatCount } from '#lib/wording'
 export type Prompt = 'vote' | 'decide' | 'turn'
 
 /** `key` identifies one occasion, so that it causes one alert however often the state is checked. */
-export type DueAlert = { key: string; moment: AlertPoint }
+export type DueAlert = { key: string; moment: AlertMoment }
 
 const promptTexts: Record<Prompt, string> = { vote: 'Vote now', decide: 'Decide now', turn: 'Your turn' }
 
@@ -43,7 +43,7 @@ export function promptOf(state: BoardState): Prompt | null {
 }
 
 /** Which alert the viewer gets when a timer ends: to decide, to vote, or only that time is up (`zero`). */
-function timeUpMomentOf(state: BoardState): AlertPoint {
+function timeUpMomentOf(state: BoardState): AlertMoment {
   if (!state.view.current) return 'zero'
   if (state.view.settings.realThumbs && mayRunDiscussion(state)) return 'decide'
   return mayGiveThumb(state) ? 'thumbs' : 'zero'

@@ -1,9 +1,9 @@
-import type { AlertPoint } from '#components/board/live/alerts.ts'
+import type { AlertMoment } from '#components/board/live/alerts.ts'
 import type { BoardLive } from '#components/board/live/live-board.ts'
 import { dueAlertsOf, endedAlertKeysOf, promptOf, shareableTitleOf, tabStatusTextOf, timerOf } from './due-alerts.ts'
 import { faviconOf } from './tab-status.ts'
 
-type Outputs = { alert(moment: AlertPoint, about: string): void; show(text: string, favicon: string | null): void }
+type Outputs = { alert(moment: AlertMoment, about: string): void; show(text: string, favicon: string | null): void }
 
 /** Each tick is delayed by this much, because a timeout that fires early would show the same second twice. */
 const tickDelayMs = 8

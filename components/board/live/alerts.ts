@@ -11,7 +11,7 @@ const alertTitles = {
   decide: 'More time, or next topic?',
 }
 
-export type AlertPoint = keyof typeof alertTitles
+export type AlertMoment = keyof typeof alertTitles
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
 const shortTimerSeconds = 90
@@ -98,7 +98,7 @@ export function hasBackgroundAlerts(): boolean {
 }
 
 /** Plays every enabled alert. A notification is shown only while another tab or app has the focus, or for a test. */
-export function playAlerts(moment: AlertPoint, about: string, isTest = false): void {
+export function playAlerts(moment: AlertMoment, about: string, isTest = false): void {
   const isOn = (kind: AlertKind) => isAlertEnabled(kind) && isAlertSupported(kind)
   if (isOn('sound')) runIgnoringErrors(() => playChime(moment))
   if (isOn('vibration')) runIgnoringErrors(() => navigator.vibrate(moment === 'minute' ? 200 : [200, 100, 200]))
@@ -117,7 +117,7 @@ function showNotification(title: string, body: string): void {
 let audio: AudioContext | null = null
 
 /** Plays the chime: once at one minute left, and twice when there is something to do. */
-function playChime(moment: AlertPoint): void {
+function playChime(moment: AlertMoment): void {
   audio ??= new AudioContext()
   const { currentTime } = audio
   overrideIphoneSilentMode()
