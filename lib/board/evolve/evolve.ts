@@ -16,21 +16,13 @@ import {
   shortenCompleteThumbVotes,
   startTopic,
 } from './discussion.ts'
+import { RESET_ON_LEAVING, withoutRolesAndVotes, withoutSpeakerAndDeputy } from './leaving-participants.ts'
 import { mergeTopics, unmergeTopic } from './merge-topics.ts'
+import { moveTopic } from './move-topic.ts'
 import { moveGuestVotesInUndoData, removeRolesFromUndoData } from './participants-in-undo-data.ts'
 import { moveParticipantToTable, setTables, withTableName } from './tables.ts'
 import { appendLogEntry, markUndone, withActionUndone } from './undo.ts'
-import {
-  type Ballots,
-  moveTopic,
-  RESET_ON_LEAVING,
-  resetVotes,
-  transferGuestVotesToMember,
-  withoutRolesAndVotes,
-  withoutSelfVotes,
-  withoutSpeakerAndDeputy,
-  withVotesAdded,
-} from './votes.ts'
+import { type Ballots, resetVotes, transferGuestVotesToMember, withoutSelfVotes, withVotesAdded } from './votes.ts'
 
 /** Returns the board after one event, without validating the event. Leaves `version` and `lastAt` to `applyEvents`. */
 export function evolve(board: Board, event: BoardEvent): Board {

@@ -1,8 +1,8 @@
 import { withEntry, withFields, withoutEntry } from '#lib/board/model/immutable-maps'
 import type { UndoData } from '#lib/board/model/state'
 import { type Ballot, type Board, findTopic, type Id, type MergedVotes, type votesSpent } from '#lib/board/model/state'
+import { RESET_ON_LEAVING, withoutRolesAndVotes } from './leaving-participants.ts'
 import { mergeTopics, unmergeTopic } from './merge-topics.ts'
-import { RESET_ON_LEAVING, withoutRolesAndVotes } from './votes.ts'
 
 // This file restores votes when an action is undone. Ballots that have not changed since the action get their old
 // values. The others are adjusted by the normal rules for merging and removing.

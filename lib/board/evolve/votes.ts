@@ -1,25 +1,8 @@
 import { withEntry, withoutEntry } from '#lib/board/model/immutable-maps'
-import { type Ballot, type Board, findTopic, type Id, votesAreHidden } from '#lib/board/model/state'
-import { openTopicIdsOf } from '#lib/board/model/topic-order'
+import { type Ballot, type Board, type Id, votesAreHidden } from '#lib/board/model/state'
 import { addVotes, withBallot } from './merge-topics.ts'
-import { withoutSpeakerRole, withoutThumb } from './tables.ts'
 
 export type Ballots = Pick<Board, 'ballots' | 'merged'>
-
-export const RESET_ON_LEAVING = { handAt: null, moderates: false } as const
-
-export function withoutSpeakerAndDeputy(board: Board, participantId: Id): Board {
-  return {
-    ...withoutSpeakerRole(board, participantId),
-    deputy: board.deputy?.id === participantId ? null : board.deputy,
-  }
-}
-
-/** Removes a leaving participant's roles, their votes, and their thumb in an open thumb vote. */
-export function withoutRolesAndVotes(board: Board, participantId: Id): Board {
-  const ballots = withoutEntry(board.ballots, participantId)
-  return withoutThumb({ ...withoutSpeakerAndDeputy(board, participantId), ballots }, participantId)
-}
 
 export function transferGuestVotesToMember(now: Ballots, before: Ballots, guestId: Id, memberId: Id): Ballots {
   const ballot = before.ballots.get(guestId)
@@ -81,17 +64,4 @@ export function resetVotes(board: Board): Board {
     ballots: new Map(),
     merged: new Map([...board.merged.keys()].map((id) => [id, new Map()])),
   }
-}
-
-/** Puts a topic before another one, or last. From now on, all open topics keep the moderator's order. */
-export function moveTopic(board: Board, topicId: Id, beforeId: Id | null): Board {
-  const queue = openTopicIdsOf(board).filter((id) => id !== topicId)
-  const place = beforeId === null ? queue.length : queue.indexOf(beforeId)
-  const order = queue.toSpliced(place < 0 ? queue.length : place, 0, topicId)
-  const topics = new Map(board.topics)
-  for (const [index, id] of order.entries()) {
-    const topic = findTopic(board, id)
-    if (topic && topic.rank !== index + 1) topics.set(id, { ...topic, rank: index + 1 })
-  }
-  return { ...board, topics }
 }
