@@ -13,13 +13,22 @@ export function ownChathamHouseItemIds({ settings, lines, topics }: Board, parti
   ]
 }
 
-// The rows grouped by participant, cached per board state, since they are looked up for every connected client.
-const cache = new WeakMap<object, ReadonlyMap<unknown, { id: Id }[]>>()
+// The rows' ids by participant, cached per board state, since they are looked up for every connected client.
+const cache = new WeakMap<object, Map<unknown, Id[]>>()
 
 function rowIdsOfParticipant<T extends { id: Id }>(rows: ReadonlyMap<Id, T>, field: keyof T, participantId: Id): Id[] {
-  const groups = cache.get(rows) ?? Map.groupBy(rows.values(), (row) => row[field])
-  cache.set(rows, groups)
-  return groups.get(participantId)?.map(({ id }) => id) ?? []
+  let groups = cache.get(rows)
+  if (!groups) {
+    // Not `Map.groupBy`: the practice board runs this in browsers, and Safari has it only since 17.4.
+    groups = new Map()
+    for (const row of rows.values()) {
+      const ids = groups.get(row[field])
+      if (ids) ids.push(row.id)
+      else groups.set(row[field], [row.id])
+    }
+    cache.set(rows, groups)
+  }
+  return groups.get(participantId) ?? []
 }
 
 /** Adds the viewer's id to their own lines and introductions. For their browser only, never for exports. */
