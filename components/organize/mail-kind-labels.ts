@@ -44,6 +44,7 @@ const mailKindLabels: Record<MailKind, string> = {
   'event-role-removed': 'Role at an event taken back',
   'event-roles-changed': 'Role claimed or given back',
   'role-changed': 'Organizer added or removed',
+  'handed-over': 'Handover to an organizer',
   'site-problem': 'Problem with the site',
   'notes-drafted': 'Draft of the notes',
   test: 'Test email',

@@ -1,7 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import type { PastSeat } from '#lib/events/guests/store'
 import { listPastEventsOfGuest } from '#lib/events/guests/store'
-import { countReportReaders } from '#lib/people/conduct-reports'
 import { getPersonDetails } from '#lib/people/queries'
 import type { ManagedPerson } from '#lib/people/view-people-list'
 import { ok, type Result } from '#lib/result'
@@ -11,13 +10,11 @@ import { listMyRsvps, type MyRsvp } from './store-read.ts'
 export async function getPersonForOrganizer(
   actor: Actor,
   id: string,
-): Promise<Result<{ person: ManagedPerson; onlyOrganizer: boolean; rsvps: MyRsvp[]; past: PastSeat[] }>> {
+): Promise<Result<{ person: ManagedPerson; rsvps: MyRsvp[]; past: PastSeat[] }>> {
   const person = await getPersonDetails(actor, id)
   if (!person.ok) return person
-  const onlyOrganizer = person.value.role === 'organizer' && (await countReportReaders(actor)) === 1
   return ok({
     person: person.value,
-    onlyOrganizer,
     rsvps: await listMyRsvps(id),
     past: await listPastEventsOfGuest(id),
   })

@@ -110,6 +110,7 @@ export type MailPayloads = {
   /** `saved` means that someone had saved notes before the board closed, so no draft was generated. */
   'notes-drafted': { eventId: string; saved?: boolean }
   'role-changed': { role: 'member' | 'organizer' }
+  'handed-over': { fromId: string }
   'offer-request': { offerId: string }
   'offer-arrived': { offerId: string }
   'offer-answered': { offerId: string }

@@ -10,6 +10,7 @@ import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { formatCount } from '#lib/wording'
+import { handOver } from './commands-handover.ts'
 import {
   checkRoleChange,
   isSignInRequestOpen,
@@ -20,6 +21,7 @@ import {
   signInTokenScope,
   signInTries,
 } from './rules.ts'
+import type { Handover } from './schema-manage-people.ts'
 import * as store from './store.ts'
 
 /** Ends the actor's current session and closes its open live-update streams. */
@@ -62,10 +64,13 @@ export async function setOwnSearchVisibility(actor: Actor, findable: boolean): P
   })
 }
 
+const refuse = (field: string, message: string) =>
+  fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
+
 /** Changes a person's role. Takes effect immediately, even on pages that they have open. */
 export async function setRole(
   actor: Actor,
-  change: { personId: string; role: 'member' | 'organizer' },
+  change: { personId: string; role: 'member' | 'organizer'; handover?: Handover },
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('change roles')
   return transaction(async (tx) => {
@@ -75,6 +80,14 @@ export async function setRole(
     if (!person || person.removedAt) return noSuchPerson()
     const verdict = checkRoleChange(organizers, change)
     if (!verdict.ok) return verdict
+    if (change.handover && person.role === 'organizer') {
+      const { successorId } = change.handover
+      const successor =
+        successorId !== person.id && organizers.includes(successorId) && (await store.lockPerson(tx, successorId))
+      if (!successor) return refuse('successorId', 'Only another organizer can take over. Choose someone else.')
+      const handed = await handOver(tx, person, successor, change.handover, actor)
+      if (!handed.ok) return handed
+    }
     await applyRoleChange(tx, actor, person, change.role)
     return ok(null)
   })
@@ -86,8 +99,6 @@ export async function addOrganizer(
   { email, name: typed }: { email: string; name?: string | undefined },
 ): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('change roles')
-  const refuse = (field: string, message: string) =>
-    fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
   return runTransactionOrRollBack(async (tx) => {
     if (!(await store.lockOrganizers(tx)).includes(actor.id)) return organizersOnly('change roles')
     const { person } = await store.lockOrCreatePersonByEmail(tx, email, '')

@@ -16,9 +16,9 @@ import {
   isConfirmedByBothAddresses,
   isEmailChangePending,
 } from './rules-email-change.ts'
-import { findPersonByEmail, findSignInRequest } from './store.ts'
+import { findPerson, findPersonByEmail, findSignInRequest } from './store.ts'
 
-type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'address-from' | 'address-to' | 'address-changed'
+type Kinds = 'sign-in' | 'farewell' | 'role-changed' | 'handed-over' | 'address-from' | 'address-to' | 'address-changed'
 
 const addressLink = (change: AddressChange, side: AddressSide) =>
   env().siteUrl + paths.addressChange(makeToken(change.id, change.expiresAt, emailChangeTokenScope(change, side)))
@@ -100,6 +100,27 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         { small: `Not you? Please ${whom} right away.` },
       ],
       'You got this email because this was the email address of your account.',
+    )
+  },
+  'handed-over': async ({ fromId }, to) => {
+    const successor = await findPersonByEmail(db(), to)
+    if (successor?.role !== 'organizer' || successor.removedAt) return null
+    const site = await getSite(visitor)
+    const from = (await findPerson(db(), fromId))?.name
+    return renderMail(
+      `You’re taking over: ${isolateBidi(site.name)}`,
+      site,
+      [
+        { text: `${from ? isolateBidi(from) : 'An organizer'} has left the organizers, and you’re taking over.` },
+        { text: `Events say “Hosted by ${isolateBidi(site.hosts || site.name)}”.` },
+        {
+          text: site.contactEmail
+            ? `The contact address is ${site.contactEmail}. Everyone can see it, and replies go there.`
+            : 'The site has no contact address.',
+        },
+        { link: { label: 'Review settings', url: env().siteUrl + paths.organizeSettings() } },
+      ],
+      organizerFooter,
     )
   },
   'role-changed': async ({ role }, to) => {

@@ -4,7 +4,9 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { getSite } from '#lib/site/queries'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
+import { type Successor, suggestHostAndContact } from './rules-handover.ts'
 import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
 import { readPersonDetails, searchPeople } from './store-manage-people.ts'
 import type { ManagedPerson, PeoplePage, PeopleQuery } from './view-people-list.ts'
@@ -48,6 +50,18 @@ export async function getPersonDetails(actor: Actor, id: string): Promise<Result
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const person = isId(id) ? await readPersonDetails(id) : null
   return person ? ok(person) : noSuchPerson()
+}
+
+/** The organizers who could take over from this person, each with the host and contact to suggest. */
+export async function getSuccessors(actor: Actor, from: ManagedPerson): Promise<Successor[]> {
+  if (!isOrganizer(actor)) return []
+  const site = await getSite(actor)
+  const others = await db().person.findMany({
+    where: { role: 'organizer', removedAt: null, id: { not: from.id } },
+    select: { id: true, name: true, email: true },
+    orderBy: [{ name: 'asc' }, { id: 'asc' }],
+  })
+  return others.map((one) => ({ ...one, ...suggestHostAndContact(site, from, one) }))
 }
 
 /** The sample person for local mode's one-click sign-in. Null in production. */

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { hostsText } from '#lib/site/schema'
 import { emailAddress, id, label, optional, pageNumber, searchText, tagList } from '#lib/text'
 import { peopleFilters } from './view-people-list.ts'
 
@@ -22,3 +23,13 @@ export const removalBody = z.object({ personId: id, to: z.enum(['removed', 'back
 
 /** The form that adds an organizer. `name` is used only if their account has no name yet. */
 export const newOrganizerBody = z.object({ email: emailAddress, name: optional(label('The name', 60)) })
+
+/** The form with which an organizer leaves. `revision` is that of the site's settings, as the form showed them. */
+export const handoverBody = z.object({
+  personId: id,
+  successorId: z.guid('Choose who takes over.'),
+  hosts: hostsText,
+  contactEmail: optional(emailAddress),
+  revision: z.coerce.number().int(),
+})
+export type Handover = Omit<z.output<typeof handoverBody>, 'personId'>

@@ -5,6 +5,8 @@ import { defaultAccent } from './rules-accent-color.ts'
 import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board-defaults.ts'
 import { defaultBoard } from './view.ts'
 
+export const hostsText = prose('“Hosted by”', 120, 'one')
+
 const maxTopics = 40
 
 const topicLines = prose('The topics', 6000).transform((text, context) => {
@@ -40,7 +42,7 @@ export const siteSettings = z
     revision: revisionNumber,
     name: label('The name', 80),
     headline: prose('The headline', 80, 'one').default(''),
-    hosts: prose('“Hosted by”', 120, 'one').default(''),
+    hosts: hostsText.default(''),
     accent,
     tagline: prose('The tagline', 200, 'one').default(''),
     frequency: prose('How often you meet', 60, 'one').default(''),

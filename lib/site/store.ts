@@ -86,6 +86,14 @@ export async function saveSite(tx: Tx, row: SiteRow, now: Date): Promise<void> {
   await tx.site.upsert({ where: { id: siteId }, create: { id: siteId, ...data, revision: 1 }, update })
 }
 
+export async function saveHostAndContact(
+  tx: Tx,
+  row: Pick<SiteRow, 'hosts' | 'contactEmail'>,
+  now: Date,
+): Promise<void> {
+  await tx.site.update({ where: { id: siteId }, data: { ...row, updatedAt: now, revision: { increment: 1 } } })
+}
+
 /** Creates the site’s settings. Returns false if there are some already. */
 export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 'name' | 'stage'>): Promise<boolean> {
   // A new site sends fewer reminders for events without a limit on seats. Older sites keep theirs.

@@ -253,6 +253,9 @@ export const everyMail: { readonly [K in MailKind]: (scene: Scene) => Promise<Du
   'notes-drafted': async ({ world }) => [
     { to: emailOf(world.personIds.organizer), payload: { eventId: world.event.id } },
   ],
+  'handed-over': async ({ world }) => [
+    { to: emailOf(world.personIds.organizer), payload: { fromId: world.bystander.id } },
+  ],
   'role-changed': async ({ world }) => [
     { to: emailOf(world.personIds.organizer), payload: { role: 'organizer' } },
     { to: emailOf(world.personIds.member), payload: { role: 'member' } },

@@ -291,6 +291,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly,
     send: ({ bystander: { id } }) => ({ personId: id, role: 'organizer' }),
   },
+  'organize/people/[id]/actions.ts stepDown': {
+    cells: organizersOnly,
+    send: ({ bystander: { id }, unknown }) => ({ personId: id, successorId: unknown, hosts: '', revision: '0' }),
+  },
   'organize/people/[id]/actions.ts changeName': {
     cells: organizersOnly,
     send: ({ bystander: { id } }) => ({ personId: id, name: 'hidden' }),

@@ -12,18 +12,40 @@ import { setRole } from '#lib/people/commands'
 import { setPersonTags } from '#lib/people/commands-person-tags'
 import { getPersonDetails } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
-import { removalBody, tagsBody } from '#lib/people/schema-manage-people'
+import { handoverBody, removalBody, tagsBody } from '#lib/people/schema-manage-people'
+import { getSite } from '#lib/site/queries'
 
-/** Makes a person an organizer or a member. An organizer who steps down is redirected out of Organize. */
+/** Makes a person an organizer or a member. */
 export async function changeRole(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, roleBody, {
     command: setRole,
-    done: async ({ personId, role }) => {
-      const actor = await currentActor()
-      const steppedDown = role === 'member' && actor.kind === 'member' && actor.id === personId
-      redirect(steppedDown ? paths.home() : `${paths.organizePerson(personId)}?done=${role}`)
+    done: ({ personId, role }) => redirectAfterRoleChange(personId, role),
+  })
+}
+
+/** Makes an organizer a member, and passes their duties to another organizer. */
+export async function stepDown(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, handoverBody, {
+    command: (actor, { personId, ...handover }) => setRole(actor, { personId, role: 'member', handover }),
+    done: ({ personId }) => redirectAfterRoleChange(personId, 'member'),
+    stale: async (actor) => {
+      const { hosts, contactEmail, revision } = await getSite(actor)
+      return {
+        fields: {
+          hosts: [`The saved host is: ${hosts || 'none'}.`],
+          contactEmail: [`The saved contact is: ${contactEmail ?? 'none'}.`],
+        },
+        values: { revision: String(revision) },
+      }
     },
   })
+}
+
+/** An organizer who has stepped down can no longer open Organize. */
+async function redirectAfterRoleChange(personId: string, role: 'member' | 'organizer'): Promise<never> {
+  const actor = await currentActor()
+  const steppedDown = role === 'member' && actor.kind === 'member' && actor.id === personId
+  redirect(steppedDown ? paths.home() : `${paths.organizePerson(personId)}?done=${role}`)
 }
 
 /** Hides a person's name from others, or shows it again. */

@@ -4,11 +4,12 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { HideNameForm } from '#components/organize/hide-name-form.tsx'
-import { PersonRoleForm } from '#components/organize/person-role.tsx'
+import { MakeOrganizerForm } from '#components/organize/make-organizer-form.tsx'
 import { TagsForm } from '#components/organize/person-tags.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { BlockPersonForm } from '#components/people/block-person-form.tsx'
+import { HandoverForm } from '#components/people/handover-form.tsx'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
@@ -16,8 +17,9 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { paths } from '#lib/paths'
+import { getSuccessors } from '#lib/people/queries'
 import { currentSite } from '#lib/site/cached-settings'
-import { changeName, changeRole, changeTags, remove } from './actions.ts'
+import { changeName, changeRole, changeTags, remove, stepDown } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: person', robots: { index: false } }
 
@@ -29,8 +31,9 @@ export default async function PersonPage({
   const actor = await requireMember(paths.organizePerson(id))
   const found = await getPersonForOrganizer(actor, id)
   if (!found.ok) return refusedPage(found.failure)
-  const { person, onlyOrganizer, rsvps, past } = found.value
-  const zone = actor.timeZone ?? (await currentSite()).timeZone
+  const { person, rsvps, past } = found.value
+  const { timeZone, hosts, contactEmail, revision } = await currentSite()
+  const zone = actor.timeZone ?? timeZone
   const since = <Timestamp at={person.createdAt} zone={zone} hours={false} />
   const removed = person.removedAt ? <Timestamp at={person.removedAt} zone={zone} /> : null
   return (
@@ -71,7 +74,17 @@ export default async function PersonPage({
       </Section>
       {removed ? null : (
         <Section title="Role">
-          <PersonRoleForm person={person} self={actor.id} only={onlyOrganizer} changeRole={changeRole} />
+          {person.role === 'organizer' ? (
+            <HandoverForm
+              personId={id}
+              isSelf={actor.id === id}
+              saved={{ hosts, contactEmail, revision }}
+              successors={await getSuccessors(actor, person)}
+              action={stepDown}
+            />
+          ) : (
+            <MakeOrganizerForm person={person} changeRole={changeRole} />
+          )}
         </Section>
       )}
       <Section title="Name">

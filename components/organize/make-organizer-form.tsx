@@ -1,0 +1,26 @@
+import type { ReactNode } from 'react'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import type { ManagedPerson } from '#lib/people/view-people-list'
+import type { FormAction } from './form-state.ts'
+import { SingleButtonForm } from './single-button-form.tsx'
+
+type Props = { person: ManagedPerson; changeRole: FormAction }
+
+export function MakeOrganizerForm({ person: { id, name, email }, changeRole }: Props): ReactNode {
+  return (
+    <SingleButtonForm
+      action={changeRole}
+      fields={{ personId: id, role: 'organizer' }}
+      className="grid max-w-[28rem] justify-items-start gap-2"
+    >
+      <ConfirmButton
+        variant="secondary"
+        question={`Make ${name || email} an organizer?`}
+        text="Organizers see everyone’s email address, and they can change everything on this site."
+        yes="Make organizer"
+      >
+        Make organizer
+      </ConfirmButton>
+    </SingleButtonForm>
+  )
+}

@@ -1,0 +1,89 @@
+'use client'
+
+import type { ChangeEvent, ReactNode } from 'react'
+import { ErrorSummary } from '#components/organize/error-summary.tsx'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { useForm } from '#components/organize/use-form.ts'
+import { Select, TextInput } from '#components/ui/field.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import type { HostAndContact, Successor } from '#lib/people/rules-handover'
+
+const scope = 'handover'
+
+type Props = {
+  personId: string
+  isSelf: boolean
+  saved: HostAndContact & { revision: number }
+  successors: readonly Successor[]
+  action: FormAction
+}
+
+/** Makes an organizer a member, after asking who becomes the host and the contact. */
+export function HandoverForm({ personId, isSelf, saved, successors, action }: Props): ReactNode {
+  const only = successors.length === 1 ? successors[0] : undefined
+  const { hosts, contactEmail } = only ?? saved
+  const initial = {
+    successorId: only?.id ?? '',
+    hosts,
+    contactEmail: contactEmail ?? '',
+    revision: String(saved.revision),
+  }
+  const { failure, submit, field, typed } = useForm(action, {
+    scope,
+    defaults: ({ values }) => ({ ...initial, ...values }),
+  })
+  if (successors.length === 0)
+    return <p className="text-muted">You’re the only organizer. To step down, make someone else an organizer first.</p>
+
+  const suggest = ({ target }: ChangeEvent<HTMLSelectElement>): void => {
+    const chosen = successors.find(({ id }) => id === target.value) ?? saved
+    for (const name of ['hosts', 'contactEmail'] as const) {
+      const input = target.form?.elements.namedItem(name) as HTMLInputElement
+      const isUnedited = [saved, ...successors].some((one) => (one[name] ?? '') === input.value)
+      if (isUnedited) input.value = chosen[name] ?? ''
+    }
+  }
+  const label = isSelf ? 'Step down' : 'Make member'
+  return (
+    <details className="fold" open={Boolean(failure)}>
+      <summary>{label}</summary>
+      <form action={submit} className="mt-4 grid max-w-[28rem] gap-5">
+        <ErrorSummary failure={failure} scope={scope} />
+        <input type="hidden" name="personId" value={personId} />
+        <input type="hidden" name="revision" value={typed.revision} />
+        {/* React ignores a new default value of a select, so the key replaces it. */}
+        <Select key={typed.successorId} {...field('successorId')} label="Who takes over?" onChange={suggest} required>
+          {only ? null : <option value="">Choose an organizer</option>}
+          {successors.map(({ id, name, email }) => (
+            <option key={id} value={id}>
+              {name ? `${name} (${email})` : email}
+            </option>
+          ))}
+        </Select>
+        <TextInput
+          {...field('hosts')}
+          label="Hosted by"
+          hint="Every event shows this. If empty, the community’s name."
+          maxLength={120}
+          optional
+        />
+        <TextInput
+          {...field('contactEmail')}
+          type="email"
+          label="Contact address"
+          hint="Everyone can see it, and replies to emails go there."
+          autoComplete="off"
+          optional
+        />
+        <p>
+          {isSelf
+            ? 'You lose access to Organize right away. Only another organizer can give it back.'
+            : 'They lose access to Organize right away. You can make them an organizer again.'}
+        </p>
+        <div>
+          <SubmitButton variant="danger">{label}</SubmitButton>
+        </div>
+      </form>
+    </details>
+  )
+}

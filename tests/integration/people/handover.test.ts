@@ -1,0 +1,43 @@
+import { expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { setRole } from '#lib/people/commands'
+import { createSite, readSite } from '#lib/site/store'
+import { aMember, codeOf, valued } from '#tests/support/factories'
+import { queued } from '#tests/support/mails'
+
+async function twoOrganizers() {
+  const [olga, noor] = [await aMember('Olga', 'organizer'), await aMember('Noor', 'organizer')]
+  await createSite(db(), { name: 'Coffee', stage: 'ready', hosts: 'Olga', contactEmail: olga.email })
+  const handover = { successorId: noor.id, hosts: 'Noor', contactEmail: noor.email, revision: 0 }
+  const leave = (changes = {}, actor = olga) =>
+    setRole(actor, { personId: olga.id, role: 'member', handover: { ...handover, ...changes } })
+  return { olga, noor, leave }
+}
+
+it('changes the host and the contact with the role, and tells the successor', async () => {
+  const { noor, leave } = await twoOrganizers()
+  valued(await leave())
+  expect(await readSite(db())).toMatchObject({ hosts: 'Noor', contactEmail: noor.email, revision: 1 })
+  expect(await db().person.findMany({ where: { role: 'organizer' } })).toMatchObject([{ id: noor.id }])
+  expect(await queued()).toEqual([`handed-over ${noor.email}`])
+})
+
+it('lets the successor take over, once, and clear the contact', async () => {
+  const { olga, noor, leave } = await twoOrganizers()
+  valued(await leave({ contactEmail: undefined }, noor))
+  valued(await leave({}, noor))
+  expect(await readSite(db())).toMatchObject({ hosts: 'Noor', contactEmail: null })
+  expect(await queued()).toEqual([`role-changed ${olga.email}`])
+})
+
+it('changes nothing without another organizer as successor, or after the settings were saved', async () => {
+  const { olga, leave } = await twoOrganizers()
+  for (const successorId of [olga.id, (await aMember('Mia')).id, newId()])
+    expect(codeOf(await leave({ successorId }))).toBe('invalid')
+  await db().site.updateMany({ data: { revision: 1 } })
+  expect(codeOf(await leave())).toBe('edited-meanwhile')
+  expect(await readSite(db())).toMatchObject({ hosts: 'Olga', contactEmail: olga.email })
+  expect(await db().person.count({ where: { role: 'organizer' } })).toBe(2)
+  expect(await queued()).toEqual([])
+})
