@@ -7,10 +7,13 @@ import { Pager } from '#components/organize/pager.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { LibraryFilter } from '#components/resources/library-filter.tsx'
 import { LibraryItemTable } from '#components/resources/library-tables.tsx'
+import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
 import { PendingSuggestionsNotice } from '#components/resources/suggestion-lists.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
+import { getDeadLinkReport } from '#lib/resources/link-check'
+import { getBrokenLinks } from '#lib/resources/mentions/queries'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-library'
 import { parseLibraryQuery } from '#lib/resources/schema-library'
@@ -30,10 +33,12 @@ export default async function OrganizeLibraryPage({
   const asked = await searchParams
   const listQuery = parseLibraryQuery(asked) ?? {}
   const search = await filterListBySearch(actor, listQuery.q ?? '', ['resource', 'page'])
-  const [library, choices, waiting] = await Promise.all([
+  const [library, choices, waiting, checks, broken] = await Promise.all([
     getLibrary(actor, { ...listQuery, sort: listQuery.sort ?? 'added' }, search?.ids),
     getLibraryFilterOptions(actor),
     countWaitingSuggestions(actor),
+    getDeadLinkReport(actor),
+    getBrokenLinks(actor),
   ])
   return (
     <Page className="group/organize">
@@ -47,10 +52,16 @@ export default async function OrganizeLibraryPage({
             <ButtonLink href={paths.organizeResource('new')} variant="secondary">
               Add a resource
             </ButtonLink>
+            {library.found > 0 ? (
+              <ButtonLink href={paths.organizeDeadLinks()} variant="quiet">
+                Check links
+              </ButtonLink>
+            ) : null}
           </>
         }
       />
       <PendingSuggestionsNotice count={waiting} />
+      {checks.ok && broken.ok ? <LinkProblemsNotice checks={checks.value} broken={broken.value} /> : null}
       {library.found > 0 || hasLibraryFilters(listQuery) ? (
         <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="added" />
       ) : null}
