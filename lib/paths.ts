@@ -131,8 +131,9 @@ export const paths = {
   organizeEvents: (params: { q?: string; upcoming?: number; page?: number } = {}) =>
     `/organize/events${queryString(params)}`,
   organizeSettings: () => '/organize/settings',
-  organizePeople: (params: { q?: string; show?: string; page?: number } = {}) =>
+  organizePeople: (params: { q?: string; show?: string; sort?: string | undefined; page?: number } = {}) =>
     `/organize/people${queryString(params)}`,
+  organizeAddPerson: () => '/organize/people/new',
   organizePerson: (id: string) => `/organize/people/${encodePart(id)}`,
   organizeErase: (id: string) => `/organize/people/${encodePart(id)}/erase`,
   organizeMail: (params: { page?: number } = {}) => `/organize/mail${queryString(params)}`,
@@ -141,8 +142,7 @@ export const paths = {
   organizeOffers: ({ kind, stepFree, ...params }: OffersQuery = {}) =>
     `/organize/offers${queryString({ ...params, kind: kind === 'all' ? '' : kind, stepFree: stepFree ? 'on' : '' })}`,
   organizeOffer: (id: string) => `/organize/offers/${encodePart(id)}`,
-  organizeSubscribers: (params: { q?: string; show?: string; page?: number } = {}) =>
-    `/organize/subscribers${queryString(params)}`,
+  organizeSubscribers: () => '/organize/people?show=subscribers&sort=newest',
   organizeImport: (event?: string) => `/organize/import${queryString({ event })}`,
   organizeAudit: (params: { of?: string | null; page?: number } = {}) => `/organize/audit${queryString(params)}`,
   organizeIntegrations: () => '/organize/integrations',

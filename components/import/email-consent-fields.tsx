@@ -1,12 +1,12 @@
-import type { ReactNode } from 'react'
-import { TextArea, TextInput } from '#components/ui/field.tsx'
+import type { ComponentProps, ReactNode } from 'react'
+import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 
 const choices = [
   {
     value: 'agreed',
     label: 'Yes, they agreed',
-    hint: 'We record that you said so. The import sends no email, but scheduled ones will reach them.',
+    hint: 'We record that you said so. We send no email now, but scheduled ones will reach them.',
   },
   { value: 'ask', label: 'Ask them first', hint: 'They get one email in your words, and join if they confirm.' },
 ] as const
@@ -25,30 +25,7 @@ export function ConsentFields({
 }): ReactNode {
   return (
     <>
-      <fieldset className="field">
-        <legend className="field-label">Did they agree to be invited?</legend>
-        <div className="mt-2 grid gap-3">
-          {choices.map(({ value, label, hint }) => (
-            <div key={value} className="checkbox">
-              <input
-                type="radio"
-                id={`consent-${value}`}
-                name="consent"
-                required
-                checked={consent === value}
-                onChange={() => onConsent(value)}
-                aria-describedby={`consent-${value}-hint`}
-              />
-              <div>
-                <label htmlFor={`consent-${value}`}>{label}</label>
-                <p id={`consent-${value}-hint`} className="field-hint">
-                  {hint}
-                </p>
-              </div>
-            </div>
-          ))}
-        </div>
-      </fieldset>
+      <ConsentQuestion radioProps={(value) => ({ checked: consent === value, onChange: () => onConsent(value) })} />
       <TextInput
         name="source"
         label="Where is this list from?"
@@ -72,5 +49,36 @@ export function ConsentFields({
         />
       ) : null}
     </>
+  )
+}
+
+type QuestionProps = { radioProps: (value: 'agreed' | 'ask') => ComponentProps<'input'> }
+
+export function ConsentQuestion({ radioProps }: QuestionProps): ReactNode {
+  return (
+    <fieldset id={fieldId('consent')} className="field">
+      <legend className="field-label">Did they agree to be invited?</legend>
+      <div className="mt-2 grid gap-3">
+        {choices.map(({ value, label, hint }) => (
+          <div key={value} className="checkbox">
+            <input
+              type="radio"
+              id={`consent-${value}`}
+              name="consent"
+              required
+              value={value}
+              {...radioProps(value)}
+              aria-describedby={`consent-${value}-hint`}
+            />
+            <div>
+              <label htmlFor={`consent-${value}`}>{label}</label>
+              <p id={`consent-${value}-hint`} className="field-hint">
+                {hint}
+              </p>
+            </div>
+          </div>
+        ))}
+      </div>
+    </fieldset>
   )
 }

@@ -13,7 +13,7 @@ const sections = [
     icon: Users,
     pages: [
       { key: 'people', label: 'All people', href: paths.organizePeople() },
-      { key: 'subscribers', label: 'Mailing list', href: paths.organizeSubscribers() },
+      { key: 'subscribers', label: 'Messages', href: paths.organizeMessages(null) },
       { key: 'offers', label: 'Offers', href: paths.organizeOffers() },
       { key: 'reports', label: 'Reports', href: paths.organizeReports() },
     ],
@@ -24,8 +24,8 @@ const sections = [
     pages: [
       { key: 'library', label: 'Contents', href: paths.organizeLibrary() },
       { key: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
-      { key: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks() },
-      { key: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks() },
+      { key: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks(), onlyWhileOpen: true },
+      { key: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks(), onlyWhileOpen: true },
     ],
   },
   {
@@ -44,7 +44,7 @@ const sections = [
 export type OrganizePageKey = (typeof sections)[number]['pages'][number]['key']
 export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
-type OrganizePage = { key: string; label: string; href: string }
+type OrganizePage = { key: string; label: string; href: string; onlyWhileOpen?: true }
 
 /** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
@@ -100,13 +100,15 @@ type PageLinksProps = { label: string; pages: readonly OrganizePage[]; active: s
 function PageLinks({ label, pages, active }: PageLinksProps): ReactNode {
   return (
     <ul aria-label={label}>
-      {pages.map(({ key, label: words, href }) => (
-        <li key={key}>
-          <NavLink href={href} current={key === active}>
-            {words}
-          </NavLink>
-        </li>
-      ))}
+      {pages
+        .filter(({ key, onlyWhileOpen }) => !onlyWhileOpen || key === active)
+        .map(({ key, label: words, href }) => (
+          <li key={key}>
+            <NavLink href={href} current={key === active}>
+              {words}
+            </NavLink>
+          </li>
+        ))}
     </ul>
   )
 }

@@ -36,6 +36,8 @@ const successMessages = {
   'note-deleted': 'Note deleted.',
   removed: 'Blocked. They’re signed out everywhere.',
   back: 'Unblocked. They can sign in and join again.',
+  'subscriber-added': 'Added. They’ll get your next invitation.',
+  'subscriber-asked': 'We’re emailing them. They join when they confirm.',
   'subscriber-removed': 'Removed. We keep nothing about them as a subscriber.',
   'mails-tried': 'We’re trying the waiting emails now. Reload this page in a moment to see how it went.',
   'mails-resent': 'We’re sending the failed emails again.',

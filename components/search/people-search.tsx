@@ -8,6 +8,7 @@ const filterLabels: Record<PeopleFilter, string> = {
   everybody: 'Everyone',
   organizers: 'Organizers',
   subscribers: 'Subscribers',
+  unsubscribed: 'Unsubscribed',
   removed: 'Blocked',
 }
 
@@ -19,11 +20,11 @@ type Props = {
 }
 
 /** Searches people by name, email address or tag, and filters them by role. Works without JavaScript. */
-export function PeopleSearch({ listQuery: { search, show }, similar, counts }: Props): ReactNode {
+export function PeopleSearch({ listQuery: { search, show, sort }, similar, counts }: Props): ReactNode {
   const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
     label: filterLabels[each],
-    href: paths.organizePeople({ q: search, show: shown(each) }),
+    href: paths.organizePeople({ q: search, show: shown(each), sort }),
     current: each === show,
     count: counts[each],
   }))
@@ -34,8 +35,8 @@ export function PeopleSearch({ listQuery: { search, show }, similar, counts }: P
         typed={search}
         filter={{ similar, problem: null }}
         action={paths.organizePeople()}
-        otherFilters={show === 'everybody' ? {} : { show }}
-        all={paths.organizePeople({ show: shown(show) })}
+        otherFilters={{ ...(show !== 'everybody' && { show }), ...(sort && { sort }) }}
+        all={paths.organizePeople({ show: shown(show), sort })}
         maxLength={100}
       />
       <FilterLinks label="Show" links={links} />

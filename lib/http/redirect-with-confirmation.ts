@@ -8,5 +8,5 @@ import { redirect } from 'next/navigation'
  */
 export function redirectWithConfirmation(page: string, done: string, part = ''): never {
   refresh()
-  redirect(`${page}?done=${done}${part}`)
+  redirect(`${page}${page.includes('?') ? '&' : '?'}done=${done}${part}`)
 }

@@ -2,7 +2,8 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { seatModes } from '#lib/events/schema'
 import { longestValue, meanings } from '#lib/import/people/view-status-meanings'
-import { id, label, optional, prose } from '#lib/text'
+import { personName } from '#lib/people/schema'
+import { emailAddress, id, label, optional, prose } from '#lib/text'
 import { textKinds } from './planned-item-types.ts'
 
 const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
@@ -49,3 +50,13 @@ export const importBody = importOptions.extend({
   file: z.string().meta({ contentEncoding: 'base64' }).optional(),
   fileName: z.string().max(255).optional(),
 })
+
+/** The form that adds one subscriber. */
+export const newPersonBody = z.object({
+  name: optional(personName),
+  email: emailAddress,
+  consent: z.enum(['agreed', 'ask'], 'Say whether they agreed, or ask them first.'),
+  source: label('The source', 100),
+  message: importOptions.shape.message,
+})
+export type NewPersonInput = z.output<typeof newPersonBody>

@@ -3,6 +3,8 @@ import { checkToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
+import { findSubscriberByEmail, findSubscription } from '#lib/people/subscriptions/store'
+import type { Subscriber } from '#lib/people/subscriptions/view'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
@@ -50,6 +52,23 @@ export async function getPersonDetails(actor: Actor, id: string): Promise<Result
   if (!isOrganizer(actor)) return organizersOnly('see this')
   const person = isId(id) ? await readPersonDetails(id) : null
   return person ? ok(person) : noSuchPerson()
+}
+
+type AccountAndSubscription =
+  | { accountId: string; subscriber: Subscriber | null }
+  | { accountId: null; subscriber: Subscriber }
+
+/** Finds someone by the id of their account or of their subscription, for organizers. */
+export async function getAccountAndSubscription(actor: Actor, id: string): Promise<Result<AccountAndSubscription>> {
+  if (!isOrganizer(actor)) return organizersOnly('see this')
+  const found = isId(id) && ((await readPersonDetails(id)) ?? (await findSubscription(id)))
+  if (!found) return noSuchPerson()
+  const [account, subscriber] = await Promise.all([
+    findPersonByEmail(db(), found.email),
+    findSubscriberByEmail(found.email),
+  ])
+  if (account) return ok({ accountId: account.id, subscriber })
+  return subscriber ? ok({ accountId: null, subscriber }) : noSuchPerson()
 }
 
 /** The organizers who could take over from this person, each with the host and contact to suggest. */

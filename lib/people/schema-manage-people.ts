@@ -8,6 +8,7 @@ export const peopleQuery = z
   .object({
     q: searchText,
     show: z.enum(peopleFilters).catch('everybody'),
+    sort: z.literal('newest').optional().catch(undefined),
     page: pageNumber,
   })
   .transform(({ q, ...filters }) => ({ ...filters, search: q }))

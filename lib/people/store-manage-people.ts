@@ -1,7 +1,16 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { countUnconfirmedSubscribers } from '#lib/people/subscriptions/store'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
-import type { ListedPerson, ManagedPerson, PeopleFilter, PeoplePage, PeopleQuery } from './view-people-list.ts'
+import {
+  type ListedPerson,
+  type ManagedPerson,
+  type PeopleFilter,
+  type PeoplePage,
+  type PeopleQuery,
+  peopleFilters,
+  showsSubscriptions,
+} from './view-people-list.ts'
 
 const pageSize = 50
 
@@ -16,55 +25,72 @@ const columns = {
   tags: true,
 } as const
 
-/** SQL subquery for everyone with an account, plus subscribers without one. */
+/**
+ * SQL subquery for everyone with an account or a subscription, once each. A guest who opts out without having subscribed
+ * has a subscription that ends as it begins, and so no source.
+ */
 const allPeopleSql = Prisma.sql`(
-  SELECT p."id", p."name", p."email", p."role"::text, p."createdAt", p."nameHidden", p."removedAt", p."tags",
-         EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = p."email" AND s."endedAt" IS NULL) AS "subscribed"
-    FROM "Person" p
-  UNION ALL
-  SELECT s."id", coalesce(s."name", ''), s."email", 'subscriber', s."confirmedAt", false, NULL, '{}', true
-    FROM "Subscription" s WHERE s."endedAt" IS NULL AND NOT EXISTS (SELECT 1 FROM "Person" p WHERE p."email" = s."email")) p`
+  SELECT coalesce(p."id", s."id") AS "id", coalesce(nullif(p."name", ''), s."name", '') AS "name", "email",
+         coalesce(p."role"::text, 'subscriber') AS "role", coalesce(p."createdAt", s."confirmedAt") AS "createdAt",
+         p."nameHidden" IS TRUE AS "nameHidden", p."removedAt", coalesce(p."tags", '{}') AS "tags",
+         s."id" IS NOT NULL AND s."endedAt" IS NULL AS "subscribed", s."confirmedAt", s."endedAt", s."importedFrom",
+         CASE WHEN s."endedAt" IS DISTINCT FROM s."confirmedAt" THEN s."source" END AS "source",
+         s."undeliverable" IS TRUE AS "undeliverable"
+    FROM "Person" p FULL JOIN "Subscription" s USING ("email")) p`
 
 const filterConditions: Record<PeopleFilter, Prisma.Sql> = {
-  everybody: Prisma.sql`p."removedAt" IS NULL`,
+  everybody: Prisma.sql`p."removedAt" IS NULL AND (p."role" <> 'subscriber' OR p."subscribed")`,
   organizers: Prisma.sql`p."removedAt" IS NULL AND p."role" = 'organizer'`,
   subscribers: Prisma.sql`p."removedAt" IS NULL AND p."subscribed"`,
+  unsubscribed: Prisma.sql`p."endedAt" IS NOT NULL`,
   removed: Prisma.sql`p."removedAt" IS NOT NULL`,
 }
 
-async function countPeopleWhere(condition: Prisma.Sql): Promise<number> {
-  const [row] = await db().$queryRaw<
-    { count: number }[]
-  >`SELECT count(*)::int AS count FROM ${allPeopleSql} WHERE ${condition}`
-  return row?.count ?? 0
+async function countPeopleByFilter(): Promise<PeoplePage['counts']> {
+  const counts = peopleFilters.map(
+    (show) => Prisma.sql`count(*) FILTER (WHERE ${filterConditions[show]})::int AS ${Prisma.raw(show)}`,
+  )
+  const [row] = await db().$queryRaw<[PeoplePage['counts']]>`SELECT ${Prisma.join(counts)} FROM ${allPeopleSql}`
+  return row
 }
 
 /**
- * A page of people whose name, email address or tags contain the search words: organizers first, then by name. If no
- * one matches, returns people with similar names. A page number beyond the end returns the last page.
+ * A page of people whose name, email address or tags contain the search words. If no one matches, returns people with
+ * similar names. A search of everyone also finds former subscribers, whom that list otherwise leaves out.
  */
-export async function searchPeople({ search, show, page: wanted }: PeopleQuery): Promise<PeoplePage> {
-  const named = Prisma.sql`${filterConditions[show]} AND ${personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)}`
-  const [exact, everybody, organizers, subscribers, removed] = await Promise.all([
-    countPeopleWhere(named),
-    countPeopleWhere(filterConditions.everybody),
-    countPeopleWhere(filterConditions.organizers),
-    countPeopleWhere(filterConditions.subscribers),
-    countPeopleWhere(filterConditions.removed),
+export async function searchPeople(query: PeopleQuery): Promise<PeoplePage> {
+  const { search, show } = query
+  const among = search && show === 'everybody' ? Prisma.sql`p."removedAt" IS NULL` : filterConditions[show]
+  const read = (matches: Prisma.Sql) => readPeoplePage(Prisma.sql`${among} AND ${matches}`, query)
+  const [exact, counts, unconfirmed] = await Promise.all([
+    read(personMatchesSql(Prisma.sql`p`, search, Prisma.sql`array_to_string(p."tags", ' ')`)),
+    countPeopleByFilter(),
+    countUnconfirmedSubscribers(),
   ])
-  const isSimilar = search !== '' && exact === 0
-  const condition = isSimilar
-    ? Prisma.sql`${filterConditions[show]} AND ${hasSimilarNameSql(Prisma.sql`p`, search)}`
-    : named
-  const found = isSimilar ? await countPeopleWhere(condition) : exact
+  const listed = search && exact.found === 0 ? await read(hasSimilarNameSql(Prisma.sql`p`, search)) : exact
+  return { ...listed, similar: listed.found > exact.found, counts, unconfirmed }
+}
+
+/** Counts and lists in one statement, because comparing names is slow. A page number beyond the end returns the last page. */
+async function readPeoplePage(
+  condition: Prisma.Sql,
+  { show, sort, page: wanted }: PeopleQuery,
+): Promise<Pick<PeoplePage, 'people' | 'page' | 'pages' | 'found'>> {
+  const since = showsSubscriptions(show) ? Prisma.sql`coalesce("endedAt", "confirmedAt")` : Prisma.sql`"createdAt"`
+  const order =
+    sort === 'newest'
+      ? Prisma.sql`"since" DESC, "email"`
+      : Prisma.sql`"role" <> 'organizer', lower(coalesce(nullif("name", ''), "email")), "id"`
+  const people = await db().$queryRaw<(ListedPerson & { found: number })[]>`
+    WITH matches AS (
+      SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",
+             "undeliverable" FROM ${allPeopleSql} WHERE ${condition}),
+    total AS (SELECT count(*)::int AS "found" FROM matches)
+    SELECT *, (SELECT "found" FROM total) FROM matches ORDER BY ${order}
+     LIMIT ${pageSize} OFFSET (SELECT least(${wanted - 1}::bigint, ("found" - 1) / ${pageSize}::int) * ${pageSize}::int FROM total)`
+  const found = people[0]?.found ?? 0
   const pages = Math.max(1, Math.ceil(found / pageSize))
-  const page = Math.min(wanted, pages)
-  const people = await db().$queryRaw<ListedPerson[]>`
-    SELECT "id", "name", "email", "role", "createdAt", "nameHidden", "tags", "subscribed" FROM ${allPeopleSql} WHERE ${condition}
-     ORDER BY "role" <> 'organizer', lower(coalesce(nullif("name", ''), "email")), "id"
-     LIMIT ${pageSize} OFFSET ${(page - 1) * pageSize}`
-  const counts = { everybody, organizers, subscribers, removed }
-  return { people, page, pages, found, similar: isSimilar && found > 0, counts }
+  return { people, page: Math.min(wanted, pages), pages, found }
 }
 
 /** A person's details for organizers. Also finds blocked people. */

@@ -1,5 +1,8 @@
-export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'removed'] as const
+export const peopleFilters = ['everybody', 'organizers', 'subscribers', 'unsubscribed', 'removed'] as const
 export type PeopleFilter = (typeof peopleFilters)[number]
+
+/** Whether the list shows subscriptions, with their origin and date, in place of roles. */
+export const showsSubscriptions = (show: PeopleFilter): boolean => show === 'subscribers' || show === 'unsubscribed'
 
 export type ManagedPerson = {
   id: string
@@ -13,13 +16,19 @@ export type ManagedPerson = {
 }
 
 /** A row in the organizers' list of people. For a subscriber without an account, `id` is the subscription's id. */
-export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt'> & {
+export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt'> & {
   role: ManagedPerson['role'] | 'subscriber'
   subscribed: boolean
+  /** When they joined; in a list of subscriptions, when theirs began or ended. */
+  since: Date
+  /** Where they subscribed; null if they never did. */
+  source: string | null
+  importedFrom: string | null
+  undeliverable: boolean
 }
 
 /** The filters for the list of people. `search` matches words of a name, email address or tag. */
-export type PeopleQuery = { search: string; show: PeopleFilter; page: number }
+export type PeopleQuery = { search: string; show: PeopleFilter; sort?: 'newest' | undefined; page: number }
 
 export type PeoplePage = {
   people: ListedPerson[]
@@ -30,4 +39,6 @@ export type PeoplePage = {
   /** True if no one matched the search exactly, so the list shows people with similar names. */
   similar: boolean
   counts: Record<PeopleFilter, number>
+  /** The number of email addresses that were entered in a subscribe form and never confirmed. */
+  unconfirmed: number
 }

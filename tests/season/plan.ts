@@ -7,6 +7,7 @@ import * as guests from '#tests/season/steps-guests'
 import * as meetings from '#tests/season/steps-meetings'
 import * as notes from '#tests/season/steps-notes'
 import * as organizer from '#tests/season/steps-organizer'
+import * as people from '#tests/season/steps-people'
 import * as time from '#tests/season/steps-time'
 import { typedText } from '#tests/support/typed-text'
 
@@ -160,6 +161,9 @@ export const plans: fc.Arbitrary<Plan> = fc.record({
     organizer.publish,
     oneEvent,
     maybe(accounts.deleteAccount),
+    people.addSomeone,
+    people.stepDown,
+    organizer.announce,
   ),
   // The invariants tell the events in an email apart by their titles, so those of a series end in a number.
   titles: fc.record({ series: typedText(110).map((title) => `${title} #1`), single: typedText(120) }),

@@ -27,6 +27,7 @@ import {
 } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
 import { newId } from '#lib/ids'
+import { addPerson } from '#lib/import/people/commands-add-person'
 import {
   resendFailedMails,
   resendMail,
@@ -172,6 +173,10 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const { id } = await anEvent()
     const run = (actor: Actor) => setReminderEnabled(actor, { id, reminder: 'day', to: 'off' })
     return { run, act: 'reminder-switched', subjectId: id, again: 'ok, again' }
+  },
+  addPerson: async () => {
+    const run = (actor: Actor) => addPerson(actor, { email: 'noor@example.org', consent: 'agreed', source: 'A chat' })
+    return { run, act: 'people-imported', subjectId: null, again: 'subscribed' }
   },
   removeSubscriber: async () => {
     const id = await aSubscriber()

@@ -112,9 +112,9 @@ export const sitePages: Readonly<Record<string, Seen>> = {
   'organize/page.tsx': { by: ['organizer'], at: () => [paths.organize()] },
   'organize/events/page.tsx': { by: ['organizer'], at: () => [paths.organizeEvents()] },
   'organize/settings/page.tsx': { by: ['organizer'], at: () => [paths.organizeSettings()] },
-  'organize/people/page.tsx': { by: ['organizer'], at: () => [paths.organizePeople()] },
+  'organize/people/page.tsx': { by: ['organizer'], at: () => [paths.organizePeople(), paths.organizeSubscribers()] },
   'organize/import/page.tsx': { by: ['organizer'], at: () => [paths.organizeImport()] },
-  'organize/subscribers/page.tsx': { by: ['organizer'], at: () => [paths.organizeSubscribers()] },
+  'organize/people/new/page.tsx': { by: ['organizer'], at: () => [paths.organizeAddPerson()] },
   'organize/reports/page.tsx': { by: ['organizer'], at: () => [paths.organizeReports()] },
   'organize/library/page.tsx': { by: ['organizer'], at: () => [paths.organizeLibrary()] },
   'organize/library/suggestions/page.tsx': { by: ['organizer'], at: () => [paths.organizeSuggestions()] },
@@ -169,6 +169,7 @@ export const unseen: Readonly<Record<string, string>> = {
   '(account)/j/[token]/page.tsx': 'join.spec.ts checks it with the link of a guest',
   '(account)/notes-request/[token]/page.tsx': 'phones.spec.ts checks it with the link of a walk-in',
   '(account)/feedback/[token]/page.tsx': 'its link comes with the notes of a past event',
+  'organize/subscribers/page.tsx': 'it only redirects, which people.spec.ts checks',
   'local/empty/page.tsx': 'the yardstick of the bench: only the frame of the site',
 }
 

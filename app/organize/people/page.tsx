@@ -4,14 +4,23 @@ import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { Pager } from '#components/organize/pager.tsx'
-import { PeopleTable } from '#components/organize/people-table.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { AddOrganizer } from '#components/people/add-organizer.tsx'
+import { PeopleTable } from '#components/people/people-table.tsx'
+import { UnconfirmedSubscribers } from '#components/people/subscriptions/unconfirmed-subscribers.tsx'
 import { PeopleSearch } from '#components/search/people-search.tsx'
+import { ButtonLink } from '#components/ui/button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { getPeople } from '#lib/people/queries'
 import { peopleQuery } from '#lib/people/schema-manage-people'
-import type { PeoplePage as Found, PeopleFilter, PeopleQuery } from '#lib/people/view-people-list'
+import { getUnconfirmedImportedPeople } from '#lib/people/subscriptions/queries'
+import {
+  type PeoplePage as Found,
+  type PeopleFilter,
+  type PeopleQuery,
+  showsSubscriptions,
+} from '#lib/people/view-people-list'
 import { currentSite } from '#lib/site/cached-settings'
 import { formatCount } from '#lib/wording'
 import { add } from './actions.ts'
@@ -19,28 +28,62 @@ import { add } from './actions.ts'
 export const metadata: Metadata = { title: 'Organize: people', robots: { index: false } }
 
 export default async function PeoplePage({ searchParams }: PageProps<'/organize/people'>): Promise<ReactNode> {
-  const actor = await requireMember(paths.organizePeople())
   const asked = await searchParams
   const listQuery = peopleQuery.parse(asked)
+  const { search: q, show, sort } = listQuery
+  const href = (page: number) => paths.organizePeople({ q, show: show === 'everybody' ? '' : show, sort, page })
+  const actor = await requireMember(href(listQuery.page))
   const people = await getPeople(actor, listQuery)
   if (!people.ok) return refusedPage(people.failure)
   const { timeZone } = await currentSite()
-  const { counts, page, pages } = people.value
-  const { search: q, show } = listQuery
+  const { counts, found, unconfirmed, page, pages } = people.value
   return (
     <Page className="group/organize">
       <OrganizeNav active="people" />
       <SuccessNotice done={asked.done} />
-      <PageHeader title="People" lead="Members and subscribers. Organizers come first, then everyone by name." />
+      <PageHeader
+        title="People"
+        actions={
+          <>
+            <ButtonLink href={paths.organizeAddPerson()} size="small">
+              Add someone
+            </ButtonLink>
+            <ButtonLink href={paths.organizeImport()} variant="secondary" size="small">
+              Import subscribers
+            </ButtonLink>
+          </>
+        }
+      />
       <AddOrganizer key={String(asked.at)} action={add} />
       <PeopleSearch listQuery={listQuery} similar={people.value.similar} counts={counts} />
+      {show === 'subscribers' || q ? (
+        <UnconfirmedSubscribers asked={await getUnconfirmedImportedPeople(actor, q)} fromForms={q ? 0 : unconfirmed} />
+      ) : null}
+      <p className="mb-4 flex flex-wrap gap-x-5 gap-y-2 text-fine empty:hidden">
+        {found > 1 ? (
+          <TextLink className="touch" href={paths.organizePeople({ q, show, sort: sort ? undefined : 'newest' })}>
+            {sort ? 'Sort by name' : 'Sort by newest'}
+          </TextLink>
+        ) : null}
+        {show === 'subscribers' && counts.subscribers > 0 ? (
+          <TextLink className="touch" href={paths.organizeMessages(null)}>
+            Write to subscribers
+          </TextLink>
+        ) : null}
+        {showsSubscriptions(show) && counts.subscribers + counts.unsubscribed > 0 ? (
+          <a className="text-link touch" href={paths.api.subscriptions()}>
+            Download CSV
+          </a>
+        ) : null}
+      </p>
       <PeopleTable
+        listQuery={listQuery}
         people={people.value.people}
         caption={peopleTableCaption(people.value, listQuery)}
         self={actor.id}
         zone={actor.timeZone ?? timeZone}
       />
-      <Pager page={page} pages={pages} href={(to) => paths.organizePeople({ q, show, page: to })} />
+      <Pager page={page} pages={pages} href={href} />
     </Page>
   )
 }
@@ -49,6 +92,7 @@ const filterNouns: Record<PeopleFilter, [one: string, several: string]> = {
   everybody: ['person', 'people'],
   organizers: ['organizer', 'organizers'],
   subscribers: ['subscriber', 'subscribers'],
+  unsubscribed: ['unsubscribed', 'unsubscribed'],
   removed: ['blocked', 'blocked'],
 }
 

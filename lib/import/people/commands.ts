@@ -25,8 +25,6 @@ export async function importPeople(
   if (!destination.ok) return destination
   const { target, free, mode } = destination.value
   const skipReasons = await store.readSkipReasons(tx, emails, eventId, consent === 'ask')
-  for (const { email } of await store.findDeletedOrChangedAddresses(tx, await store.emailsWithoutAccount(tx, emails)))
-    if (!skipReasons.has(email)) skipReasons.set(email, 'retired')
   const checked = listed.map((entry) =>
     decidePersonOutcome(entry, skipReasons.get(entry.email), target, consent === 'ask'),
   )
@@ -69,9 +67,9 @@ async function resolveImportTarget(tx: Tx, options: ImportOptions): Promise<Resu
   })
 }
 
-async function writePeopleBatch(
+export async function writePeopleBatch(
   tx: Tx,
-  people: PersonEntry[],
+  people: store.NewPerson[],
   options: ImportOptions,
   mode: string | null,
 ): Promise<void> {

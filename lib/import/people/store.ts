@@ -7,7 +7,7 @@ export async function lockPeople(tx: Tx, emails: string[]): Promise<void> {
   await tx.$executeRaw`SELECT 1 FROM "Person" WHERE "email" IN (SELECT unnest(${emails}::text[])) ORDER BY "id" FOR NO KEY UPDATE`
 }
 
-export async function emailsWithoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
+async function emailsWithoutAccount(tx: Tx, emails: string[]): Promise<string[]> {
   const rows = await tx.$queryRaw<{ email: string }[]>`
     SELECT unnest(${emails}::text[]) AS "email" EXCEPT SELECT "email" FROM "Person"`
   return rows.map(({ email }) => email)
@@ -53,18 +53,25 @@ export async function readSkipReasons(
     SELECT (SELECT "email" FROM "Person" WHERE "id" = r."personId") AS "email",
            CASE r."status" WHEN 'cancelled' THEN 'cancelled' ELSE 'guest' END AS "standing"
       FROM "Rsvp" r WHERE r."eventId" = ${eventId}::uuid`
+  const retired = (await findDeletedOrChangedAddresses(tx, await emailsWithoutAccount(tx, emails))).map(
+    ({ email }) => ({ email, standing: 'retired' as const }),
+  )
   return new Map(
-    [...others, ...guests, ...rows].flatMap(({ email, standing }) => (standing ? [[email, standing] as const] : [])),
+    [...retired, ...others, ...guests, ...rows].flatMap(({ email, standing }) =>
+      standing ? [[email, standing] as const] : [],
+    ),
   )
 }
 
+export type NewPerson = Pick<PersonEntry, 'email' | 'name' | 'status'>
+
 /** Builds the SQL for a table `a` with one row per person, numbered from 1 in the column `place`. */
-const peopleTableSql = (people: readonly PersonEntry[]) => Prisma.sql`
+const peopleTableSql = (people: readonly NewPerson[]) => Prisma.sql`
   unnest(${people.map(({ email }) => email)}::text[], ${people.map(({ name }) => name)}::text[],
     ${people.map(({ status }) => status)}::text[]) WITH ORDINALITY a("email", "name", "status", "place")`
 
 /** Subscribes people as confirmed, because an organizer stated that they agreed. */
-export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], source: string): Promise<void> {
+export async function addSubscribers(tx: Tx, people: readonly NewPerson[], source: string): Promise<void> {
   await tx.$executeRaw`
     INSERT INTO "Subscription" ("id", "email", "name", "source", "importedFrom", "askedAt", "confirmedAt")
     SELECT gen_random_uuid(), "email", nullif("name", ''), 'import', ${source}, now(), now() FROM ${peopleTableSql(people)}
@@ -74,7 +81,7 @@ export async function addSubscribers(tx: Tx, people: readonly PersonEntry[], sou
 /** Adds an RSVP per person, in list order. Existing people keep their names. The caller must lock the Event row. */
 export async function addGuests(
   tx: Tx,
-  people: readonly PersonEntry[],
+  people: readonly NewPerson[],
   source: string,
   eventId: string,
   mode: string | null,
@@ -93,7 +100,7 @@ export async function addGuests(
 /** Saves unconfirmed RSVPs for the event, or without `eventId` unconfirmed subscriptions, for people to confirm. */
 export async function addConfirmationRequests(
   tx: Tx,
-  people: readonly PersonEntry[],
+  people: readonly NewPerson[],
   source: string,
   eventId: string | null,
   mode: string | null,

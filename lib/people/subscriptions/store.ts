@@ -182,12 +182,17 @@ export async function searchSubscribers({ search, show, page: wanted }: Subscrib
 }
 
 /** The number of email addresses that were entered in a subscribe form and never confirmed. */
-async function countUnconfirmedSubscribers(): Promise<number> {
+export async function countUnconfirmedSubscribers(): Promise<number> {
   const rows = await db().$queryRaw<{ count: number }[]>`
     SELECT count(DISTINCT r."email")::int AS count FROM "SubscriptionRequest" r
      WHERE r."importedFrom" IS NULL AND NOT EXISTS (SELECT 1 FROM "Subscription" s WHERE s."email" = r."email"
        AND (s."endedAt" IS NULL OR s."confirmedAt" >= r."createdAt"))`
   return rows[0]?.count ?? 0
+}
+
+export async function findSubscriberByEmail(email: string): Promise<Subscriber | null> {
+  const [row] = await db().$queryRaw<Subscriber[]>`SELECT * FROM ${subscribers} WHERE "email" = ${email}`
+  return row ?? null
 }
 
 /** Every subscription, newest first. */

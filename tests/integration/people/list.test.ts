@@ -3,8 +3,9 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { addOrganizer } from '#lib/people/commands'
-import { getPeople } from '#lib/people/queries'
+import { getAccountAndSubscription, getPeople } from '#lib/people/queries'
 import { peopleQuery } from '#lib/people/schema-manage-people'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { getSubscribers } from '#lib/people/subscriptions/queries'
 import { aMember, aPerson, codeOf, valued } from '#tests/support/factories'
 import { queued } from '#tests/support/mails'
@@ -24,7 +25,7 @@ it('lists members and subscribers once each, and finds both by name', async () =
   await aSubscriber((await aPerson('Gone', { removedAt: new Date() })).email, null)
   const list = async (wish: object) => valued(await getPeople(olga, peopleQuery.parse(wish)))
   const all = await list({})
-  expect(all.counts).toEqual({ everybody: 5, organizers: 1, subscribers: 3, removed: 1 })
+  expect(all.counts).toEqual({ everybody: 5, organizers: 1, subscribers: 3, unsubscribed: 1, removed: 1 })
   expect(all.people.map(({ name, role, subscribed }) => [name, role, subscribed])).toEqual([
     ['Olga', 'organizer', false],
     ['Bo', 'member', true],
@@ -36,6 +37,32 @@ it('lists members and subscribers once each, and finds both by name', async () =
   expect(await list({ q: 'lukasz jose' })).toMatchObject({ similar: false, people: [{ email: 'jl@example.org' }] })
   expect(await list({ q: 'lukazs' })).toMatchObject({ similar: true, people: [{ email: 'jl@example.org' }] })
   expect(valued(await getSubscribers(olga, { search: 'łukas', show: 'subscribed', page: 1 })).found).toBe(1)
+})
+
+it('lists former subscribers, newest first if asked, and finds them in a search of everyone', async () => {
+  const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
+  await aSubscriber('al@example.org', 'Alberta', new Date('2020-01-01'))
+  valued(await setOwnSubscription(mia, 'off'))
+  const list = async (wish: object) => valued(await getPeople(olga, peopleQuery.parse(wish))).people
+  const former = [
+    { name: 'Alberta', source: 'import', since: new Date('2020-01-01') },
+    { id: mia.id, source: null },
+  ]
+  expect(await list({ show: 'unsubscribed' })).toMatchObject(former)
+  expect(await list({ show: 'unsubscribed', sort: 'newest' })).toMatchObject(former.toReversed())
+  expect(await list({ q: 'alberta' })).toMatchObject([{ subscribed: false }])
+})
+
+it('finds the same person by their account and by their subscription, for organizers only', async () => {
+  const [olga, mia] = [await aMember('Olga', 'organizer'), await aMember('Mia')]
+  const [hers, sam] = [await aSubscriber(mia.email, null), await aSubscriber('sam@example.org', 'Sam')]
+  const find = (id: string) => getAccountAndSubscription(olga, id)
+  for (const { id } of [mia, hers])
+    expect(valued(await find(id))).toMatchObject({ accountId: mia.id, subscriber: { id: hers.id } })
+  expect(valued(await find(sam.id))).toMatchObject({ accountId: null, subscriber: { name: 'Sam' } })
+  expect(valued(await find(olga.id))).toEqual({ accountId: olga.id, subscriber: null })
+  for (const id of ['x', newId()]) expect(codeOf(await find(id))).toBe('no-such-person')
+  expect(codeOf(await getAccountAndSubscription(mia, sam.id))).toBe('organizers-only')
 })
 
 it('makes a member, a subscriber or someone new an organizer, and emails each once', async () => {

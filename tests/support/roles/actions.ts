@@ -283,6 +283,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     }),
   },
   'organize/subscribers/actions.ts remove': { cells: organizersOnly, send: ({ unknown }) => ({ id: unknown }) },
+  'organize/people/new/actions.ts add': {
+    cells: organizersOnly,
+    send: ({ unknown }) => ({ email: `added-${unknown}@example.org`, consent: 'agreed', source: 'A chat' }),
+  },
   'organize/people/actions.ts add': {
     cells: organizersOnly,
     send: ({ unknown }) => ({ email: `${unknown}@example.org`, name: 'Noor' }),
@@ -294,6 +298,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
   'organize/people/[id]/actions.ts stepDown': {
     cells: organizersOnly,
     send: ({ bystander: { id }, unknown }) => ({ personId: id, successorId: unknown, hosts: '', revision: '0' }),
+  },
+  'organize/people/[id]/actions.ts removeSubscription': {
+    cells: organizersOnly,
+    send: ({ unknown }) => ({ id: unknown }),
   },
   'organize/people/[id]/actions.ts changeName': {
     cells: organizersOnly,

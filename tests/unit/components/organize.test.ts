@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { EventStatistics } from '#components/events/overview/event-statistics.tsx'
 import { EventSummary } from '#components/events/overview/event-summary.tsx'
 import { EventNav, OrganizeNav } from '#components/layout/organize-nav.tsx'
+import { LinkProblemsNotice } from '#components/resources/link-problems-notice.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 
 const words = (element: ReactElement) =>
@@ -34,9 +35,19 @@ it('shows an event’s numbers before and after it', () => {
 
 it('has one navigation, with the pages of the open section, and gives moderators only their pages', () => {
   expect(words(createElement(OrganizeNav, { active: 'offers' }))).toBe(
-    'Home Events People All people Mailing list Offers Reports Library Settings',
+    'Home Events People All people Messages Offers Reports Library Settings',
   )
   const ofEvent = (edits: boolean) => words(createElement(EventNav, { id: 'e', active: 'guests', edits }))
   expect(ofEvent(true)).toBe('Home Events Overview Guests Check-in Roles Emails Notes Edit People Library Settings')
   expect(ofEvent(false)).toBe('Overview Guests Check-in Roles Notes')
+})
+
+it('names the lists of dead and broken links only while they are open or not empty', () => {
+  expect(words(createElement(OrganizeNav, { active: 'library' }))).toContain('Contents Suggestions Settings')
+  expect(words(createElement(OrganizeNav, { active: 'dead-links' }))).toContain('Suggestions Dead links Settings')
+  const notice = (dead: number, unknown: number, links: string[]) =>
+    words(createElement(LinkProblemsNotice, { checks: { dead, unknown }, broken: { links, hasMore: false } }))
+  expect(notice(0, 0, [])).toBe('')
+  expect(notice(2, 1, ['Raft'])).toBe('Fix 2 dead links Fix 1 broken [[link]]')
+  expect(notice(0, 1, [])).toBe('Review 1 link that we couldn’t check')
 })

@@ -13,6 +13,8 @@ import { setPersonTags } from '#lib/people/commands-person-tags'
 import { getPersonDetails } from '#lib/people/queries'
 import { nameBody, roleBody } from '#lib/people/schema'
 import { handoverBody, removalBody, tagsBody } from '#lib/people/schema-manage-people'
+import { removeSubscriber } from '#lib/people/subscriptions/commands'
+import { subscriberIdBody } from '#lib/people/subscriptions/schema'
 import { getSite } from '#lib/site/queries'
 
 /** Makes a person an organizer or a member. */
@@ -76,5 +78,13 @@ export async function remove(_before: FormState, form: FormData): Promise<FormSt
   return runForm(form, removalBody, {
     command: (actor, { personId, to }) => (to === 'removed' ? blockPerson : unblockPerson)(actor, personId),
     done: ({ personId, to }) => redirectWithConfirmation(paths.organizePerson(personId), to),
+  })
+}
+
+/** Deletes a subscriber, with their proof of consent. */
+export async function removeSubscription(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, subscriberIdBody, {
+    command: (actor, { id }) => removeSubscriber(actor, id),
+    done: () => redirectWithConfirmation(paths.organizeSubscribers(), 'subscriber-removed'),
   })
 }

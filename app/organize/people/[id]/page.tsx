@@ -1,4 +1,5 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
@@ -10,16 +11,20 @@ import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { BlockPersonForm } from '#components/people/block-person-form.tsx'
 import { HandoverForm } from '#components/people/handover-form.tsx'
+import { SubscriptionDetails } from '#components/people/subscriptions/subscription-details.tsx'
 import { UpcomingRsvps } from '#components/people/upcoming-rsvps.tsx'
+import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import type { Member } from '#lib/auth/actor'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import { getPersonForOrganizer } from '#lib/events/queries-people'
 import { paths } from '#lib/paths'
-import { getSuccessors } from '#lib/people/queries'
+import { getAccountAndSubscription, getSuccessors } from '#lib/people/queries'
+import type { ManagedPerson } from '#lib/people/view-people-list'
 import { currentSite } from '#lib/site/cached-settings'
-import { changeName, changeRole, changeTags, remove, stepDown } from './actions.ts'
+import { changeName, changeRole, changeTags, remove, removeSubscription, stepDown } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: person', robots: { index: false } }
 
@@ -29,29 +34,41 @@ export default async function PersonPage({
 }: PageProps<'/organize/people/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizePerson(id))
-  const found = await getPersonForOrganizer(actor, id)
+  const found = await getAccountAndSubscription(actor, id)
   if (!found.ok) return refusedPage(found.failure)
-  const { person, rsvps, past } = found.value
-  const { timeZone, hosts, contactEmail, revision } = await currentSite()
-  const zone = actor.timeZone ?? timeZone
-  const since = <Timestamp at={person.createdAt} zone={zone} hours={false} />
-  const removed = person.removedAt ? <Timestamp at={person.removedAt} zone={zone} /> : null
+  const { accountId, subscriber } = found.value
+  if (accountId && accountId !== id) redirect(paths.organizePerson(accountId))
+  const account = accountId ? await getPersonForOrganizer(actor, accountId) : null
+  if (account && !account.ok) return refusedPage(account.failure)
+  const { person, rsvps = [], past = [] } = account?.value ?? {}
+  const { done, at } = await searchParams
+  const zone = actor.timeZone ?? (await currentSite()).timeZone
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="people" />
-      <SuccessNotice done={(await searchParams).done} />
-      <PageHeader title={person.name || 'No name yet'} />
+      <SuccessNotice done={done} />
+      <PageHeader
+        kicker={<BackLink to={[['All people', paths.organizePeople()]]} />}
+        title={person?.name || subscriber?.name || 'No name yet'}
+      />
       <LabeledDetailsList
         items={[
-          { label: 'Email', value: <span className="wrap-anywhere">{person.email}</span> },
-          { label: 'Role', value: person.role === 'organizer' ? 'Organizer' : 'Member' },
-          { label: 'Member since', value: since },
-          ...(removed ? [{ label: 'Blocked', value: removed }] : []),
+          { label: 'Email', value: <span className="wrap-anywhere">{(person ?? subscriber)?.email}</span> },
+          ...(person ? accountDetails(person, zone) : [{ label: 'Account', value: 'None until they RSVP or sign in' }]),
         ]}
       />
-      <Section title="Upcoming RSVPs">
-        <UpcomingRsvps rsvps={rsvps} own={false} />
+      <Section title="Invitations">
+        {subscriber ? (
+          <SubscriptionDetails subscriber={subscriber} zone={zone} remove={removeSubscription} />
+        ) : (
+          <p className="text-muted">They aren’t subscribed.</p>
+        )}
       </Section>
+      {person ? (
+        <Section title="Upcoming RSVPs">
+          <UpcomingRsvps rsvps={rsvps} own={false} />
+        </Section>
+      ) : null}
       {past.length > 0 ? (
         <Section title="Past events">
           <ul className="grid gap-3">
@@ -69,8 +86,37 @@ export default async function PersonPage({
           </ul>
         </Section>
       ) : null}
+      {person ? (
+        <AccountForms
+          actor={actor}
+          person={person}
+          ahead={rsvps.filter(({ state }) => isActiveRsvp(state)).length}
+          savedAt={String(at)}
+        />
+      ) : null}
+    </Page>
+  )
+}
+
+function accountDetails({ role, createdAt, removedAt }: ManagedPerson, zone: string) {
+  return [
+    { label: 'Role', value: role === 'organizer' ? 'Organizer' : 'Member' },
+    { label: 'Member since', value: <Timestamp at={createdAt} zone={zone} hours={false} /> },
+    ...(removedAt ? [{ label: 'Blocked', value: <Timestamp at={removedAt} zone={zone} /> }] : []),
+  ]
+}
+
+/** `ahead` is the number of their upcoming RSVPs. A new `savedAt` resets the form for tags. */
+type AccountFormsProps = { actor: Member; person: ManagedPerson; ahead: number; savedAt: string }
+
+async function AccountForms({ actor, person, ahead, savedAt }: AccountFormsProps): Promise<ReactNode> {
+  const { hosts, contactEmail, revision } = await currentSite()
+  const { id } = person
+  const removed = person.removedAt !== null
+  return (
+    <>
       <Section title="Tags">
-        <TagsForm key={String((await searchParams).at)} person={person} changeTags={changeTags} />
+        <TagsForm key={savedAt} person={person} changeTags={changeTags} />
       </Section>
       {removed ? null : (
         <Section title="Role">
@@ -91,13 +137,7 @@ export default async function PersonPage({
         <HideNameForm person={person} changeName={changeName} />
       </Section>
       <Section title={removed ? 'Unblock' : 'Block'}>
-        <BlockPersonForm
-          action={remove}
-          personId={id}
-          removed={removed !== null}
-          self={actor.id === id}
-          ahead={rsvps.filter(({ state }) => isActiveRsvp(state)).length}
-        />
+        <BlockPersonForm action={remove} personId={id} removed={removed} self={actor.id === id} ahead={ahead} />
       </Section>
       {actor.id === id ? null : (
         <Section title="Erase their data">
@@ -109,9 +149,6 @@ export default async function PersonPage({
           </ButtonLink>
         </Section>
       )}
-      <p className="mt-10">
-        <TextLink href={paths.organizePeople()}>Back to all people</TextLink>
-      </p>
-    </Page>
+    </>
   )
 }

@@ -1,0 +1,20 @@
+'use server'
+
+import { runForm } from '#app/run-form'
+import type { FormState } from '#components/organize/form-state.ts'
+import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
+import { addPerson } from '#lib/import/people/commands-add-person'
+import { newPersonBody } from '#lib/import/schema'
+import { paths } from '#lib/paths'
+
+/** Subscribes someone, or asks them to confirm. */
+export async function add(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, newPersonBody, {
+    command: addPerson,
+    done: ({ consent }) =>
+      redirectWithConfirmation(
+        paths.organizeSubscribers(),
+        consent === 'ask' ? 'subscriber-asked' : 'subscriber-added',
+      ),
+  })
+}

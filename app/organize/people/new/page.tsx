@@ -1,0 +1,34 @@
+import type { Metadata } from 'next'
+import type { ReactNode } from 'react'
+import { forbiddenPage, requireMember } from '#app/guard'
+import { AddPersonForm } from '#components/import/add-person-form.tsx'
+import { OrganizeNav } from '#components/layout/organize-nav.tsx'
+import { Page, PageHeader } from '#components/layout/page.tsx'
+import { BackLink } from '#components/ui/back-link.tsx'
+import { isOrganizer } from '#lib/auth/actor'
+import { paths } from '#lib/paths'
+import { currentSite } from '#lib/site/cached-settings'
+import { add } from './actions.ts'
+
+export const metadata: Metadata = { title: 'Organize: add someone', robots: { index: false } }
+
+export default async function AddPersonPage(): Promise<ReactNode> {
+  const actor = await requireMember(paths.organizeAddPerson())
+  if (!isOrganizer(actor)) return forbiddenPage('Only organizers can add people.')
+  const site = await currentSite()
+  return (
+    <Page width="organize">
+      <OrganizeNav active="people" />
+      <PageHeader
+        kicker={<BackLink to={[['All people', paths.organizePeople()]]} />}
+        title="Add someone"
+        lead="They’ll get invitations to your events."
+      />
+      <AddPersonForm
+        action={add}
+        who={actor.id}
+        message={`Hi, this is ${actor.name || 'an organizer'} from ${site.name}. Would you like invitations to our events?`}
+      />
+    </Page>
+  )
+}

@@ -1,0 +1,54 @@
+import type { ReactNode } from 'react'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { Timestamp } from '#components/organize/timestamp.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
+import { type Subscriber, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
+
+type Props = { subscriber: Subscriber; zone: string; remove: FormAction }
+
+/** A subscription with its proof of consent, and the button that deletes it. */
+export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactNode {
+  const { id, email, source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable } = subscriber
+  const proof = [
+    { label: 'Subscribed', value: <Timestamp at={confirmedAt} zone={zone} /> },
+    { label: 'Signed up on', value: <SubscriptionOrigin source={source} importedFrom={importedFrom} /> },
+    ...(confirmedFrom ? [{ label: 'IP address', value: <span className="wrap-anywhere">{confirmedFrom}</span> }] : []),
+  ]
+  const end = endedAt
+    ? [{ label: undeliverable ? 'Email bounced' : 'Unsubscribed', value: <Timestamp at={endedAt} zone={zone} /> }]
+    : []
+  // A guest who opts out without having subscribed has a subscription that ends as it begins.
+  const neverSubscribed = endedAt?.getTime() === confirmedAt.getTime()
+  return (
+    <>
+      <LabeledDetailsList items={neverSubscribed ? end : [...end, ...proof]} />
+      <SingleButtonForm action={remove} fields={{ id }} className="mt-5 grid justify-items-start gap-2 wrap-anywhere">
+        <ConfirmButton
+          variant="secondary"
+          question="Remove this subscriber?"
+          text={`This deletes the subscription of ${email} and the record that they agreed. They get no emails about new events unless they sign up again.`}
+          yes="Remove"
+        >
+          Remove subscriber
+        </ConfirmButton>
+      </SingleButtonForm>
+    </>
+  )
+}
+
+export function SubscriptionOrigin({
+  source,
+  importedFrom,
+}: {
+  source: string | null
+  importedFrom: string | null
+}): ReactNode {
+  return (
+    <span>
+      {source ? subscriptionOriginLabel(source) : 'Never subscribed'}
+      {importedFrom ? <span className="block text-fine text-muted wrap-anywhere">{importedFrom}</span> : null}
+    </span>
+  )
+}

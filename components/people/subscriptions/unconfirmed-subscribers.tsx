@@ -1,0 +1,36 @@
+import type { ReactNode } from 'react'
+import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
+import { formatCount } from '#lib/wording'
+
+/** The people who have yet to confirm: by address if an organizer asked them, and as a number if they used a form. */
+export function UnconfirmedSubscribers({
+  asked,
+  fromForms,
+}: {
+  asked: UnconfirmedImports
+  fromForms: number
+}): ReactNode {
+  return (
+    <>
+      {asked.count > 0 ? (
+        <details className="fold mb-6">
+          <summary>Asked, but not confirmed yet: {asked.count.toLocaleString('en-US')}</summary>
+          <ul className="text-fine wrap-anywhere md:columns-3">
+            {asked.emails.map((email) => (
+              <li key={email}>{email}</li>
+            ))}
+          </ul>
+          {asked.count > asked.emails.length ? (
+            <p className="mt-2 text-fine text-muted">Search to find the others.</p>
+          ) : null}
+        </details>
+      ) : null}
+      {fromForms > 0 ? (
+        <p className="mb-6 text-fine text-muted">
+          {formatCount(fromForms, 'person has', 'people have')} signed up, but not confirmed yet. Requests expire after
+          7 days.
+        </p>
+      ) : null}
+    </>
+  )
+}

@@ -1,0 +1,38 @@
+import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { transaction } from '#lib/db/client'
+import type { NewPersonInput } from '#lib/import/schema'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { writePeopleBatch } from './commands.ts'
+import { checkConsent, type SkipReason } from './rules.ts'
+import { lockPeople, readSkipReasons } from './store.ts'
+
+const refusals: Partial<Record<SkipReason, string>> = {
+  blocked: 'This person is blocked. Unblock them first.',
+  bounced: 'Emails to this address bounced. Check it for a typo.',
+  unsubscribed: 'They unsubscribed or were removed. Only they can sign up again.',
+  retired: 'They deleted their data or changed their address. Only they can sign up again.',
+  subscribed: 'They’re already subscribed.',
+  asked: 'We’ve already asked them, and they haven’t confirmed yet.',
+}
+
+/** Subscribes one person, or asks them to confirm, by the rules of an import. Never creates or changes an account. */
+export async function addPerson(actor: Actor, { email, name = '', ...options }: NewPersonInput): Promise<Result<null>> {
+  if (!isOrganizer(actor)) return organizersOnly('add people')
+  const ready = checkConsent(options)
+  if (!ready.ok) return ready
+  const agreed = options.consent === 'agreed'
+  return transaction(async (tx) => {
+    // A new address has no row to lock, and a form that is sent twice must not ask twice.
+    await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended(${`add-person ${email}`}, 0))`
+    await lockPeople(tx, [email])
+    const reason = (await readSkipReasons(tx, [email], null, !agreed)).get(email)
+    if (reason) {
+      const message = refusals[reason] ?? 'We can’t add this email address.'
+      return fail('conflict', reason, message, { fields: { email: [message] } })
+    }
+    await writePeopleBatch(tx, [{ email, name, status: 'yes' }], options, null)
+    await recordAuditEntry(tx, actor, { act: 'people-imported', subject: 'site', detail: { count: 1, agreed } })
+    return ok(null)
+  })
+}

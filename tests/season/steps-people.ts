@@ -1,0 +1,47 @@
+import fc from 'fast-check'
+import { db } from '#lib/db/client'
+import { addPerson } from '#lib/import/people/commands-add-person'
+import { setRole } from '#lib/people/commands'
+import { getSite } from '#lib/site/queries'
+import { createSite } from '#lib/site/store'
+import { Breach } from '#tests/season/breach'
+import { userStep } from '#tests/season/step'
+import { signIn } from '#tests/season/users'
+import { aMember, valued } from '#tests/support/factories'
+
+const consent = fc.constantFrom('agreed', 'ask')
+const texts = { source: 'A chat', message: 'Would you like invitations?' }
+
+export const addSomeone = userStep(
+  'PERSON adds someone new, and tries those who left the list',
+  ['organizer'],
+  { consent },
+  async ({ world }, choices) => {
+    const add = (email: string) => addPerson(world.organizer, { email, ...texts, ...choices })
+    for (const { name, email, unsubscribed, blocked } of world.people)
+      if ((unsubscribed || blocked) && (await add(email)).ok)
+        throw new Breach('No organizer undoes an unsubscribe', name)
+    return add(`added-${world.time}@example.org`)
+  },
+)
+
+/** The successor gives the role back, because all other steps and checks know only one organizer. */
+export const stepDown = userStep(
+  'PERSON hands over to a new organizer, and comes back',
+  ['organizer'],
+  {},
+  async ({ world }) => {
+    const { organizer } = world
+    const successor = await aMember('Successor', 'organizer')
+    const { name, revision } = await getSite(organizer)
+    await createSite(db(), { name, stage: 'ready' })
+    const handover = { successorId: successor.id, hosts: successor.name, contactEmail: successor.email, revision }
+    valued(await setRole(organizer, { personId: organizer.id, role: 'member', handover }))
+    const { hosts, contactEmail } = await getSite(successor)
+    if (hosts !== successor.name || contactEmail !== successor.email)
+      throw new Breach('The successor is the host and the contact', `${hosts}, ${contactEmail}`)
+    const back = await setRole(successor, { personId: organizer.id, role: 'organizer' })
+    await signIn(organizer)
+    return back
+  },
+)
