@@ -24,6 +24,13 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
   const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
+  // A row has no `@type`, because it may be a person or an organization.
+  const contributor = event.with.map((row) => ({
+    name: row.name,
+    description: row.line,
+    url: row.url,
+    image: row.picture && new URL(row.picture, url).href,
+  }))
   const data = {
     '@context': 'https://schema.org',
     '@type': 'Event',
@@ -40,6 +47,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
     location: [...place, ...online],
     url,
     organizer: { '@type': 'Organization', name: community },
+    ...(contributor.length > 0 && { contributor }),
     isAccessibleForFree: true,
   }
   return <JsonLd data={data} />

@@ -7,9 +7,17 @@ import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
 type Props = FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }
 
+/** The limit also applies to all of a form's files together, since they are sent in one request. */
+function sizeErrorOf(file: File, form: HTMLFormElement | null): string | null {
+  if (file.size > maxPictureBytes) return pictureTooLarge
+  const values = form ? [...new FormData(form).values()] : []
+  const total = values.reduce((sum, value) => sum + (value instanceof File ? value.size : 0), 0)
+  return total > maxPictureBytes ? 'Together, your pictures are over 25 MB. Save first, then add this one.' : null
+}
+
 export function PictureField({ errors, onChoose, ...field }: Props): ReactNode {
   // The size is checked in the browser, so that a phone doesn't spend long on an upload that the server rejects.
-  const [tooLarge, setTooLarge] = useState(false)
+  const [sizeError, setSizeError] = useState<string | null>(null)
   return (
     <DropZone
       what={field.thumbnail ? 'another picture' : 'a picture'}
@@ -17,10 +25,10 @@ export function PictureField({ errors, onChoose, ...field }: Props): ReactNode {
       // HEIC is not listed, because iPhones then convert their HEIC photos to JPEG before uploading.
       accept="image/png,image/jpeg,image/webp,image/gif,image/avif"
       {...field}
-      errors={tooLarge ? [pictureTooLarge] : errors}
+      errors={sizeError ? [sizeError] : errors}
       onFiles={([file], input) => {
-        const large = (file?.size ?? 0) > maxPictureBytes
-        setTooLarge(large)
+        const large = file ? sizeErrorOf(file, input.form) : null
+        setSizeError(large)
         if (large) input.value = ''
         onChoose?.(file !== undefined && !large)
       }}

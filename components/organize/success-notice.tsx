@@ -33,6 +33,7 @@ const successMessages = {
   'offers-matched': 'We’re emailing both.',
   'topic-published': 'Published. Everyone can read it now.',
   'topic-withdrawn': 'Unpublished.',
+  'with-row-added': 'Added to the event’s page.',
   'note-deleted': 'Note deleted.',
   removed: 'Blocked. They’re signed out everywhere.',
   back: 'Unblocked. They can sign in and join again.',

@@ -1,5 +1,6 @@
 import { clockChangeError, dayAfter, localDateOf, localTimeToInstant } from '#lib/dates'
 import type { Event } from '#lib/db/generated/client'
+import { withRowsOf } from '#lib/events/with/rules'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import type { EventMode } from './schema.ts'
@@ -55,17 +56,18 @@ type SentSettings = { mode: EventMode } & { [Name in SettingName]?: EventSetting
  * cleared instead, as it has been since the first release.
  */
 type KeptSettings = Omit<EventSettings, 'place' | 'joinUrl' | 'capacity'>
+type SavedSettings = Omit<KeptSettings, 'with'> & { with: unknown }
 
 /** Merges the sent settings over the saved or default ones. Resets those that don't apply to the event's mode. */
-export function mergeSettings(sent: SentSettings, saved: KeptSettings = pickFromEachSetting('initial')): KeptSettings {
-  const before: Partial<EventSettings> = saved
+export function mergeSettings(sent: SentSettings, saved: SavedSettings = pickFromEachSetting('initial')): KeptSettings {
+  const before: Partial<EventSettings> = { ...saved, with: withRowsOf(saved) }
   const all = mapSettings((name) => (sent[name] === undefined ? before[name] : sent[name])) as EventSettings
   const { place: _place, joinUrl: _link, capacity: _seats, ...merged } = all
   return { ...merged, ...resolveOnlineSeatSettings(sent, saved), ...(sent.mode === 'in-person' && { joinDetails: '' }) }
 }
 
 /** Resolves `separateSeats` and `onlineSeats` together. Sending a number of online seats turns separate seats on. */
-function resolveOnlineSeatSettings({ mode, separateSeats, onlineSeats = null }: SentSettings, saved: KeptSettings) {
+function resolveOnlineSeatSettings({ mode, separateSeats, onlineSeats = null }: SentSettings, saved: SavedSettings) {
   if (mode !== 'hybrid' || separateSeats === false) return { separateSeats: false, onlineSeats: null }
   if (separateSeats === undefined && onlineSeats === null) return pick(saved, ['separateSeats', 'onlineSeats'])
   return { separateSeats: true, onlineSeats }

@@ -1,4 +1,6 @@
 import { z } from 'zod'
+import type { WithRow } from '#lib/events/with/rules'
+import { storedWithRows, withRowsAnswer, withRowsInput } from '#lib/events/with/schema'
 import { label, optional, prose, storableText, storableUrl, webAddress } from '#lib/text'
 import { questionsErrorOf } from './rules-rsvp-questions.ts'
 
@@ -139,6 +141,15 @@ export const eventSettings = {
   wantedNoteTakers: roleHeadcountSetting('note-takers'),
   wantedHosts: roleHeadcountSetting('hosts'),
   wantedSpeakers: roleHeadcountSetting('speakers'),
+  with: {
+    input: withRowsInput,
+    answer: withRowsAnswer,
+    stored: storedWithRows,
+    initial: [] as WithRow[],
+    visibility: 'public',
+    group: 'summary',
+    words: { saved: '“With” list', own: '“With” list' },
+  },
 } satisfies Record<string, Definition>
 
 type Definitions = typeof eventSettings

@@ -1,5 +1,6 @@
 import type { Event } from '#lib/db/generated/client'
 import { wantedFields } from '#lib/events/roles/rules'
+import { withRowsOf } from '#lib/events/with/rules'
 import { type ApiSettings, eventSettings, mapSettings, pick } from './schema-settings.ts'
 
 /** An event for the API, with the same field names as a request to edit it. Blank fields are left out. */
@@ -9,6 +10,7 @@ export type EditableEvent = ReturnType<typeof toEditableEvent>
 export function toEditableEvent(event: Event) {
   const { id, slug, status, revision, title, summary, date, timeZone, mode } = event
   const links = event.links as { label: string; url: string }[]
+  const rows = withRowsOf(event)
   const changed = mapSettings((name) => (event[name] === eventSettings[name].initial ? undefined : event[name]))
   return {
     id,
@@ -23,6 +25,7 @@ export function toEditableEvent(event: Event) {
     timeZone,
     mode,
     ...(changed as Partial<ApiSettings>),
+    with: rows.length > 0 ? rows : undefined,
     ...pick(event, Object.values(wantedFields)),
     links: links.map(({ label, url }) => `${label} ${url}`).join('\n'),
     cancelReason: event.cancelReason ?? undefined,

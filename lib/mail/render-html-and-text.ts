@@ -18,6 +18,9 @@ export type EventCard = {
   canceled?: boolean
 }
 
+/** A person or organization. `picture` is the absolute URL of a square picture, and is HTML-only. */
+type Profile = { name: string; line?: string | undefined; url?: string | undefined; picture?: string | undefined }
+
 /** A part of an email. `link` is shown as a button, at most one per email. */
 export type MailBlock =
   | EventCard
@@ -25,6 +28,7 @@ export type MailBlock =
   | { news: readonly string[] }
   /** A few topics or takeaways, as sticky notes. */
   | { heading: string; notes: readonly string[] }
+  | { heading: string; profiles: readonly Profile[] }
   | { text: string }
   /** What someone wrote in Markdown, as its sanitized syntax tree. `siteUrl` completes links to our own pages. */
   | { markdown: Root; siteUrl: string }
@@ -117,6 +121,18 @@ const stickyNoteColors = ['#fbe38e', '#bfeed3', '#d2dcfe']
 const logoImage = (url: string) =>
   `<img src="${escapeHtml(url)}" height="40" alt="" style="display:block;height:40px;border:0;border-radius:4px">`
 
+const headingHtml = (text: string) => textRowHtml(text, `${body};font-weight:700;padding:0 0 8px`, linesToHtml(text))
+
+function profileHtml({ name, line, url, picture }: Profile, color: string): string {
+  const image = picture
+    ? `<td width="68"><img src="${escapeHtml(picture)}" width="56" height="56" alt="" style="display:block;border:0;border-radius:8px"></td>`
+    : ''
+  const words =
+    textRowHtml(name, `${body};font-weight:600`, url ? linkHtml({ label: name, url }, color) : escapeHtml(name)) +
+    (line ? textRowHtml(line, small, escapeHtml(line), 'muted') : '')
+  return `<tr><td style="padding:0 0 16px">${fullWidthTable(`<tr>${image}<td>${fullWidthTable(words)}</td></tr>`)}</td></tr>`
+}
+
 function blockToHtml(block: MailBlock, shades: Shades): string {
   const color = shades.rim
   if ('title' in block) return eventCardHtml(block, shades)
@@ -132,10 +148,10 @@ function blockToHtml(block: MailBlock, shades: Shades): string {
       const words = textRowHtml(text, `${body};font-weight:600`, linesToHtml(text), 'on-paper')
       return boxHtml('note', look, words, at === block.notes.length - 1 ? 20 : 8)
     })
-    return (
-      textRowHtml(block.heading, `${body};font-weight:700;padding:0 0 8px`, linesToHtml(block.heading)) + notes.join('')
-    )
+    return headingHtml(block.heading) + notes.join('')
   }
+  if ('profiles' in block)
+    return headingHtml(block.heading) + block.profiles.map((profile) => profileHtml(profile, color)).join('')
   if ('markdown' in block)
     return textRowHtml(
       toPlainText(block.markdown, block.siteUrl),
@@ -167,7 +183,11 @@ function blockToHtml(block: MailBlock, shades: Shades): string {
 
 const linkText = ({ label, url }: MailLink) => `${label}:\n${mailSafeUrl(url)}`
 
+const profileText = ({ name, line, url }: Profile) =>
+  `- ${isolateBidi(name)}${line ? `: ${isolateBidi(line)}` : ''}${url ? `\n${mailSafeUrl(url)}` : ''}`
+
 function blockToText(block: MailBlock): string {
+  if ('profiles' in block) return [`${block.heading}:`, ...block.profiles.map(profileText)].join('\n')
   if ('news' in block) return block.news.join('\n\n')
   if ('notes' in block) return [`${block.heading}:`, ...block.notes.map((note) => `- ${isolateBidi(note)}`)].join('\n')
   if ('title' in block) {

@@ -15,6 +15,7 @@ export type Highlights = {
   timeZone: string
   takeaways: string[]
   photo: PictureView | null
+  recordingUrl: string | null
 }
 
 const maxTakeaways = 3
@@ -23,14 +24,14 @@ const published = Prisma.sql`"Notes" n JOIN "Event" e ON e."id" = n."eventId" AN
 
 async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
   const [row] = await db().$queryRaw<(Omit<Highlights, 'takeaways'> & { tree: Root })[]>`
-    ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree", n."photos" -> 0 AS "photo"
+    ${prepared} SELECT e."slug", e."title", e."startsAt", e."timeZone", n."tree", n."recordingUrl", n."photos" -> 0 AS "photo"
       FROM ${published} WHERE e."id" = ${eventId}`
   if (!row) return null
   const { tree, ...event } = row
   return { ...event, takeaways: takeawaysOf(tree).slice(0, maxTakeaways) }
 }
 
-/** Up to three takeaways and the first photo from an event's notes; null unless the notes are published. */
+/** Up to three takeaways, the first photo and the recording from an event's notes; null unless the notes are published. */
 export async function getHighlights(_actor: Actor, eventId: string): Promise<Highlights | null> {
   return readHighlights(Prisma.sql`${eventId}::uuid`)
 }

@@ -9,6 +9,7 @@ import { releaseRoles } from '#lib/events/roles/commands-release-and-restore'
 import { nextCalendarSequence } from '#lib/events/rules'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
+import { listEventsWithOfferRows, removeOfferRows } from '#lib/events/with/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -107,7 +108,7 @@ async function deletePerson(
     // Lock the Site row, which changes if this person is the site's contact. Lock it before any event: saving the
     // settings locks in that order too, so the two can't deadlock.
     await lockSite(tx)
-    const seats = await deleteUpcomingRsvps(tx, personId)
+    const seats = await erasePersonFromEvents(tx, person)
     await releaseRoles(tx, person, { notOverAt: await readDatabaseTime(tx) })
     // Also erase the person from boards that they joined while the deletion was running.
     for (const boardId of await readBoardIdsOfPerson(tx, personId))
@@ -135,11 +136,21 @@ async function erasePersonFromBoard(
   if (await isUntouchedDraft(tx, boardId)) await enqueueJob(tx, 'redraft-notes', { boardId })
 }
 
-/** Deletes a person's RSVPs to future events. Returns the calendar invitations that must be canceled by email. */
-async function deleteUpcomingRsvps(tx: Tx, personId: string): Promise<{ eventId: string; sequence: number }[]> {
+/**
+ * Deletes a person's RSVPs to future events, and the "With" rows made from their offers. Returns the calendar
+ * invitations that must be canceled by email.
+ */
+async function erasePersonFromEvents(
+  tx: Tx,
+  { id: personId, withOfferIds }: Person,
+): Promise<{ eventId: string; sequence: number }[]> {
   const invited: { eventId: string; sequence: number }[] = []
-  for (const eventId of await store.listUpcomingRsvpEvents(tx, personId, await readDatabaseTime(tx))) {
-    const seats = await lockSeats(tx, eventId)
+  await removeOfferRows(tx, withOfferIds, 'all-series')
+  const upcoming = await store.listUpcomingRsvpEvents(tx, personId, await readDatabaseTime(tx))
+  // One loop does both, because events must be locked in id order.
+  for (const eventId of new Set([...upcoming, ...(await listEventsWithOfferRows(tx, withOfferIds))].sort())) {
+    await removeOfferRows(tx, withOfferIds, { eventId })
+    const seats = upcoming.includes(eventId) && (await lockSeats(tx, eventId))
     const rsvp = seats && (await findRsvp(tx, eventId, personId))
     if (!rsvp) continue
     await store.deleteRsvp(tx, rsvp.id)

@@ -51,6 +51,10 @@ export const storedUntilDeletion: readonly StoredData[] = [
     columns: ['EventModerator.*', 'EventRole.*'],
   },
   {
+    what: 'Which of the talks you offered an organizer added to an event’s page, under “With”.',
+    columns: ['Person.withOfferIds'],
+  },
+  {
     what: 'For each board: the name you joined with, when you joined, when you were last there, whether you opened it, took part or moderated, and whether and when you were removed.',
     columns: [
       ...['name', 'joinedAt', 'seenAt', 'listed', 'attended', 'moderates', 'removedAt', 'hidden'].map(
@@ -84,6 +88,9 @@ export const afterDeletion: readonly { what: string; tables?: readonly string[] 
   },
   {
     what: 'Published notes, and drafts of notes that someone has edited, as they were written. If they mention you, ask the organizers to change them.',
+  },
+  {
+    what: 'What organizers themselves wrote about you under “With” on an event’s page. Ask them to remove it. A row that was made from your offer of a talk is deleted with you.',
   },
   { what: 'Resources that you suggested and an organizer added to the library. They don’t say who suggested them.' },
   {

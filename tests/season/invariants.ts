@@ -9,6 +9,7 @@ import { getGuests } from '#lib/events/guests/queries'
 import { getEvent } from '#lib/events/queries'
 import { questionsOf } from '#lib/events/rules-rsvp-questions'
 import { getMeetingLinkAndDoorCode } from '#lib/events/venue'
+import { withRowsOf } from '#lib/events/with/rules'
 import { guestRows } from '#lib/export/rules-guests'
 import { Breach } from '#tests/season/breach'
 import { calendarOf, invitationTokens, type Mail } from '#tests/season/inbox'
@@ -51,6 +52,7 @@ export async function checkInvariants(
     if (event?.revision !== before.revision) await checkButtons(world, before)
   }
   await checkSeries(world)
+  await checkTalkRows(world)
   if (!world.workerRuns) return
   for (const event of world.events.filter((one) => !isOver(one))) {
     checkWaitlist(event)
@@ -316,6 +318,7 @@ function checkCalendar(world: World, person: Person): void {
 
 /** Settings of a series, each with the edits that make it an event's own. */
 const inherited = {
+  with: ['with'],
   approves: ['approves'],
   questions: ['questions'],
   plusOnes: ['plusOnes'],
@@ -336,10 +339,21 @@ async function checkSeries(world: World): Promise<void> {
     if (event.startsAt.getTime() < Date.now() + day) continue
     const own = world.editedByHand.get(event.id) ?? []
     for (const field of Object.keys(inherited) as (keyof typeof inherited)[])
-      if (event[field] !== series[field] && !inherited[field].some((edit) => own.includes(edit)))
+      if (!isDeepStrictEqual(event[field], series[field]) && !inherited[field].some((edit) => own.includes(edit)))
         throw new Breach(
           'An event follows its series',
-          `${labelOf(event)} has ${field} ${event[field]}, not ${series[field]}`,
+          `${labelOf(event)} has ${field} ${JSON.stringify(event[field])}, not ${JSON.stringify(series[field])}`,
         )
   }
+}
+
+/** No offer expires within a season, so a missing one was deleted with its person. */
+async function checkTalkRows(world: World): Promise<void> {
+  for (const event of world.events)
+    for (const { offerId: id } of withRowsOf(event)) {
+      if (!id) continue
+      const offer = await db().offer.findUnique({ where: { id } })
+      if (!offer || (offer.declined && offer.eventId === event.id))
+        throw new Breach('A talk’s row goes with the talk', labelOf(event))
+    }
 }

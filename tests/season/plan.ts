@@ -8,6 +8,7 @@ import * as meetings from '#tests/season/steps-meetings'
 import * as notes from '#tests/season/steps-notes'
 import * as organizer from '#tests/season/steps-organizer'
 import * as people from '#tests/season/steps-people'
+import * as talks from '#tests/season/steps-talks'
 import * as time from '#tests/season/steps-time'
 import { typedText } from '#tests/support/typed-text'
 
@@ -128,6 +129,7 @@ const oneEvent = inOrder(
   guests.rush,
   maybe(guests.setRegular),
   maybe(organizer.giveRole),
+  mostly(inOrder(talks.addTalk, talks.addTalk, rarely(talks.declineTalk))),
   beforeMeeting,
   organizer.approve,
   episode,

@@ -52,6 +52,12 @@ const setting = fc.oneof<fc.Arbitrary<object>[]>(
   fc.record({ capacity: fc.integer({ min: 1, max: 5 }) }),
   fc.record({ approves: fc.boolean() }),
   fc.record({ questions }),
+  fc.record({
+    with: fc.subarray([
+      { name: 'Acme', url: 'https://example.org/acme' },
+      { name: 'Kim', line: 'Co-host' },
+    ]),
+  }),
   fc.constantFrom(
     { startTime: '15:00', endTime: '16:00' },
     { startTime: '18:00', endTime: '21:00' },

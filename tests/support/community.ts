@@ -66,6 +66,7 @@ export async function aCommunity() {
     cover,
     inText,
     photo,
+    sponsor: await aPicture('navy'),
     ofDraft: await aPicture('red'),
     ofVenue: await aPicture('tan'),
     removed: await aPicture('gray'),
@@ -106,10 +107,10 @@ export async function aCommunity() {
   return { olga, ana, pictures, ...events }
 }
 
-type Pictures = Record<'cover' | 'inText' | 'photo' | 'ofDraft' | 'ofVenue', string>
+type Pictures = Record<'cover' | 'inText' | 'photo' | 'sponsor' | 'ofDraft' | 'ofVenue', string>
 type Events = Awaited<ReturnType<typeof someEvents>>
 
-async function someEvents({ cover, inText, photo, ofDraft, ofVenue }: Pictures) {
+async function someEvents({ cover, inText, photo, sponsor, ofDraft, ofVenue }: Pictures) {
   const then = {
     date: '2024-04-11',
     startsAt: new Date('2024-04-12T01:00:00Z'),
@@ -131,6 +132,7 @@ async function someEvents({ cover, inText, photo, ofDraft, ofVenue }: Pictures) 
       place: 'Café Central',
     },
     ...{ coverId: cover, coverAlt: 'A cup', links: [{ label: 'Our post', url: 'https://example.org/post_(1)' }] },
+    with: [{ name: 'Tea & <Co>', line: 'Our *host*', url: 'https://example.org/co', picture: `/pictures/${sponsor}` }],
     formerSlugs: { create: { slug: 'april-tea' } },
   })
   const next = await anEvent({

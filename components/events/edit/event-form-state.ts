@@ -2,6 +2,7 @@ import { serializeInitialFormValues } from '#components/organize/edit-conflict.t
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import type { useForm } from '#components/organize/use-form.ts'
 import { questionsToFormRows } from '#lib/events/form/rules-rsvp-questions'
+import { withRowsToFormValues } from '#lib/events/with/rules'
 
 export type EventFormFields = ReturnType<typeof useForm<FormState>>
 
@@ -10,6 +11,7 @@ export function withSubmittedValues(saved: FormValues, { values }: FormState): F
     ...saved,
     opened: serializeInitialFormValues(saved),
     ...questionsToFormRows(saved.questions ?? ''),
+    ...withRowsToFormValues(saved.with),
     ...values,
   }
 }

@@ -7,14 +7,16 @@ import { wantedFields } from '#lib/events/roles/rules'
 import type { EventMode } from '#lib/events/schema'
 import { type EventSettings, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { type EventView, modeLabel } from '#lib/events/view'
+import { serializeWithRows, type WithRow, withRowsToFormValues } from '#lib/events/with/rules'
 import type { Failure } from '#lib/result'
+import { joinWithAnd } from '#lib/wording'
 
 type EventAndSeriesFields = Pick<
   ManagedEvent,
-  'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode'
+  'id' | 'revision' | 'title' | 'summary' | 'startTime' | 'endTime' | 'timeZone' | 'mode' | 'with'
 >
 
-export function commonEventFormValuesOf(saved: EventAndSeriesFields & EventSettings): FormValues {
+export function commonEventFormValuesOf(saved: EventAndSeriesFields & Omit<EventSettings, 'with'>): FormValues {
   return {
     id: saved.id,
     revision: String(saved.revision),
@@ -24,7 +26,7 @@ export function commonEventFormValuesOf(saved: EventAndSeriesFields & EventSetti
     endTime: saved.endTime ?? '',
     timeZone: currentZoneName(saved.timeZone),
     mode: saved.mode,
-    ...mapSettings((name) => toFormFieldString(saved[name])),
+    ...mapSettings((name) => (name === 'with' ? serializeWithRows(saved) : toFormFieldString(saved[name]))),
     ...Object.fromEntries(Object.values(wantedFields).map((name) => [name, String(saved[name] || '')])),
     separateSeats: separateSeatsValue(saved.mode, saved.separateSeats),
     rsvpHours: String(saved.rsvpHours ?? 'end'),
@@ -89,7 +91,11 @@ export const eventFieldLabels: Readonly<Record<string, string>> = {
   links: 'list of links',
 }
 
-const valueLabel = (name: string, value: string) => (name === 'mode' ? modeLabel(value as EventMode) : null)
+function valueLabel(name: string, value: string): string | null {
+  if (name !== 'with') return name === 'mode' ? modeLabel(value as EventMode) : null
+  const rows: WithRow[] = JSON.parse(value || '[]')
+  return joinWithAnd(rows.map((row) => `“${[row.name, row.line, row.url].filter(Boolean).join(', ')}”`)) || 'empty'
+}
 
 /** The form's state after someone else saved first: merges their changes, and marks fields that both people changed. */
 export function stateAfterEditConflict(
@@ -109,5 +115,6 @@ export function stateAfterEditConflict(
     for (const name of Object.keys(questionsToFormRows(typed.questions ?? ''))) values[name] = ''
     Object.assign(values, questionsToFormRows(values.questions ?? ''))
   }
+  if (values.with !== typed.with) Object.assign(values, withRowsToFormValues(saved.with))
   return { failure: { ...failure, fields }, values }
 }

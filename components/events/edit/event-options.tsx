@@ -5,12 +5,14 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-rsvp-questions'
+import { withSlots } from '#lib/events/with/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { formatCount } from '#lib/wording'
 import type { EventFormFields } from './event-form-state.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { RsvpQuestionRows } from './rsvp-question-rows.tsx'
 import { SelectField } from './select-field.tsx'
+import { WithRowFields } from './with-row-fields.tsx'
 
 function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {
   const text = parts.filter(Boolean).join(', ') || none
@@ -24,6 +26,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
   const { field, typed, hasError } = fields
   const deadline = live.rsvpHours ?? 'end'
   const questions = questionSlots.filter((slot) => live[`questionText${slot}`]?.trim()).length
+  const withCount = withSlots.filter((slot) => live[`with${slot}-name`]?.trim() && !live[`with${slot}-removed`]).length
   const needed = eventRoles.reduce((sum, role) => sum + (Number(live[wantedFields[role]]) || 0), 0)
   const rsvps = [
     live.approves === 'on' && 'with approval',
@@ -39,6 +42,12 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
   ]
   return (
     <>
+      <CollapsibleFields title="With" summary={String(withCount || 'Speakers, sponsors')} open={hasError('with')}>
+        <div id={fieldId('with', field('with').scope)} className="grid gap-5">
+          <p className="field-hint">Speakers, co-hosts, and sponsors. Shown on the page and in the invitation.</p>
+          <WithRowFields fields={fields} />
+        </div>
+      </CollapsibleFields>
       <div className="group-has-[option[value=online]:checked]/event:hidden">
         <CollapsibleFields
           title="Getting there"

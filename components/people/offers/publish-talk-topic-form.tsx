@@ -15,9 +15,9 @@ const textsByKind = {
     hint: 'Everyone can read it on the “Get involved” page, until the talk is planned or closed. Leave names out.',
   },
   talk: {
-    title: 'On the event’s page',
+    title: 'As a line of text',
     label: 'Talk',
-    hint: 'Everyone can read it. Ask the speaker before you publish their name.',
+    hint: 'Shown on the event’s page only. Ask the speaker before you publish their name.',
   },
 }
 

@@ -4,6 +4,7 @@ import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
 import * as store from '#lib/events/store'
+import { withRowsOf } from '#lib/events/with/rules'
 import type { MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, type MailLink, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { renderMarkdown } from '#lib/markdown/render'
@@ -43,6 +44,10 @@ async function renderInvitation(
 ): Promise<RenderedMail> {
   const site = await getSite(visitor)
   const { siteUrl } = env()
+  const profiles = withRowsOf(event).map((row) => ({
+    ...row,
+    picture: row.picture && `${siteUrl}${row.picture}?size=mail`,
+  }))
   return renderMail(
     eventMailSubjectOf(subject, event),
     site,
@@ -53,6 +58,7 @@ async function renderInvitation(
       ...(event.summary
         ? [{ markdown: withEventIdInWikiLinks(event.summaryTree as unknown as Root, event.id), siteUrl }]
         : []),
+      ...(profiles.length > 0 ? [{ heading: 'With', profiles }] : []),
       ...teaser,
       {
         text: 'Know someone who’d like it?',

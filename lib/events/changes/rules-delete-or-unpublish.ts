@@ -41,7 +41,7 @@ export const isDeletion = (removal: Removal | undefined): boolean =>
 export const isRemovalBlocked = (removal: Removal, ties: readonly Dependency[]): boolean =>
   ties.some((tie) => blockersByRemoval[removal].includes(tie))
 
-const textSettings: readonly OwnSetting[] = ['title', 'summary', 'questions', 'cover']
+const textSettings: readonly OwnSetting[] = ['title', 'summary', 'questions', 'with', 'cover']
 
 /** Labels for the texts that were written for this event alone, not for its series. */
 export function eventSpecificTextLabelsOf(event: EventVersion): string[] {

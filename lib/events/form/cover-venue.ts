@@ -8,6 +8,8 @@ import { type CoverSpec, coverSpecOf } from '#lib/events/pictures/view'
 import { wrongField } from '#lib/events/rules-event-row'
 import { saveVenueRow } from '#lib/events/store-venue'
 import { getVenue } from '#lib/events/venue'
+import type { WithRow } from '#lib/events/with/rules'
+import { pictureIdOf } from '#lib/markdown/links'
 import { paths } from '#lib/paths'
 import { editConflict, ok, type Result } from '#lib/result'
 import { coverVersion, type PictureView } from '#lib/site/pictures/rules'
@@ -47,13 +49,19 @@ export async function getCoverAndVenue(
   return { cover, coverSpec: event && coverSpecOf(event), photo, values: { ...values, ...seen } }
 }
 
-/** Saves the cover and the venue details of a locked event or series. On a refusal, the caller must roll back. */
+/**
+ * Saves the cover and the venue details of a locked event or series, and checks that all its pictures are stored. On a
+ * refusal, the caller must roll back.
+ */
 export async function saveCoverAndVenue(
   tx: Tx,
   owner: CoverOwner,
-  { place }: { place?: string | undefined },
+  { place, with: rows = [] }: { place?: string | undefined; with?: WithRow[] | undefined },
   extras: CoverAndVenue | undefined,
 ): Promise<Result<null>> {
+  for (const { name, picture } of rows)
+    if (picture && !(await isPictureStored(tx, pictureIdOf(picture))))
+      return wrongField('with', `We don’t have the picture for “${name}”. Choose it again.`)
   if (!extras) return ok(null)
   for (const name of ['cover', 'photo'] as const) {
     const id = extras[`${name}Id`]

@@ -6,6 +6,7 @@ import { previewSeriesEdit } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import type { SeriesPlan } from '#lib/events/series/view'
 import { previewFingerprintOf } from '#lib/events/series/view'
+import { withSlots } from '#lib/events/with/rules'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import type { Result } from '#lib/result'
@@ -13,6 +14,7 @@ import { type Failure, ok, organizersOnly } from '#lib/result'
 import { readUploadedPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
 import { questionsFromRows } from './rules-rsvp-questions.ts'
+import { withRowsFromForm } from './rules-with-rows.ts'
 import type { CoverAndVenue } from './schema.ts'
 import { coverAndVenueBody } from './schema.ts'
 
@@ -28,7 +30,7 @@ export async function readEventForm(
 ): Promise<{ values: Values; failure: Failure } | { values: Values; failure: null; extras: CoverAndVenue }> {
   const values = { ...typed }
   const refused: Failure[] = []
-  for (const name of ['cover', 'photo']) {
+  for (const name of ['cover', 'photo', ...withSlots.map((slot) => `with${slot}-picture`)]) {
     const bytes = await readUploadedPicture(form, name)
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {
@@ -44,6 +46,11 @@ export async function readEventForm(
     const questions = questionsFromRows(values)
     if (!questions.ok) return { values, failure: questions.failure }
     values.questions = questions.value
+  }
+  if ('with1-name' in values) {
+    const rows = withRowsFromForm(values)
+    if (!rows.ok) return { values, failure: rows.failure }
+    values.with = rows.value
   }
   const extras = parse(coverAndVenueBody, values)
   return extras.ok ? { values, failure: null, extras: extras.value } : { values, failure: extras.failure }

@@ -7,6 +7,7 @@ import { setRsvpStatus } from '#lib/events/rsvp/store'
 import { checkEventAcceptsRsvps, nextCalendarSequence } from '#lib/events/rules'
 import type { LockedSeats } from '#lib/events/seats/commands'
 import { createRsvps, findRsvp, lockSeats } from '#lib/events/store'
+import { removeOfferRows } from '#lib/events/with/store'
 import { newId } from '#lib/ids'
 import { enqueueMail } from '#lib/mail/outbox'
 import {
@@ -108,8 +109,10 @@ async function saveOfferStateAndEvent(
   await setOfferState(tx, id, state, await readDatabaseTime(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.
-  if (eventIdOfTalk(offer) !== eventIdOfTalk({ ...offer, ...storedStates[state], eventId }))
+  if (eventIdOfTalk(offer) !== eventIdOfTalk({ ...offer, ...storedStates[state], eventId })) {
     await setPublicTopic(tx, id, null)
+    if (offer.eventId) await removeOfferRows(tx, [id], { eventId: offer.eventId })
+  }
   await recordAuditEntry(tx, actor, { act: 'offer-moved', subject: 'offer', subjectId: id, detail: { to: state } })
   return ok(null)
 }

@@ -11,6 +11,7 @@ import { splitTitleAtNumber } from '#lib/events/rules-title-numbers'
 import type { EventMode } from '#lib/events/schema'
 import { createEvent, publishEventRow, readCommonPrivacySettings } from '#lib/events/store'
 import { listTitlesStartingWith } from '#lib/events/store-read'
+import { withRowsOf } from '#lib/events/with/rules'
 import { newId } from '#lib/ids'
 import { enqueueSeatRegulars } from './commands-regulars.ts'
 import { isSkippedOrCanceled } from './rules.ts'
@@ -120,7 +121,14 @@ async function createOccurrence(
   { date, title, ...privacy }: { date: string; title: string; chathamHouse: boolean; notesHidden: boolean },
   now: Date,
 ): Promise<string> {
-  const row = eventRowFromInput({ ...series, mode: series.mode as EventMode, title, date, links: [] })
+  const row = eventRowFromInput({
+    ...series,
+    with: withRowsOf(series),
+    mode: series.mode as EventMode,
+    title,
+    date,
+    links: [],
+  })
   if (!row.ok) throw new Error(`A series has an event that can’t be saved: ${row.failure.message}`)
   const id = newId()
   const slug = await findUnusedEventSlug(tx, id, row.value)

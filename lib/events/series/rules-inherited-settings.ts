@@ -2,6 +2,7 @@ import type { Event } from '#lib/db/generated/client'
 import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#lib/events/rules-event-row'
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
+import { serializeWithRows } from '#lib/events/with/rules'
 import type { Result } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 import type { SeriesFields } from './rules.ts'
@@ -60,9 +61,10 @@ type Values = Readonly<Partial<Record<Field, unknown>>>
 
 /** The settings that an edit changes. Those that don't apply to the new mode are ignored. */
 export function findChangedSettings(before: Values, after: Values): OwnSetting[] {
+  const differs = (field: Field) =>
+    field === 'with' ? serializeWithRows(before) !== serializeWithRows(after) : before[field] !== after[field]
   return ownSettingNames.filter(
-    (name) =>
-      settingAppliesToMode(name, after.mode) && columnsOfSetting(name).some((field) => before[field] !== after[field]),
+    (name) => settingAppliesToMode(name, after.mode) && columnsOfSetting(name).some(differs),
   )
 }
 

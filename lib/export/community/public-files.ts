@@ -125,8 +125,11 @@ async function mapLinksToExportFiles(
 
 function pictureIdsOf(staticPage: StaticPage): string[] {
   const placed = staticPage.sections.flatMap((section) => ('pictures' in section ? section.pictures : []))
+  const inLists = staticPage.sections.flatMap((section) =>
+    'items' in section ? section.items.map(({ picture }) => picture) : [],
+  )
   const inTexts = textsOf(staticPage).flatMap(({ tree }) => picturesOf(tree))
-  return [staticPage.cover, ...placed, ...inTexts].flatMap((picture) => picture?.id ?? [])
+  return [staticPage.cover, ...placed, ...inLists, ...inTexts].flatMap((picture) => picture?.id ?? [])
 }
 
 /** Yields the iCalendar file. Events keep their UIDs. Omits the site's URL, since the export may outlive the site. */

@@ -103,6 +103,7 @@ export const recordSchemas = {
     timeZone: timeZone.nullable(),
     tags: list,
     nameHidden: flag,
+    withOfferIds: z.array(id).default([]),
     hasSignedIn: flag,
     findable: flag,
     createdAt: instant,

@@ -30,7 +30,7 @@ export function listEvents(tx: Tx, shown: Visibility, came: Prisma.Sql): AsyncGe
       ? Prisma.sql`${notes} AND n."status" = 'published' WHERE e."status" <> 'draft'`
       : Prisma.sql`${notes} WHERE e."status" = 'draft' OR n."status" = 'draft'`
   const query = Prisma.sql`
-    SELECT ${eventColumns}, e."cancelReason", e."links", e."coverId", e."coverAlt", ${came} AS "came",
+    SELECT ${eventColumns}, e."cancelReason", e."links", e."with", e."coverId", e."coverAlt", ${came} AS "came",
            json_build_object('markdown', e."summary", 'tree', e."summaryTree") AS "summary",
            CASE WHEN n."eventId" IS NOT NULL THEN json_build_object('markdown', n."markdown", 'tree', n."tree") END AS "notes",
            coalesce(n."photos", '[]') AS "photos", n."recordingUrl", n."slidesUrl"

@@ -13,7 +13,15 @@ import type { RecordOf } from './schema.ts'
 // The content of the static site's pages. Each page becomes an HTML file and a Markdown file.
 
 /** A list item. It links to a `url`, to the `path` of another page, or to nothing. */
-export type Item = { id?: string; title: string; url?: string | null; path?: string; facts?: string; line?: string }
+export type Item = {
+  id?: string
+  title: string
+  url?: string | null
+  path?: string
+  facts?: string
+  line?: string
+  picture?: Picture
+}
 export type Picture = { id: string; alt: string }
 export type Section = { heading?: string } & (
   | { text: Rendered; source?: LinkSource }
@@ -39,7 +47,7 @@ type EventFacts = Pick<
 >
 export type EventItem = EventFacts & Pick<Event, 'sequence' | 'updatedAt'> & { uid: string | null; hasNotes: boolean }
 export type EventRow = EventFacts &
-  Pick<Event, 'cancelReason' | 'links' | 'coverId' | 'coverAlt'> &
+  Pick<Event, 'cancelReason' | 'links' | 'with' | 'coverId' | 'coverAlt'> &
   Pick<RecordOf<'notes'>, 'came' | 'photos' | 'recordingUrl' | 'slidesUrl'> & {
     summary: Rendered
     notes: Rendered | null
@@ -146,6 +154,10 @@ export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
   )
 }
 
+function listItemOfWithRow({ name, line = '', url, picture }: Event['with'][number]): Item {
+  return { title: name, line, url: url ?? null, ...(picture && { picture: { id: pictureIdOf(picture), alt: '' } }) }
+}
+
 export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPage {
   const { title, date, timeZone, startTime, came, coverId, notes } = event
   const times = {
@@ -171,6 +183,7 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
     cover: coverId === null ? null : { id: coverId, alt: event.coverAlt || event.title },
     sections: [
       { text: event.summary, source: `event:${event.id}` },
+      { heading: 'With', items: event.with.map(listItemOfWithRow) },
       ...(notes ? [{ heading: 'Notes', text: notes, source: `notes:${event.id}` as const }] : []),
       { heading: 'Photos', pictures: event.photos.map(({ url, alt }) => ({ id: pictureIdOf(url), alt })) },
       { heading: 'Links', items: [...extras.filter(({ url }) => url), ...event.links].map(linkItem) },

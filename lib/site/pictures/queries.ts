@@ -116,6 +116,7 @@ const square = (side: number) => (picture: Sharp) =>
 
 /** Copies of stored pictures for programs that can't read WebP: Outlook, home screens and next/og. None is cropped. */
 const copies = {
+  thumbnail: square(112),
   icon: square(192),
   app: square(512),
   // The logo banner is always 96 pixels high, so that an email needs to state only the height.

@@ -23,8 +23,9 @@ const refersToPicture = (text: string) => Prisma.raw(`picture_ids(${text}) @> AR
 /** SQL: a row for each use of the picture `p`, with whether that use is public, and the notes that it belongs to. */
 const uses = Prisma.sql`
   SELECT e."status" <> 'draft' AS "isPublic", NULL::uuid AS "notesId" FROM "Event" e
-   WHERE e."coverId" = p."id" OR ${refersToPicture('e."summary"')}
+   WHERE e."coverId" = p."id" OR ${refersToPicture('e."summary"')} OR ${refersToPicture('e."with"::text')}
   UNION ALL SELECT false, NULL FROM "Series" s WHERE s."coverId" = p."id" OR ${refersToPicture('s."summary"')}
+    OR ${refersToPicture('s."with"::text')}
   UNION ALL SELECT EXISTS (SELECT 1 FROM "Event" e WHERE e."place" = v."place" AND e."status" <> 'draft' AND e."mode" <> 'online'),
     NULL FROM "Venue" v WHERE v."photoId" = p."id"
   UNION ALL SELECT n."status" = 'published' AND e."status" <> 'draft', n."eventId"

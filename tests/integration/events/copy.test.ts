@@ -37,6 +37,7 @@ const typed = {
   wantedNoteTakers: '2',
   wantedHosts: '3',
   wantedSpeakers: '4',
+  with: [{ name: 'Acme', line: 'Buys the coffee', url: 'https://acme.example.org' }],
   links: 'Post https://example.org/post',
 }
 

@@ -53,7 +53,7 @@ it('makes a site whose links and pictures all lead to its files', async () => {
       : []
   })
   expect(targets.filter((path) => !(path in files))).toEqual([])
-  for (const id of [pictures.cover, pictures.inText, pictures.photo])
+  for (const id of [pictures.cover, pictures.inText, pictures.photo, pictures.sponsor])
     expect(targets).toContain(`public/pictures/${id}.webp`)
   const event = files['public/events/spring-tea.html']
   expect(event).toContain('<a href="../pages/on-time.html">On time</a>')

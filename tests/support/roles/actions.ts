@@ -219,6 +219,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly.replace('done', 'no-talk-wanted'),
     send: ({ offer }) => ({ id: offer, topic: 'Clocks', intent: 'publish' }),
   },
+  'organize/offers/[id]/actions.ts addWithRow': {
+    cells: organizersOnly.replace('done', 'talk-not-planned'),
+    send: ({ offer }) => ({ id: offer }),
+  },
   'organize/offers/[id]/actions.ts note': {
     cells: organizersOnly,
     send: ({ offer }) => ({ id: offer, text: 'She has a key.' }),

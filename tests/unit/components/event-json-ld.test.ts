@@ -16,6 +16,7 @@ const event = {
   timeZone: 'Europe/Berlin',
   hasTime: false,
   place: 'Back room',
+  with: [{ name: 'Acme' }],
   summaryTree: renderMarkdownOrThrow('').tree,
 } as EventPageView
 

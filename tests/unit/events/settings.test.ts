@@ -14,7 +14,9 @@ it('has a field in the form for each setting', () => {
     action: async (state) => state,
     extras: { cover: null, photo: null, values: {} },
   })
-  const html = renderToStaticMarkup(form).replace('name="questionText1"', 'name="questions"')
+  const html = renderToStaticMarkup(form)
+    .replace('name="questionText1"', 'name="questions"')
+    .replace('name="with1-name"', 'name="with"')
   expect(settingNames.filter((name) => !html.includes(`name="${name}"`))).toEqual([])
 })
 

@@ -10,6 +10,7 @@ import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { InvitationCard } from '#components/events/rsvp/invitation-card.tsx'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
+import { WithList } from '#components/events/with-list.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { privacySummaryRowsOf } from '#components/site/event-privacy-text.ts'
 import { cx } from '#components/ui/cx.ts'
@@ -93,6 +94,7 @@ export default async function InvitationPage({
           />
         </div>
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}
+        <WithList rows={event.with} />
         {event.summary ? (
           <Section title="About this event">
             <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />

@@ -12,12 +12,14 @@ import { EventPageLayout } from '#components/events/event-page-layout.tsx'
 import { JoinNow } from '#components/events/join-now.tsx'
 import { Directions, guestAccessRowsOf, LocationRow } from '#components/events/location-and-directions.tsx'
 import { DraftEventPreviewNotice } from '#components/events/overview/draft-event-preview-notice.tsx'
+import { RecordingLink } from '#components/events/recording-link.tsx'
 import { RoleList } from '#components/events/roles/role-list.tsx'
 import { Deadline } from '#components/events/rsvp/deadline.tsx'
 import { RsvpCard, type RsvpCardProps, rsvpCardState } from '#components/events/rsvp/rsvp-card.tsx'
 import { TakeawaysCard } from '#components/events/takeaways-card.tsx'
 import { TopicsSoFar } from '#components/events/topics-so-far.tsx'
 import { UploadedPicture } from '#components/events/uploaded-picture.tsx'
+import { WithList } from '#components/events/with-list.tsx'
 import { Page, Section } from '#components/layout/page.tsx'
 import { SubscribePrompt } from '#components/layout/subscribe-form.tsx'
 import { escapeTitle, linkPreviewMetadata } from '#components/layout/title-and-preview-metadata.ts'
@@ -186,9 +188,14 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   ]
   const inert = preview !== null
   // Newcomers read the summary before the RSVP form. Guests see their own RSVP first.
-  const summary = event.summary ? (
-    <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
-  ) : null
+  const summary = (
+    <>
+      {event.summary ? (
+        <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
+      ) : null}
+      <WithList rows={event.with} />
+    </>
+  )
   return (
     <Page tight>
       {preview ? (
@@ -239,10 +246,14 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             <BoardLink slug={event.slug} board={board} wide />
           </p>
         ) : shortcut ? (
-          <p inert={inert} className={cx(event.summary.length < longSummaryLength && 'lg:hidden')}>
+          <p
+            inert={inert}
+            className={cx(event.summary.length < longSummaryLength && event.with.length <= 2 && 'lg:hidden')}
+          >
             <ButtonLink {...shortcut} wide />
           </p>
         ) : null}
+        {highlights?.recordingUrl ? <RecordingLink url={highlights.recordingUrl} /> : null}
         {facts.length > 0 ? <LabeledDetailsList items={facts} /> : null}
         {isNew || over ? summary : null}
         <div inert={inert} className={cx('grid gap-3', shortcut && 'poster-last', (live || join) && 'second-choice')}>

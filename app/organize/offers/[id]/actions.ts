@@ -2,11 +2,12 @@
 
 import { refresh } from 'next/cache'
 import { redirect } from 'next/navigation'
-import type { z } from 'zod'
+import { z } from 'zod'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import type { Actor } from '#lib/auth/actor'
 import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
+import { addWithRowOfTalk } from '#lib/events/with/commands'
 import { paths } from '#lib/paths'
 import {
   addOfferNote,
@@ -73,6 +74,11 @@ export async function publish(_before: FormState, form: FormData): Promise<FormS
   return runOfferCommand(form, offerTopic, publishTalkTopic, ({ intent }) =>
     intent === 'publish' ? 'topic-published' : 'topic-withdrawn',
   )
+}
+
+/** Adds a planned talk to its event's "With" rows. */
+export async function addWithRow(_before: FormState, form: FormData): Promise<FormState> {
+  return runOfferCommand(form, z.object({ id }), addWithRowOfTalk, () => 'with-row-added')
 }
 
 /** Adds a note for organizers. */

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
+import { TalkWithRow } from '#components/events/talk-with-row.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
@@ -19,14 +20,16 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { formatMonthAndDay } from '#lib/date-format'
 import { env } from '#lib/env'
+import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getEventsPage } from '#lib/events/queries-lists'
+import { withRowsOf } from '#lib/events/with/rules'
 import { paths } from '#lib/paths'
 import { getOffer, getTalkMatches } from '#lib/people/offers/queries'
 import { isTalkOffer } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { isTalkRequestForm } from '#lib/people/offers/view-forms'
 import { currentSite } from '#lib/site/cached-settings'
-import { answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
+import { addWithRow, answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: offer', robots: { index: false } }
 
@@ -45,6 +48,9 @@ export default async function OrganizeOfferPage({
   const { done, round } = await searchParams
   const matches = offer.kind === 'speaker' ? await getTalkMatches(actor, id) : []
   const speaks = isTalkOffer(offer)
+  const talkEvent = speaks && ['planned', 'done'].includes(offer.state) ? offer.event : null
+  const event = talkEvent && (await getEventWithGuestCounts(actor, talkEvent.id))
+  const row = event?.ok ? withRowsOf(event.value).find(({ offerId }) => offerId === id) : undefined
   return (
     <Page width="organize" className="group/organize">
       <OrganizeNav active="offers" />
@@ -88,12 +94,13 @@ export default async function OrganizeOfferPage({
           <TalkMatches matches={matches} fields={{ id }} zone={zone} action={match} />
         </Section>
       ) : null}
+      {talkEvent ? <TalkWithRow offer={offer} eventId={talkEvent.id} saved={row} action={addWithRow} /> : null}
       {offer.kind === 'speaker' ? (
         <PublishTalkTopicForm
           key={`topic ${round}`}
           id={id}
           kind={speaks ? 'talk' : 'topic'}
-          isOpen={!speaks || (offer.event !== null && ['planned', 'done'].includes(offer.state))}
+          isOpen={!speaks || (talkEvent !== null && (!row || offer.publicTopic !== null))}
           topic={speaks ? `${offer.answers.topic}, by ${offer.name}` : (offer.answers.topic ?? '')}
           published={offer.publicTopic}
           action={publish}

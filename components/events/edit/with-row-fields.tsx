@@ -1,0 +1,63 @@
+import type { ReactNode } from 'react'
+import { PictureField } from '#components/organize/picture-field.tsx'
+import { Checkbox, TextInput } from '#components/ui/field.tsx'
+import { withLimits, withSlots } from '#lib/events/with/rules'
+import { paths } from '#lib/paths'
+import type { EventFormFields } from './event-form-state.ts'
+
+/** The "With" rows from number `slot` on. Blank rows are nested `<details>`, so adding one needs no JavaScript. */
+export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
+  if (slot > withLimits.rows) return null
+  const field = (part: string) => fields.field(`with${slot}-${part}`)
+  const checkbox = (part: string) => {
+    const { defaultValue, ...props } = field(part)
+    return { ...props, defaultChecked: defaultValue === 'on' }
+  }
+  const isUsed = (row: number) =>
+    fields.hasError(`with${row}`) ||
+    ['name', 'line', 'url', 'pictureId'].some((part) => fields.typed[`with${row}-${part}`])
+  const { defaultValue: _file, ...picture } = field('picture')
+  const pictureId = field('pictureId').defaultValue
+  const rows = (
+    <>
+      <fieldset aria-label={`With ${slot}`} className="grid min-w-0 gap-3">
+        <TextInput {...field('name')} label={`Name ${slot}`} maxLength={withLimits.name} autoComplete="off" />
+        <TextInput
+          {...field('line')}
+          label="One line"
+          optional
+          placeholder="Their talk, or how they help"
+          maxLength={withLimits.line}
+        />
+        <TextInput
+          {...field('url')}
+          label="Website"
+          optional
+          inputMode="url"
+          placeholder="https://"
+          autoComplete="off"
+        />
+        <PictureField
+          {...picture}
+          label="Portrait or logo"
+          optional
+          hint="A square one fits best."
+          thumbnail={pictureId ? `${paths.storedPicture(pictureId)}?size=small` : null}
+        />
+        {['pictureId', 'offerId', 'nameWas'].map(field).map(({ name, defaultValue = '' }) => (
+          <input key={name} type="hidden" name={name} value={defaultValue} readOnly />
+        ))}
+        {pictureId ? <Checkbox {...checkbox('pictureRemoved')} label="Remove the picture" /> : null}
+        {isUsed(slot) ? <Checkbox {...checkbox('removed')} label="Remove this row" /> : null}
+      </fieldset>
+      <WithRowFields fields={fields} slot={slot + 1} />
+    </>
+  )
+  if (slot === 1 || withSlots.slice(slot - 1).some(isUsed)) return rows
+  return (
+    <details className="fold">
+      <summary>Add another</summary>
+      <div className="mt-2 grid gap-5">{rows}</div>
+    </details>
+  )
+}

@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react'
+import { Section } from '#components/layout/page.tsx'
+import type { FormAction } from '#components/organize/form-state.ts'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
+import type { WithRow } from '#lib/events/with/rules'
+import { paths } from '#lib/paths'
+import type { OfferView } from '#lib/people/offers/view'
+import { WithList } from './with-list.tsx'
+
+type Props = { offer: OfferView; eventId: string; saved: WithRow | undefined; action: FormAction }
+
+/** A planned talk's "With" row: the saved one, or a preview with a button that adds it. */
+export function TalkWithRow({ offer, eventId, saved, action }: Props): ReactNode {
+  return (
+    <Section title="On the event’s page">
+      <WithList rows={[saved ?? { name: offer.name, line: offer.answers.topic }]} />
+      {saved ? (
+        <p className="mt-4">
+          <TextLink href={paths.organizeEdit(eventId)}>Edit the event</TextLink> to add a picture or link, or to remove
+          this row.
+        </p>
+      ) : (
+        <SingleButtonForm action={action} fields={{ id: offer.id }} className="mt-4 grid justify-items-start gap-3">
+          <p className="field-hint">Everyone can read it, also in the invitation. Ask the speaker first.</p>
+          <SubmitButton variant="secondary">Add to event</SubmitButton>
+        </SingleButtonForm>
+      )}
+    </Section>
+  )
+}

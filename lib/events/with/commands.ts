@@ -1,0 +1,46 @@
+import type { Actor } from '#lib/auth/actor'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { runTransactionOrRollBack } from '#lib/db/client'
+import { mayEditEvents } from '#lib/events/policy'
+import { markSettingsOverridden } from '#lib/events/series/store'
+import { lockSeats } from '#lib/events/store'
+import { eventIdOfTalk, noSuchOffer, offerEditConflictError } from '#lib/people/offers/rules'
+import { lockOffer } from '#lib/people/offers/store'
+import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
+import { lockOrCreatePersonByEmail } from '#lib/people/store'
+import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { withLimits, withRowsOf } from './rules.ts'
+
+/** Adds the speaker and title of a planned talk to its event's "With" rows, and emails no one. Idempotent. */
+export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Promise<Result<null>> {
+  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  return runTransactionOrRollBack<null>(async (tx) => {
+    // The person and the event must be locked before the offer (rule 1 in docs/architecture.md).
+    const read = await tx.offer.findUnique({ where: { id } })
+    if (!read?.confirmedAt) return noSuchOffer()
+    const eventId = eventIdOfTalk(read)
+    if (!eventId) return fail('conflict', 'talk-not-planned', 'Plan this talk for an event first.')
+    const { person } = await lockOrCreatePersonByEmail(tx, read.email, read.name)
+    const seats = await lockSeats(tx, eventId)
+    const offer = await lockOffer(tx, id)
+    if (!seats || offer?.email !== read.email || eventIdOfTalk(offer) !== eventId)
+      return offerEditConflictError('changed this offer')
+    if (person.removedAt || person.nameHidden)
+      return fail('conflict', 'removed', 'That person is blocked, or their name is hidden. Change that first.')
+    const { event, now } = seats
+    if (withRowsOf(event).some(({ offerId }) => offerId === id)) return ok(null)
+    const { topic } = offer.answers as { topic?: string }
+    const rows = [...withRowsOf(event), { name: offer.name, line: topic, offerId: id }]
+    if (rows.length > withLimits.rows)
+      return fail('conflict', 'with-full', `“With” already has ${withLimits.rows} rows. Edit the event to remove one.`)
+    await tx.event.update({ where: { id: eventId }, data: { with: rows, revision: { increment: 1 }, updatedAt: now } })
+    if (event.seriesId) await markSettingsOverridden(tx, eventId, ['with'])
+    const withOfferIds = [...new Set([...person.withOfferIds, id])]
+    await tx.person.update({ where: { id: person.id }, data: { withOfferIds } })
+    // Otherwise the event's page would show the talk twice.
+    await setPublicTopic(tx, id, null)
+    const detail = { moved: false }
+    await recordAuditEntry(tx, actor, { act: 'event-edited', subject: 'event', subjectId: eventId, detail })
+    return ok(null)
+  })
+}

@@ -1,0 +1,36 @@
+// "With" lists the speakers, co-hosts and sponsors of an event or series.
+
+export type WithRow = {
+  name: string
+  line?: string | undefined
+  url?: string | undefined
+  /** The path of a stored picture. */
+  picture?: string | undefined
+  /** The offer of a talk that the row was made from. */
+  offerId?: string | undefined
+}
+
+export const withLimits = { rows: 6, name: 120, line: 160 }
+
+/** The numbers of the rows in the form. */
+export const withSlots = Array.from({ length: withLimits.rows }, (_, at) => at + 1)
+
+/** The rows of a stored event or series. The cast is needed because Prisma doesn't know the type of a JSON column. */
+export const withRowsOf = (saved: { with?: unknown }): WithRow[] => (saved.with ?? []) as WithRow[]
+
+/** Equal rows give equal text, although PostgreSQL reorders the keys of JSON. */
+export const serializeWithRows = (saved: { with?: unknown }): string =>
+  JSON.stringify(withRowsOf(saved), ['name', 'line', 'url', 'picture', 'offerId'])
+
+/** The values of the form's fields, for the result of `serializeWithRows`. Unused rows are blank. */
+export function withRowsToFormValues(serialized = '[]'): Record<string, string> {
+  const rows: WithRow[] = JSON.parse(serialized)
+  return Object.fromEntries(
+    withSlots.flatMap((slot) => {
+      const { name = '', line = '', url = '', picture = '', offerId = '' } = rows[slot - 1] ?? {}
+      const pictureId = picture.split('/').at(-1) ?? ''
+      const values = { name, nameWas: name, line, url, pictureId, pictureRemoved: '', offerId, removed: '' }
+      return Object.entries(values).map(([part, value]) => [`with${slot}-${part}`, value])
+    }),
+  )
+}

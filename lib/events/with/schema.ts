@@ -1,0 +1,51 @@
+import { z } from 'zod'
+import { id, label, optional, storableText, storableUrl, webAddress } from '#lib/text'
+import { withLimits } from './rules.ts'
+
+const picture = z
+  .string()
+  .regex(/^\/pictures\/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/, 'Use the path of a picture on this site.')
+  .describe('The path of a picture that was uploaded to this site.')
+
+const offerId = id.describe('Set if the row was made from the offer of a talk. Send it back unchanged.')
+
+export const withRowInput = z.object({
+  name: label('The name', withLimits.name),
+  line: optional(label('The line', withLimits.line)),
+  url: optional(webAddress),
+  picture: optional(picture),
+  offerId: optional(offerId),
+})
+
+/** A form has only text values, so it passes the rows as JSON. */
+function parseIfJson(value: unknown): unknown {
+  try {
+    return typeof value === 'string' ? JSON.parse(value) : value
+  } catch {
+    return value
+  }
+}
+
+export const withRowsInput = z.preprocess(
+  parseIfJson,
+  z
+    .array(withRowInput, 'Send a list of rows.')
+    .max(withLimits.rows, `“With” can have up to ${withLimits.rows} rows.`)
+    .optional(),
+)
+
+const savedRows = (url: z.ZodString) =>
+  z
+    .array(
+      z.strictObject({
+        name: storableText(600),
+        line: storableText(600).optional(),
+        url: url.optional(),
+        picture: picture.optional(),
+        offerId: offerId.optional(),
+      }),
+    )
+    .max(withLimits.rows)
+
+export const storedWithRows = savedRows(storableUrl)
+export const withRowsAnswer = savedRows(z.string()).describe('Speakers, co-hosts and sponsors.')

@@ -1,0 +1,30 @@
+import { readDatabaseTime, type Tx } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+
+const hasRowOf = (offerIds: readonly string[]) =>
+  Prisma.sql`EXISTS (SELECT FROM jsonb_array_elements("with") r WHERE r ->> 'offerId' = ANY(${offerIds}::text[]))`
+
+/** The ids of the events that have a "With" row made from one of these offers. */
+export async function listEventsWithOfferRows(tx: Tx, offerIds: readonly string[]): Promise<string[]> {
+  if (offerIds.length === 0) return []
+  const rows = await tx.$queryRaw<{ id: string }[]>`SELECT "id" FROM "Event" WHERE ${hasRowOf(offerIds)}`
+  return rows.map(({ id }) => id)
+}
+
+/** Removes the "With" rows made from these offers. The new revision keeps an open form from saving them again. */
+export async function removeOfferRows(
+  tx: Tx,
+  offerIds: readonly string[],
+  from: { eventId: string } | 'all-series',
+): Promise<void> {
+  if (offerIds.length === 0) return
+  const [table, which] =
+    from === 'all-series'
+      ? [Prisma.sql`"Series"`, Prisma.sql`true`]
+      : [Prisma.sql`"Event"`, Prisma.sql`"id" = ${from.eventId}::uuid`]
+  await tx.$executeRaw`
+    UPDATE ${table} SET "revision" = "revision" + 1, "updatedAt" = ${await readDatabaseTime(tx)},
+      "with" = (SELECT coalesce(jsonb_agg(r ORDER BY n), '[]') FROM jsonb_array_elements("with") WITH ORDINALITY t(r, n)
+                 WHERE coalesce(r ->> 'offerId', '') <> ALL(${offerIds}::text[]))
+     WHERE ${which} AND ${hasRowOf(offerIds)}`
+}

@@ -1,0 +1,131 @@
+import { expect, it } from 'vitest'
+import { type Actor, visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { announcementMail } from '#lib/events/announcements/mail'
+import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
+import { getPicture } from '#lib/events/pictures/queries'
+import { getEvent } from '#lib/events/queries'
+import { markVolunteerOfferPlanned, setVolunteerOfferState } from '#lib/events/roles/volunteer-offers'
+import { eventBody } from '#lib/events/schema'
+import { createSeries, editSeries } from '#lib/events/series/commands'
+import { toEditableEvent } from '#lib/events/view-editable-event'
+import { addWithRowOfTalk } from '#lib/events/with/commands'
+import { newId } from '#lib/ids'
+import { getHighlights } from '#lib/notes/queries-highlights'
+import { createOffer } from '#lib/people/offers/store'
+import { deleteOwnAccount } from '#lib/privacy/commands'
+import { createPicture, deleteUnusedPictures } from '#lib/site/pictures/store'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { seriesInput } from '#tests/support/series'
+
+const acme = { name: 'Acme & <Sons>', line: 'Buys *the* coffee', url: 'https://example.org/acme' }
+const typed = {
+  title: 'Tea',
+  date: '2099-07-09',
+  startTime: '18:00',
+  endTime: '19:00',
+  timeZone: 'UTC',
+  mode: 'online',
+}
+const read = (id: string) => db().event.findUniqueOrThrow({ where: { id } })
+const anUpload = () => createPicture(db(), { large: new Uint8Array(1), small: new Uint8Array(1), width: 1, height: 1 })
+const seriesWith = (rows: unknown) => seriesInput({ with: JSON.stringify(rows) })
+
+async function edit(olga: Actor, id: string, change: object) {
+  const event = await read(id)
+  return editEvent(olga, id, event.revision, eventBody.parse({ ...toEditableEvent(event), ...change }))
+}
+
+async function aPlannedTalk(rows = [acme]) {
+  const [olga, sam, event] = [await aMember('Olga', 'organizer'), await aMember('Sam'), await anEvent({ with: rows })]
+  const answers = { side: 'explain', topic: 'Raft' }
+  const id = await createOffer(db(), {
+    kind: 'speaker',
+    name: 'Sam',
+    email: sam.email,
+    answers,
+    confirmedAt: new Date(),
+  })
+  valued(await markVolunteerOfferPlanned(olga, { id, eventId: event.id }))
+  return { olga, sam, event, id }
+}
+
+it('keeps rows and their pictures, which are public once the event is', async () => {
+  const [olga, picture, ofSeries] = [await aMember('Olga', 'organizer'), await anUpload(), await anUpload()]
+  const rows = [{ ...acme, picture: `/pictures/${picture}` }]
+  const { id, slug } = valued(await createEvent(olga, eventBody.parse({ ...typed, with: rows })))
+  valued(await createSeries(olga, seriesWith([{ ...acme, picture: `/pictures/${ofSeries}` }])))
+  await db().event.deleteMany({ where: { id: { not: id } } })
+  await db().picture.updateMany({ data: { createdAt: new Date(0) } })
+  await deleteUnusedPictures(db())
+  expect(await db().picture.count()).toBe(2)
+  expect(await getPicture(visitor, picture, 'small')).toBeNull()
+  valued(await publishEvent(olga, id))
+  valued(await edit(olga, id, { with: undefined }))
+  expect(await getPicture(visitor, picture, 'small')).toMatchObject({ isPublic: true })
+  expect(codeOf(await edit(olga, id, { with: [{ ...acme, picture: `/pictures/${newId()}` }] }))).toBe('invalid')
+  expect((await getEvent(visitor, slug))?.with).toEqual(rows)
+  valued(await edit(olga, id, { with: [] }))
+  await deleteUnusedPictures(db())
+  expect(await db().picture.count()).toBe(1)
+})
+
+it('follows the series, except where the rows themselves were edited', async () => {
+  const olga = await aMember('Olga', 'organizer')
+  const { id } = valued(await createSeries(olga, seriesWith([acme])))
+  const events = () => db().event.findMany({ orderBy: { date: 'asc' } })
+  const [first = '', second = ''] = (await events()).map((event) => event.id)
+  valued(await edit(olga, first, { capacity: 5 }))
+  valued(await edit(olga, second, { with: [acme, { name: 'Kim' }] }))
+  valued(await editSeries(olga, id, 0, seriesWith([{ name: 'Bo' }])))
+  expect((await events()).map((event) => event.with)).toEqual([
+    [{ name: 'Bo' }],
+    [acme, { name: 'Kim' }],
+    [{ name: 'Bo' }],
+  ])
+})
+
+it('lists the rows in the invitation, as text', async () => {
+  const picture = `/pictures/${newId()}`
+  const { text, html } = await announcementMail(await anEvent({ with: [{ ...acme, picture }] }), null, [])
+  expect(text).toContain('With:\n- Acme & <Sons>: Buys *the* coffee\nhttps://example.org/acme')
+  expect(html).toContain(`${picture}?size=mail`)
+  expect(html).not.toContain('<Sons>')
+})
+
+it('adds a talk’s row once, and removes it when the talk is declined', async () => {
+  const { olga, sam, event, id } = await aPlannedTalk()
+  expect((await addWithRowOfTalk(sam, { id })).ok).toBe(false)
+  await Promise.all([1, 2].map(async () => valued(await addWithRowOfTalk(olga, { id }))))
+  valued(await setVolunteerOfferState(olga, { id, state: 'done' }))
+  expect((await read(event.id)).with).toEqual([acme, { name: 'Sam', line: 'Raft', offerId: id }])
+  valued(await setVolunteerOfferState(olga, { id, state: 'declined' }))
+  expect((await read(event.id)).with).toEqual([acme])
+  expect(codeOf(await addWithRowOfTalk(olga, { id }))).toBe('talk-not-planned')
+})
+
+it('adds no seventh row, and no hidden name', async () => {
+  const { olga, sam, id } = await aPlannedTalk(Array(6).fill(acme))
+  expect(codeOf(await addWithRowOfTalk(olga, { id }))).toBe('with-full')
+  await db().person.update({ where: { id: sam.id }, data: { nameHidden: true } })
+  expect(codeOf(await addWithRowOfTalk(olga, { id }))).toBe('removed')
+})
+
+it('deletes a talk’s row with its speaker, also in copies and after the offer has expired', async () => {
+  const { olga, sam, event, id } = await aPlannedTalk()
+  valued(await addWithRowOfTalk(olga, { id }))
+  valued(await createSeries(olga, seriesWith((await read(event.id)).with)))
+  await db().offer.deleteMany()
+  valued(await deleteOwnAccount(sam, { email: sam.email, words: false }))
+  const all = [...(await db().event.findMany()), ...(await db().series.findMany())]
+  expect(all.map((one) => one.with)).toEqual(Array(5).fill([acme]))
+})
+
+it('has the recording once the notes are published', async () => {
+  const { id: eventId } = await anEvent()
+  const recordingUrl = 'https://example.org/recording'
+  await db().notes.create({ data: { eventId, markdown: '', tree: { type: 'root', children: [] }, recordingUrl } })
+  expect(await getHighlights(visitor, eventId)).toBeNull()
+  await db().notes.updateMany({ data: { status: 'published', publishedAt: new Date() } })
+  expect(await getHighlights(visitor, eventId)).toMatchObject({ recordingUrl })
+})
