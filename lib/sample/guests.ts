@@ -25,6 +25,10 @@ export async function ensureSampleGuests(tx: Tx): Promise<Member[]> {
 /** The running total of distinct guests for each month of the past year. The rest first come to the upcoming event. */
 const guestsByMonth = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
+/** The guests who first came in the nth month. */
+export const firstTimersOfMonth = (nth: number): { name: string; email: string }[] =>
+  guests.slice(guestsByMonth[nth - 1] ?? 0, guestsByMonth[nth])
+
 /** The guests of the nth month: its first-timers and some returning guests. The earliest guests return most often. */
 export function guestsOfMonth(all: readonly Member[], nth: number): Member[] {
   const before = nth === 0 ? 0 : (guestsByMonth[nth - 1] ?? all.length)

@@ -10,11 +10,12 @@ import { createSeries, lockSeriesAndEvents } from '#lib/events/series/store'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { readSite } from '#lib/site/store'
 import { meetings } from '#prisma/seed/meetings'
-import { cafe, sampleEventNotice } from '#prisma/seed/site'
+import { cafe, sampleEventNotice, talkNight } from '#prisma/seed/site'
 import { topics } from '#prisma/seed/topics'
 import { buildSampleRsvpRow, ensureSampleGuests, guestsOfMonth } from './guests.ts'
 import { type Member, runCommandAs } from './simulated-board.ts'
 import * as store from './store.ts'
+import { recordSampleInvitation } from './subscribers.ts'
 
 const timeZone = 'America/Los_Angeles'
 
@@ -32,8 +33,11 @@ const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 /** How far ahead the first sample event must start, so that it does not begin while someone tries the site. */
 const minLeadTimeMs = 86_400_000
 
+/** The next event's invitation is dated before the newest subscribers joined, so that they are left to invite. */
+const invitedAgoMs = 3_600_000
+
 /**
- * Keeps three sample events scheduled on second Thursdays, 18:00 to 19:00 Pacific, one of them in person. Adds guests
+ * Keeps three sample events scheduled on second Thursdays, 18:00 to 19:00 Pacific, one of them a talk night. Adds guests
  * and topics to the next event, unless someone has already used its board. Idempotent. Runs only in local mode with the
  * sample community.
  */
@@ -52,14 +56,29 @@ export async function scheduleUpcomingSampleEvents(now: Date = new Date()): Prom
     const [next, ...later] = await store.listUpcomingSeriesEvents(tx, seriesId, now)
     if (!next) return
     const added = later.filter(({ id }) => made.includes(id))
-    if (added[0] && [next, ...later].every(({ mode }) => mode === 'online'))
-      await store.makeEventInPerson(tx, added[0].id, cafe.place)
+    if (added[0] && [next, ...later].every(({ mode }) => mode === 'online')) await makeTalkNight(tx, added[0])
     if (next.board?.version) return
     const guests = await ensureSampleGuests(tx)
     const going = guestsOfMonth(guests, meetings.length)
     await addSampleRsvps(tx, next, going)
+    await recordSampleInvitation(tx, next.id, new Date(now.getTime() - invitedAgoMs))
     for (const [at, event] of added.entries()) await addSampleRsvps(tx, event, guests.slice(at, 6 - 2 * at))
     await runCommandsOnLockedBoard(tx, next.id, [], (batch) => addSampleTopicsAndVotes(batch, going))
+  })
+}
+
+async function makeTalkNight(tx: Tx, { id, title }: Event): Promise<void> {
+  const { markdown, tree } = renderMarkdownOrThrow(talkNight.summary)
+  const own = {
+    title: `${title}: Talk night`,
+    summary: markdown,
+    with: talkNight.with,
+    mode: 'in-person',
+    place: cafe.place,
+  }
+  await tx.event.update({
+    where: { id },
+    data: { ...own, summaryTree: tree as object, joinUrl: null, ownFields: Object.keys(own) },
   })
 }
 
@@ -79,7 +98,7 @@ async function addSampleRsvps(tx: Tx, event: Event, guests: readonly Member[]): 
 /** Creates the sample's monthly series. Its first event is the earliest second Thursday that starts after `soonest`. */
 async function createSampleSeries(tx: Tx, soonest: Date): Promise<Series> {
   const title = 'Distributed Systems Chat #'
-  const number = String((await store.countEventsByTitle(tx, title)) + 1).padStart(2, '0')
+  const number = String((await store.countEventsByTitle(tx, 'Chat #')) + 1).padStart(2, '0')
   const when = { rule: 'FREQ=MONTHLY;BYDAY=2TH', startTime: '18:00', endTime: '19:00', timeZone }
   const firstDate = localDateOf(soonest, timeZone)
   const [first] = upcomingDays({ ...when, firstDate }, soonest)

@@ -5,6 +5,7 @@ import type { Tx } from '#lib/db/client'
 import { buildNotesDraftMarkdown, defaultDraftStyle } from '#lib/notes/rules'
 import { readBoardNotes } from '#lib/notes/store'
 import { slugFrom } from '#lib/slugs'
+import { events as firstEvents } from '#prisma/seed/events'
 import { meetings } from '#prisma/seed/meetings'
 import { people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
@@ -14,14 +15,20 @@ import { buildPastEventRsvpRows, ensureSampleGuests } from './guests.ts'
 import { seedNotes, seedPastEvents } from './insert-past-events.ts'
 import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
+import { seedSubscribers } from './subscribers.ts'
 
 const timeZone = 'America/Los_Angeles'
 
 /** In this many of the latest sample events, only the first action item is marked as done. */
 const eventsWithOpenAction = 2
 
-/** The minutes spent on each topic. Together with proposing, voting and closing, they fill the hour. */
-const minutesPerTopic = [18, 15, 13]
+/** The minutes spent on each topic, by the number of topics. With proposing, voting and closing, they fill the hour. */
+const minutesPerTopic: Record<number, number[]> = {
+  2: [26, 20],
+  3: [18, 15, 13],
+  4: [15, 13, 10, 8],
+  5: [13, 10, 10, 8, 5],
+}
 
 /** Creates a year of events with guests, boards and notes. Skips any whose slug exists, even with another date. */
 export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
@@ -35,9 +42,10 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
   const members: [Member, ...Member[]] = [moderator, ...others]
   const events = await seedPastEvents(
     tx,
-    dated.map((meeting, nth) => ({ ...sampleEventFromSeed(meeting), meeting, nth })),
+    dated.map((meeting, nth) => ({ ...sampleEventFromSeed(meeting, firstEvents.length + nth + 1), meeting, nth })),
   )
   await tx.rsvp.createMany({ data: events.flatMap((event) => buildPastEventRsvpRows(event, members, guests)) })
+  await seedSubscribers(tx, events, now)
   const noted = []
   let left: TopicRef | null = null
   for (const [at, event] of events.entries()) {
@@ -45,7 +53,7 @@ export async function seedPastMeetings(tx: Tx, now: Date): Promise<void> {
     const carried: TopicRef | null = events[at - 1]?.nth === nth - 1 ? left : null
     const board = await SimulatedBoard.open(tx, event.id, event.startsAt)
     board.setCarrySources(await lockEarlierTopics(tx, event.id, carried ? [carried] : []))
-    const notReached = (dated[(nth + 1) % dated.length] ?? meeting).topics[2]
+    const notReached = dated[(nth + 1) % dated.length]?.topics.at(-1) ?? meeting.topics[0]
     left = { boardId: event.id, topicId: simulateMeeting(board, members, meeting, carried, notReached) }
     await board.save(tx)
     const draft = buildNotesDraftMarkdown(
@@ -69,10 +77,10 @@ function lastSecondThursday(month: number, today: string): string {
   return inYear(year) < today ? inYear(year) : inYear(year - 1)
 }
 
-function sampleEventFromSeed({ month, theme, about, date }: SeedMeeting & { date: string }) {
+function sampleEventFromSeed({ month, theme, about, date }: SeedMeeting & { date: string }, number: number) {
   return {
     slug: slugFrom(`sample ${theme}`, 60),
-    title: theme,
+    title: `Chat #${String(number).padStart(2, '0')}: ${theme}`,
     summary: `${about} ${sampleEventNotice}`,
     ...{ date, startTime: '18:00', endTime: '19:00', timeZone, links: [] },
     ...(month % 3 === 2 ? { mode: 'in-person' as const, place: cafe.place } : { mode: 'online' as const, place: null }),
@@ -107,7 +115,7 @@ function simulateMeeting(
     const timeboxId = runAsModerator({ type: 'start-topic', topicId })
     for (const [nth, line] of boardLinesOf(topic).entries())
       board.run(member(at + nth), { type: 'add-line', topicId, ...line })
-    board.wait(minutesPerTopic[at] ?? 0)
+    board.wait(minutesPerTopic[topics.length]?.[at] ?? 0)
     runAsModerator({ type: 'finish-topic', timeboxId })
   }
   board.wait(2)

@@ -25,9 +25,9 @@ export async function hasUpcomingEvent(tx: Tx, now: Date): Promise<boolean> {
   return (await tx.event.count({ where: { status: 'published', overAt: { gt: now } } })) > 0
 }
 
-/** The number of past and future events whose title starts with `title`. Drafts don't count. */
+/** The number of past and future events whose title contains `title`. Drafts don't count. */
 export async function countEventsByTitle(tx: Tx, title: string): Promise<number> {
-  return tx.event.count({ where: { status: { not: 'draft' }, title: { startsWith: title } } })
+  return tx.event.count({ where: { status: { not: 'draft' }, title: { contains: title } } })
 }
 
 /** The published events of a series that have not started, in order. */
@@ -37,9 +37,4 @@ export async function listUpcomingSeriesEvents(tx: Tx, seriesId: string, now: Da
     include: { board: { select: { version: true } } },
     orderBy: { startsAt: 'asc' },
   })
-}
-
-export async function makeEventInPerson(tx: Tx, id: string, place: string): Promise<void> {
-  const data = { mode: 'in-person', place, joinUrl: null, ownFields: ['mode', 'place'] }
-  await tx.event.update({ where: { id }, data })
 }

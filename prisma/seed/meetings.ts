@@ -33,6 +33,13 @@ export const meetings: SeedMeeting[] = [
         links: ['raft', 'raft-paper'],
       },
       {
+        title: 'The job that ran twice at 1:30',
+        details: 'Daylight saving time ended, and our report went out again.',
+        notes: ['In spring, the same schedule skips a job at 2:30 altogether.'],
+        takeaway: 'Schedule in UTC, and make a second run harmless.',
+        links: [],
+      },
+      {
         title: 'How do you interview for system design?',
         details: 'Whiteboard rounds seem to reward people who memorized the same three diagrams.',
         notes: ['One team hands candidates a real incident timeline and asks what they would look at next.'],
@@ -44,7 +51,7 @@ export const meetings: SeedMeeting[] = [
   {
     month: 2,
     theme: 'What is it doing right now?',
-    about: 'Traces, dashboards, and logs that no one reads.',
+    about: 'Traces that pay off, and logs that no one reads.',
     topics: [
       {
         title: 'Is tracing worth the trouble?',
@@ -55,17 +62,6 @@ export const meetings: SeedMeeting[] = [
         ],
         takeaway: 'Trace one important path from end to end before you add a second.',
         action: 'Show a trace that solved a real bug',
-        links: [],
-      },
-      {
-        title: 'Forty dashboards and no answers',
-        details: 'During an incident, everyone looks at a different graph.',
-        notes: [
-          'One team starts each service with the same four panels: traffic, errors, duration, and saturation.',
-          'A label with user IDs in it took the metrics server down.',
-        ],
-        takeaway: 'Keep one overview for each service, and mark deploys on it.',
-        action: 'Share the four-panel template',
         links: [],
       },
       {
@@ -138,6 +134,20 @@ export const meetings: SeedMeeting[] = [
         ],
         takeaway: 'Roll back first, and understand it afterward.',
         action: 'Time a rollback in staging',
+        links: [],
+      },
+      {
+        title: 'Does a holiday freeze help?',
+        details: 'Our worst week is always the one after it.',
+        notes: ['Three weeks of changes went out together, and no one could tell which was at fault.'],
+        takeaway: 'After a freeze, ship the changes one at a time.',
+        links: [],
+      },
+      {
+        title: 'Draining connections on shutdown',
+        details: 'Every rollout drops a few hundred requests.',
+        notes: ['The process stopped listening before the load balancer knew that it was leaving.'],
+        takeaway: 'Fail the readiness check first, and keep serving for a while.',
         links: [],
       },
       {
@@ -290,6 +300,13 @@ export const meetings: SeedMeeting[] = [
         links: [],
       },
       {
+        title: 'How big should a connection pool be?',
+        details: 'We doubled ours, and everything got slower.',
+        notes: ['Forty instances with fifty connections each were competing for sixteen cores.'],
+        takeaway: 'Size the pool for the database, then divide by the instances.',
+        links: [],
+      },
+      {
         title: 'Rate limits that customers don’t hate',
         details: 'Ours reset on the minute, and so does the spike.',
         notes: ['A token bucket allows short bursts and has no magic second.'],
@@ -403,6 +420,13 @@ export const meetings: SeedMeeting[] = [
         links: ['how-complex-systems-fail'],
       },
       {
+        title: 'Who updates the status page?',
+        details: 'Ours stayed green through a two-hour outage.',
+        notes: ['Everyone who knew what was happening was busy fixing it.'],
+        takeaway: 'Give one person the job of telling customers, and no other job.',
+        links: [],
+      },
+      {
         title: 'Should we go back to a monolith?',
         details: 'Twelve services, six engineers, and every feature touches four repositories.',
         notes: ['A team merged its Node.js services into one with strict modules, and now deploys twice as often.'],
@@ -441,6 +465,20 @@ export const meetings: SeedMeeting[] = [
         ],
         takeaway: 'Share it while you could still be talked out of it.',
         action: 'Share a two-page template',
+        links: [],
+      },
+      {
+        title: 'The boring choice that paid off',
+        details: 'What are you glad you didn’t adopt?',
+        notes: ['One team put off sharding for another year by buying more memory.'],
+        takeaway: 'Try one new technology at a time.',
+        links: [],
+      },
+      {
+        title: 'Migrations that never finish',
+        details: 'We’re at ninety percent, as we were last December.',
+        notes: ['The last ten percent belonged to teams that had nothing to gain.'],
+        takeaway: 'Move the hardest user second, while people still care.',
         links: [],
       },
       {

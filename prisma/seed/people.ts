@@ -23,6 +23,12 @@ export const guestNames: readonly string[] = [
   ...['Mei Lin Tan', 'Jonas Bakker', 'Aroha Ngata', 'Kofi Mensah'],
 ]
 
+/** Fictional subscribers who have not been invited yet. Unlike the guests, they get their emails, in the local mailbox. */
+export const newSubscribers = [
+  { name: 'Marta Kowalczyk', email: 'marta.kowalczyk@example.org' },
+  { name: 'Idris Bello', email: 'idris.bello@example.org' },
+]
+
 /** What guests wrote with their rating. */
 export const comments: readonly string[] = [
   'My first time, and I left with two things to try on Monday.',

@@ -83,3 +83,12 @@ export const cafe = {
 
 /** The last sentence of each made-up event's description, so that feeds, calendars and exports show it too. */
 export const sampleEventNotice = 'This is a made-up sample event.'
+
+/** The sample's upcoming event in person. Its speaker and host are made up. */
+export const talkNight = {
+  summary: `One short talk, then Lean Coffee as usual. Bring the questions that it leaves you with.\n\n${sampleEventNotice}`,
+  with: [
+    { name: 'Priya Nair', line: 'Talk: What a year of failovers taught us' },
+    { name: 'Tidepool Systems', line: 'Our host, who also buys the coffee', url: 'https://example.org/' },
+  ],
+}

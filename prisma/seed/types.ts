@@ -87,7 +87,7 @@ export type SeedMeeting = {
   month: number
   theme: string
   about: string
-  topics: [SeedDiscussion, SeedDiscussion, SeedDiscussion]
+  topics: [SeedDiscussion, ...SeedDiscussion[]]
   /** The takeaways of its closing round, if it had one. */
   closing?: string[]
 }

@@ -4,6 +4,7 @@ import { type Board, newBoard } from '#lib/board/model/state'
 import { readBoard } from '#lib/board/store/read'
 import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
+import { announceEvent } from '#lib/events/announcements/commands'
 import { getPublicCalendar } from '#lib/events/feeds'
 import { getEventIcsFile } from '#lib/events/queries'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
@@ -21,15 +22,17 @@ import { getSite, getSiteTexts } from '#lib/site/queries'
 import { entries } from '#prisma/seed/entries'
 import { events } from '#prisma/seed/events'
 import { meetings } from '#prisma/seed/meetings'
-import { guestNames, people } from '#prisma/seed/people'
+import { guestNames, newSubscribers, people } from '#prisma/seed/people'
 import { resources } from '#prisma/seed/resources'
-import { cafe, sampleEventNotice } from '#prisma/seed/site'
+import { cafe, sampleEventNotice, talkNight } from '#prisma/seed/site'
 import { taggedKeys } from '#prisma/seed/tags'
 import { topics } from '#prisma/seed/topics'
 import { accepted } from '#tests/support/board'
 import { databaseUrl } from '#tests/support/database'
+import { runDueJobs } from '#tests/support/due-jobs'
 import { fingerprint } from '#tests/support/dump'
-import { deliver, outbox } from '#tests/support/mails'
+import { aMember } from '#tests/support/factories'
+import { deliver, mailbox, outbox } from '#tests/support/mails'
 import { replay, withoutWords } from '#tests/support/replay'
 
 const now = new Date('2026-11-20T12:00:00Z')
@@ -109,7 +112,7 @@ it('has a made-up past year with closed boards, notes, links, actions and a topi
     await expectReplay(id, board)
     expect(notes).toMatchObject({
       status: 'published',
-      markdown: expect.stringMatching(/5 votes, 18 minutes.*- \[x\]/s),
+      markdown: expect.stringMatching(/5 votes, (26|18|15|13) minutes.*- \[x\]/s),
     })
   }
   expect(past.map(({ notes }) => /Actions\n\n- \w/.test(notes?.markdown ?? ''))).toEqual([
@@ -163,6 +166,26 @@ it('says in feeds and calendars that it is a sample, and sends its guests no ema
   expect((await outbox()).filter(({ droppedAt }) => !droppedAt)).toEqual([])
 })
 
+it('numbers its events in order, varies their topics, and has a talk night', async () => {
+  await seedSample(now)
+  await scheduleUpcomingSampleEvents(now)
+  const all = await db().event.findMany({ orderBy: { date: 'asc' } })
+  expect(all.map(({ title }) => Number(/#(\d+)/.exec(title)?.[1]))).toEqual(all.map((_, at) => at + 1))
+  expect(new Set(meetings.map((meeting) => meeting.topics.length))).toEqual(new Set([2, 3, 4, 5]))
+  expect(all.at(-2)).toMatchObject({ title: 'Distributed Systems Chat #17: Talk night', with: talkNight.with })
+})
+
+it('has invited its guests, and has new subscribers whose invitation arrives', async () => {
+  await seedSample()
+  await scheduleUpcomingSampleEvents()
+  expect(await db().announcement.count({ where: { mailed: { gt: 0 } } })).toBe(meetings.length + 1)
+  const [next] = await monthly()
+  accepted(await announceEvent(await aMember('Olga', 'organizer'), next?.id ?? '', { action: 'send-late' }))
+  await runDueJobs()
+  for (const { email } of newSubscribers)
+    expect(await mailbox(email)).toMatchObject([{ subject: expect.stringContaining('You’re invited') }])
+})
+
 it('is idempotent, also in another month', async () => {
   await seedSample(new Date('2026-06-20T12:00:00Z'))
   await scheduleUpcomingSampleEvents(now)
@@ -202,8 +225,8 @@ it('adds three second Thursdays, one in person, and the next with guests and a b
   await scheduleUpcomingSampleEvents(now)
   const meeting = await db().event.findFirstOrThrow({ where: { date: '2026-12-10' } })
   expect(meeting).toMatchObject({
-    slug: '2026-12-10-distributed-systems-chat-04',
-    title: 'Distributed Systems Chat #04',
+    slug: '2026-12-10-distributed-systems-chat-16',
+    title: 'Distributed Systems Chat #16',
     status: 'published',
     startsAt: new Date('2026-12-11T02:00:00Z'),
     endsAt: new Date('2026-12-11T03:00:00Z'),

@@ -45,7 +45,7 @@ export const halfRemembered: readonly (readonly [typed: string, meant: string])[
   ['cache stampeed after release', 'Cache stampedes after a deploy'],
   ['EKS frustrations back in 2023', 'Distributed systems at high scale without k8s (pain points)'],
   ['rewrote their proxy in Go', 'Migration to Go and personal experience'],
-  ['notes from the september meetup', 'Breaking things on purpose'],
+  ['notes from the september meetup', 'Chat #12: Breaking things on purpose'],
   ['the article that starts with cricket streaming', 'Discovering distributed systems'],
   ['who organizes this meetup', 'Who runs this'],
   ['is there a code of conduct', 'Code of conduct'],
