@@ -46,9 +46,10 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   expect(await got()).toBe(0)
 
   const schedule = async () => {
+    await page.getByText('Send it later').click()
     await page.getByLabel('Date').fill(new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10))
     await page.getByLabel(/^Time/).fill('09:30')
-    await page.getByRole('button', { name: 'Send', exact: true }).click()
+    await page.getByRole('button', { name: 'Send to 1 person' }).click()
     await expect(page.getByText('This message is scheduled.')).toBeVisible()
   }
   await schedule()
@@ -65,7 +66,7 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   await page.goto(`/organize/events/${id}/messages`)
   await expect(page.getByRole('row').filter({ hasText: subject })).toContainText('Draft')
   await page.getByRole('link', { name: subject }).click()
-  await page.getByRole('button', { name: 'Send', exact: true }).click()
+  await page.getByRole('button', { name: 'Send to 1 person' }).click()
   await expect(page.getByText('Your message is on its way.')).toBeVisible()
   await expect.poll(got).toBe(1)
   await expect(async () => {

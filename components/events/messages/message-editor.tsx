@@ -11,6 +11,7 @@ import type { MessageView } from '#lib/events/messages/queries'
 import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageDeliveryStatus } from './message-delivery-status.tsx'
 import { MessageForm } from './message-form.tsx'
+import { SendMessageForm } from './send-message-form.tsx'
 
 type Props = {
   id: string
@@ -27,20 +28,6 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
   const ids = { id, eventId: event?.id ?? '' }
   return (
     <>
-      {state === 'draft' ? (
-        <Section title={saved ? 'Edit the message' : 'Write a message'}>
-          <MessageForm
-            who={who}
-            action={write}
-            values={messageFormValues(message, ids)}
-            counts={message.counts}
-            tags={message.tags}
-            isNew={!saved}
-            hasPools={Boolean(event?.separateSeats || saved?.pool)}
-            zone={zoneName(timeZone)}
-          />
-        </Section>
-      ) : null}
       {state === 'scheduled' && saved?.sendAt ? (
         <Notice title="This message is scheduled." className="mb-12">
           <SingleButtonForm action={stop} fields={ids} className="grid justify-items-start gap-3">
@@ -59,6 +46,27 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
       {saved ? (
         <Section title="The email">
           <MailPreview mail={saved.mail} />
+          {state === 'draft' ? (
+            <SendMessageForm
+              action={write}
+              values={messageFormValues(message, ids)}
+              recipients={saved.recipients}
+              zone={zoneName(timeZone)}
+            />
+          ) : null}
+        </Section>
+      ) : null}
+      {state === 'draft' ? (
+        <Section title={saved ? 'Edit the message' : 'Write a message'}>
+          <MessageForm
+            who={who}
+            action={write}
+            values={messageFormValues(message, ids)}
+            counts={message.counts}
+            tags={message.tags}
+            isNew={!saved}
+            hasPools={Boolean(event?.separateSeats || saved?.pool)}
+          />
         </Section>
       ) : null}
       {post && event ? <LinkedInPost text={post} slug={event.slug} /> : null}
@@ -66,7 +74,7 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
   )
 }
 
-function messageFormValues({ saved, when }: MessageView, ids: { id: string; eventId: string }): FormValues {
+function messageFormValues({ saved }: MessageView, ids: { id: string; eventId: string }): FormValues {
   const chosen = Object.fromEntries(
     (saved?.audience ?? [ids.eventId ? 'going' : 'subscribers']).map((each) => [each, 'on']),
   )
@@ -78,7 +86,5 @@ function messageFormValues({ saved, when }: MessageView, ids: { id: string; even
     revision: String(saved?.revision ?? 0),
     subject: saved?.subject ?? '',
     markdown: saved?.markdown ?? '',
-    date: when?.date ?? '',
-    time: when?.time ?? '',
   }
 }

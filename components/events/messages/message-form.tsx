@@ -23,11 +23,10 @@ type Props = {
   isNew: boolean
   /** Whether the message can be limited to in-person or online guests. */
   hasPools: boolean
-  zone: string
 }
 
 /** The form for writing a message. It keeps its values after an error, and a draft in this tab until it is saved. */
-export function MessageForm({ who, action, values, counts, tags, isNew, hasPools, zone }: Props): ReactNode {
+export function MessageForm({ who, action, values, counts, tags, isNew, hasPools }: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),
@@ -102,22 +101,12 @@ export function MessageForm({ who, action, values, counts, tags, isNew, hasPools
           </Select>
         ) : null}
       </fieldset>
-      <fieldset className="grid gap-3">
-        <legend className="field-label mb-2">Send it later? Leave both blank to send it now.</legend>
-        <div className="grid grid-cols-2 items-start gap-4 sm:grid-cols-[10.5rem_8.75rem]">
-          <TextInput {...field('date')} type="date" label="Date" optional />
-          <TextInput {...field('time')} type="time" label="Time" optional hint={zone} />
-        </div>
-      </fieldset>
       <div className="flex flex-wrap gap-3">
-        <SubmitButton name="intent" value="save" variant="secondary">
+        <SubmitButton name="intent" value="save" variant={isNew ? 'primary' : 'secondary'}>
           Save and preview
         </SubmitButton>
         <SubmitButton name="intent" value="try" variant="secondary">
           Send me a test
-        </SubmitButton>
-        <SubmitButton name="intent" value="send">
-          Send
         </SubmitButton>
       </div>
     </form>

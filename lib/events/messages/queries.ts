@@ -59,6 +59,8 @@ export type MessageView = {
         tag: string | null
         pool: string | null
         mail: RenderedMail
+        /** How many people would get it now. */
+        recipients: number
       })
     | null
   /** Date and time of a scheduled message, in the event’s zone. */
@@ -97,6 +99,7 @@ export async function getMessage(
       ...message,
       tag,
       pool: audienceFilterOf(message.audience, 'pool'),
+      recipients: await store.countMessageRecipients(db(), eventId, message.audience),
       mail: await messageMail(message, event),
     },
     when: sendAt ? { date: localDateOf(sendAt, timeZone), time: formatTimeInput(sendAt, timeZone) } : null,
