@@ -13,8 +13,9 @@ export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights
     <Card as="section" tone="remember" className="grid gap-3">
       <h2 className="eyebrow">{heading}</h2>
       <ul className="grid gap-3 font-medium leading-snug wrap-anywhere">
-        {(takeaways.length > 0 ? [...new Set(takeaways)] : [title]).map((text) => (
+        {(takeaways.length > 0 ? takeaways : [{ text: title, topic: null }]).map(({ text, topic }) => (
           <li key={text} dir="auto">
+            {topic ? <bdi className="block text-fine font-normal">{cutAtWord(topic, 100)}</bdi> : null}
             {cutAtWord(text, 200)}
           </li>
         ))}

@@ -73,6 +73,12 @@ const wordWrap = 'word-break:break-word;overflow-wrap:anywhere'
 const textRowHtml = (text: string, style: string, inner: string, tone = 'ink') =>
   `<tr><td class="${tone}"${dirAttributeOf(text)} style="${fontFamily};${wordWrap};${style}">${inner}</td></tr>`
 
+/** The lines after the first are less important, such as the old date below a new one. */
+function withBoldFirstLine(text: string): string {
+  const [first = '', ...rest] = text.split('\n')
+  return [`<strong>${linesToHtml(first)}</strong>`, ...rest.map(linesToHtml)].join('<br>')
+}
+
 const linkHtml = ({ label, url }: MailLink, color: string) =>
   `<a class="link" href="${escapeHtml(mailSafeUrl(url))}" style="color:${color};text-decoration:underline">${escapeHtml(label)}</a>`
 
@@ -137,15 +143,13 @@ function blockToHtml(block: MailBlock, shades: Shades): string {
   const color = shades.rim
   if ('title' in block) return eventCardHtml(block, shades)
   if ('news' in block) {
-    const lines = block.news.map((text) =>
-      textRowHtml(text, `${body};padding:4px 0`, `<strong>${linesToHtml(text)}</strong>`),
-    )
+    const lines = block.news.map((text) => textRowHtml(text, `${body};padding:4px 0`, withBoldFirstLine(text)))
     return boxHtml('news', 'padding:10px 16px;border-radius:12px;background:#fff2cc', lines.join(''))
   }
   if ('notes' in block) {
     const notes = block.notes.map((text, at) => {
       const look = `padding:10px 14px;border-radius:3px 3px 14px 3px;background:${stickyNoteColors[at % stickyNoteColors.length]}`
-      const words = textRowHtml(text, `${body};font-weight:600`, linesToHtml(text), 'on-paper')
+      const words = textRowHtml(text, body, withBoldFirstLine(text), 'on-paper')
       return boxHtml('note', look, words, at === block.notes.length - 1 ? 20 : 8)
     })
     return headingHtml(block.heading) + notes.join('')

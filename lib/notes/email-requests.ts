@@ -19,7 +19,7 @@ import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { notesRequestTokenScope } from './api-email-requests.ts'
-import { notesMailBlocks } from './mail-thanks.ts'
+import { nextEventBlocks, notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 
 /**
@@ -139,7 +139,10 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     return renderMail(
       `Notes: ${isolateBidi(event.title)}`,
       site,
-      [{ text: 'Here are the notes you asked for.' }, ...(await notesMailBlocks(event, notes, site.hourCycle))],
+      [
+        { text: 'Here are the notes you asked for.' },
+        ...(await notesMailBlocks(event, notes, site.hourCycle, await nextEventBlocks(event, site.hourCycle))),
+      ],
       'You got this email because you asked for these notes.',
     )
   },

@@ -5,13 +5,15 @@ import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
+import { readRsvpButtonForGuest } from '#lib/events/announcements/mail'
 import { countAttendance, hasAttended } from '#lib/events/check-in/store-attendance'
 import { readEventCard } from '#lib/events/mail-parts'
 import { feedbackExpiry, feedbackTokenScope } from '#lib/events/schema-feedback'
 import { findGuestForFeedback, findNextPublishedEvent, markGuestUnthanked } from '#lib/events/store-feedback'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
-import { textOf } from '#lib/markdown/excerpt'
+import { cutAtWord, textOf } from '#lib/markdown/excerpt'
+import { takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
 import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
@@ -33,27 +35,40 @@ function truncateNotes(tree: Root): Root {
   return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
 }
 
+/** When the next event is. A `guest` without an RSVP gets the button that saves their seat. */
+export async function nextEventBlocks(
+  event: Event,
+  hourCycle: HourCycle,
+  guest?: { id: string; email: string },
+): Promise<MailBlock[]> {
+  const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
+  if (!next) return []
+  const text = `We meet again on ${formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)}.`
+  const button = guest && (await readRsvpButtonForGuest(db(), next, guest))
+  return button
+    ? [{ text }, button]
+    : [{ text, links: [{ label: 'See the next event', url: env().siteUrl + paths.event(next.slug) }] }]
+}
+
+/** The takeaways and the event's card, then `beforeNotes`, then the notes themselves. */
 export async function notesMailBlocks(
   event: Event,
   { tree, extras }: { tree: Root; extras: NotesExtras },
   hourCycle: HourCycle,
+  beforeNotes: MailBlock[] = [],
 ): Promise<MailBlock[]> {
   const { siteUrl } = env()
   const beginning = truncateNotes(tree)
   const card = await readEventCard(db(), event.id, { hourCycle })
   // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
-  const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
+  const takeaways = takeawaysWithTopicsOf(tree, 3).map(
+    ({ text, topic }) => cutAtWord(text, 300) + (topic ? `\nOn “${cutAtWord(topic, 100)}”` : ''),
+  )
   return [
-    ...(next
-      ? [
-          {
-            text: `We meet again on ${formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)}.`,
-            links: [{ label: 'See the next event', url: siteUrl + paths.event(next.slug) }],
-          },
-        ]
-      : []),
+    ...(takeaways.length > 0 ? [{ heading: 'Takeaways', notes: takeaways }] : []),
     extras.photos.length > 0 ? { ...card, cover: photo } : card,
+    ...beforeNotes,
     { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
     {
       text: beginning === tree ? 'Want to share the notes?' : 'There’s more.',
@@ -91,17 +106,21 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const alreadySent =
       thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
     const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'
+    const nextSteps = [
+      ...(await nextEventBlocks(event, site.hourCycle, { id: rsvp.personId, email: to })),
+      {
+        text: uncounted
+          ? 'Were you there? Then tell us whether the hour was worth your time.'
+          : 'Was the hour worth your time?',
+        links: [{ label: 'Rate the event', url: feedback }],
+      },
+    ]
     return renderMail(
       `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolateBidi(event.title)}`,
       site,
       [
-        {
-          text: uncounted
-            ? `${aboutNotes} Were you there? Then tell us whether the hour was worth your time.`
-            : `Thank you for coming. ${aboutNotes} Was the hour worth your time?`,
-        },
-        { link: { label: 'Rate the event', url: feedback } },
-        ...(alreadySent ? [] : await notesMailBlocks(event, notes, site.hourCycle)),
+        { text: `${uncounted ? 'Thanks for your RSVP.' : 'Thank you for coming.'} ${aboutNotes}` },
+        ...(alreadySent ? nextSteps : await notesMailBlocks(event, notes, site.hourCycle, nextSteps)),
         ...((await findActiveSubscriptionId(db(), to))
           ? []
           : [

@@ -41,6 +41,10 @@ export async function teaserMailBlocks(
   const blocks: MailBlock[] = notes.length > 0 ? [{ heading, notes }] : []
   if (!lastTime) return blocks
   const [takeaway] = lastTime.takeaways
+  const about = takeaway?.topic ? `, on “${isolateBidi(takeaway.topic)}”` : ''
   const links = [{ label: 'Read the notes', url: env().siteUrl + paths.notes(lastTime.slug) }]
-  return [...blocks, { text: takeaway ? `From last time: “${isolateBidi(takeaway)}”` : 'Missed last time?', links }]
+  return [
+    ...blocks,
+    { text: takeaway ? `From last time${about}: “${isolateBidi(takeaway.text)}”` : 'Missed last time?', links },
+  ]
 }

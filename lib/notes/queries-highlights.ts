@@ -3,7 +3,7 @@ import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
-import { takeawaysOf } from '#lib/notes/topics/view'
+import { type TakeawayWithTopic, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
 import type { PictureView } from '#lib/site/pictures/rules'
 
 // Excerpts of published notes for event pages. Drafts are never included, not even for organizers.
@@ -13,7 +13,7 @@ export type Highlights = {
   title: string
   startsAt: Date
   timeZone: string
-  takeaways: string[]
+  takeaways: TakeawayWithTopic[]
   photo: PictureView | null
   recordingUrl: string | null
 }
@@ -28,7 +28,7 @@ async function readHighlights(eventId: Prisma.Sql): Promise<Highlights | null> {
       FROM ${published} WHERE e."id" = ${eventId}`
   if (!row) return null
   const { tree, ...event } = row
-  return { ...event, takeaways: takeawaysOf(tree).slice(0, maxTakeaways) }
+  return { ...event, takeaways: takeawaysWithTopicsOf(tree, maxTakeaways) }
 }
 
 /** Up to three takeaways, the first photo and the recording from an event's notes; null unless the notes are published. */

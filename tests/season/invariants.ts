@@ -272,8 +272,10 @@ function checkInvited(world: World, person: Person, event: StoredEvent): void {
 
 /** Whatever happened to an event, the buttons in the emails to its invited people still open it. */
 async function checkButtons(world: World, event: StoredEvent): Promise<void> {
+  // A thank-you has a button for the next event, but doesn't keep the organizer from skipping or unpublishing that.
+  const mustWork = ({ kind }: Mail) => kind !== 'event-thanks' || event.status !== 'draft'
   for (const person of world.people.filter(({ leftList }) => !leftList))
-    for (const token of invitationTokens(person, event)) {
+    for (const token of invitationTokens({ ...person, inbox: person.inbox.filter(mustWork) }, event)) {
       const page = await getInvitation(visitor, token)
       if (!page.ok)
         throw new Breach('An invitation’s button works', `${person.name}, ${labelOf(event)}: ${page.failure.message}`)

@@ -32,19 +32,21 @@ export function invitationToken(event: { id: string; endsAt: Date }, { id, email
   return `${event.id}.${makeToken(id, rsvpLinkExpiry(event.endsAt), invitationTokenScopeOf(event.id, email))}`
 }
 
-type Invited = { eventId: string; subscriptionId: string; email: string; name: string }
+type Invited = { eventId: string; recipientId: string; email: string; name: string }
 
 /**
- * Finds the subscriber and event of an invitation's token; null if the token is invalid. An expired token is accepted,
+ * Finds the recipient and event of an invitation's token; null if the token is invalid. An expired token is accepted,
  * because the event may have moved, and an event that is over refuses RSVPs anyway.
  */
 async function resolveInvitation(tokenText: string): Promise<Invited | null> {
   const [eventId = '', ...rest] = tokenText.split('.')
   const token = readToken(rest.join('.'))
-  const subscriber = token && (await db().subscription.findUnique({ where: { id: token.id } }))
-  if (!subscriber || checkToken(token, invitationTokenScopeOf(eventId, subscriber.email), new Date()) === 'bad')
+  if (!token) return null
+  const where = { id: token.id }
+  const recipient = (await db().subscription.findUnique({ where })) ?? (await db().person.findUnique({ where }))
+  if (!recipient || checkToken(token, invitationTokenScopeOf(eventId, recipient.email), new Date()) === 'bad')
     return null
-  return { eventId, subscriptionId: subscriber.id, email: subscriber.email, name: subscriber.name ?? '' }
+  return { eventId, recipientId: recipient.id, email: recipient.email, name: recipient.name ?? '' }
 }
 
 /** The signed-in member, if they opened someone else's invitation. They then RSVP for themselves. Otherwise null. */
@@ -167,9 +169,11 @@ async function acceptInvitations(
 ): Promise<Result<{ created: boolean }[]>> {
   const people = await lockOrCreatePeopleByEmail(tx, acceptances)
   if (people.some(({ person }) => person.removedAt)) return personBlockedError()
-  // A subscriber may have deleted their data or changed their address while this transaction waited for the lock.
-  const subscribers = acceptances.map(({ subscriptionId: id, email }) => ({ id, email }))
-  if ((await tx.subscription.count({ where: { OR: subscribers } })) < acceptances.length) return invalidLinkError()
+  // A recipient may have deleted their data or changed their address while this transaction waited for the lock.
+  const subscribers = people
+    .filter(({ person, recipientId }) => person.id !== recipientId)
+    .map(({ recipientId: id, email }) => ({ id, email }))
+  if ((await tx.subscription.count({ where: { OR: subscribers } })) < subscribers.length) return invalidLinkError()
   const seats = await lockSeats(tx, eventId)
   if (!seats) return noSuchEvent()
   const known = await findRsvps(

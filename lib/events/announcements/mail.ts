@@ -1,8 +1,10 @@
 import type { Root } from 'hast'
 import { visitor } from '#lib/auth/actor'
+import type { Tx } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
 import { env } from '#lib/env'
 import { eventCard, eventMailSubjectOf, subscriberFooter, type TopicTeaser } from '#lib/events/mail-parts'
+import { checkRsvpDeadline } from '#lib/events/rules'
 import * as store from '#lib/events/store'
 import { withRowsOf } from '#lib/events/with/rules'
 import type { MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
@@ -23,6 +25,12 @@ const rsvpButtonLabel = (event: Event) => (event.approves ? 'Ask for a seat' : '
 export function rsvpButton(event: Event, recipient: Recipient | null): { link: MailLink } {
   const url = env().siteUrl + paths.invitation(recipient ? invitationToken(event, recipient) : 'preview')
   return { link: { label: rsvpButtonLabel(event), url } }
+}
+
+/** The RSVP button for a guest of an earlier event, who need not be a subscriber. Null if they have an RSVP, or can't make one. */
+export async function readRsvpButtonForGuest(tx: Tx, event: Event, guest: Recipient): Promise<MailBlock | null> {
+  const hasRsvp = (await tx.rsvp.count({ where: { eventId: event.id, personId: guest.id } })) > 0
+  return hasRsvp || !checkRsvpDeadline(event, new Date()).ok ? null : rsvpButton(event, guest)
 }
 
 /**

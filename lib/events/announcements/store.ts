@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Announcement } from '#lib/db/generated/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 
-/** A subscription and its email address. */
+/** Who gets an invitation: a subscription, or for the button in a thank-you email, a person. */
 export type Recipient = { id: string; email: string }
 
 // SQL for the active subscribers without an RSVP. Anyone with one, even a canceled one, already knows about the event.

@@ -4,6 +4,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { bareUrlOf } from '#lib/resources/mentions/view-link-targets'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
+import { takeawaysOf } from './view.ts'
 import {
   blockTextOf,
   groupBlocksByLabel,
@@ -59,6 +60,21 @@ export function notesOutlineOf(tree: Root, known: LibraryItemsByHref): Outline {
   }
   addTextBetweenTopics(tree.children.slice(from))
   return { lead, digest: lead.length > 0 ? [] : chapters.flatMap(takeawayDigestOf), chapters }
+}
+
+/** `topic` is null for a takeaway of the whole event. */
+export type TakeawayWithTopic = { text: string; topic: string | null }
+
+/** Up to `most` takeaways. Those of topics come first, starting with one from each topic. */
+export function takeawaysWithTopicsOf(tree: Root, most: number): TakeawayWithTopic[] {
+  const ofTopics = notesOutlineOf(tree, new Map())
+    .chapters.flatMap((chapter) =>
+      takeawayDigestOf(chapter).map(({ text }, rank) => ({ text, topic: chapter.topic?.title ?? null, rank })),
+    )
+    .toSorted((one, other) => one.rank - other.rank)
+  const topics = new Map(ofTopics.map(({ text, topic }) => [text, topic]))
+  const texts = new Set([...topics.keys(), ...takeawaysOf(tree)])
+  return [...texts].slice(0, most).map((text) => ({ text, topic: topics.get(text) ?? null }))
 }
 
 function takeawayDigestOf({ topic, parts }: Chapter): Outline['digest'] {

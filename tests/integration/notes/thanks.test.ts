@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import type { Event } from '#lib/db/generated/client'
+import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { newId } from '#lib/ids'
@@ -129,10 +130,12 @@ it('takes a rating and a subscription from the buttons behind its link', async (
   expect(await getFeedbackPageData(visitor, forged)).toBeNull()
 })
 
-it('names the next published date', async () => {
-  const { olga, event } = await aPastEvent(['Ana'])
+it('names the next published date, with a button that saves a seat for those who have none', async () => {
+  const { olga, event } = await aPastEvent(['Ana', 'Bo'])
   for (const status of ['draft', 'cancelled'] as const) await anEvent({ status })
   const next = await anEvent({ startsAt: new Date('2099-07-10T01:00Z'), endsAt: new Date('2099-07-10T02:00Z') })
+  const { id: personId } = await db().person.findUniqueOrThrow({ where: { email: 'ana@example.org' } })
+  await db().rsvp.create({ data: { id: newId(), eventId: next.id, personId, status: 'going', queuedAt: new Date() } })
   await publish(olga, event)
   await emailNotesToGuests(event.id)
   await deliver()
@@ -141,6 +144,10 @@ it('names the next published date', async () => {
   )
   const link = await getFeedbackPageData(visitor, tokenIn((await mailbox('ana@example.org'))[0], 'feedback'))
   expect(link?.next).toEqual({ slug: next.slug, when: expect.stringContaining('Thursday, July 9') })
+  const [, token = ''] =
+    /Save my seat:\n.*\/invitation\/(.+)/.exec((await mailbox('bo@example.org'))[0]?.text ?? '') ?? []
+  expect(valued(await acceptInvitation(token, {}))).toEqual({ created: true })
+  expect([await db().rsvp.count({ where: { eventId: next.id } }), await db().subscription.count()]).toEqual([2, 0])
 })
 
 it('shows a comment to organizers only, until the guest takes it back', async () => {

@@ -56,7 +56,11 @@ it('shows takeaways, photo and topics only while the notes are published, also t
   ]
   expect(await shown()).toEqual([null, null, null])
   await publish(olga, last.id)
-  const highlights = { slug: last.slug, takeaways: ['Add jitter.', 'Two', 'Three'], photo }
+  const highlights = {
+    slug: last.slug,
+    takeaways: ['Add jitter.', 'Two', 'Three'].map((text) => ({ text, topic: 'Clocks' })),
+    photo,
+  }
   expect(await shown()).toMatchObject([highlights, highlights, { photo, topic: 'Clocks', topics: 2 }])
   expect(await statementsOf(() => getCarryOversAndLastHighlights(visitor, next.id))).toBe(2)
   await db().event.update({ where: { id: last.id }, data: { status: 'draft' } })
@@ -99,7 +103,7 @@ it('puts topics that were left over, and a published takeaway, in the invitation
   valued(await announceEvent(olive, next.id, { action: 'try', topics }))
   await deliver()
   const [mail] = await mailbox(olive.email)
-  expect(mail?.text).toContain('- Left over\n\nFrom last time: “Add jitter.” Read the notes:')
+  expect(mail?.text).toContain('- Left over\n\nFrom last time, on “Clocks”: “Add jitter.” Read the notes:')
 })
 
 it('names only guests who agreed, gives topics no author, and shows no avatars under the Chatham House Rule', async () => {

@@ -6,7 +6,7 @@ import { textOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { buildNotesDraftMarkdown } from '#lib/notes/rules'
 import { takeawaysOf } from '#lib/notes/topics/view'
-import { type Chapter, notesOutlineOf } from '#lib/notes/topics/view-outline'
+import { type Chapter, notesOutlineOf, takeawaysWithTopicsOf } from '#lib/notes/topics/view-outline'
 import type { LibraryItem } from '#lib/resources/view-library'
 
 const url = 'https://example.org/jitter'
@@ -161,4 +161,16 @@ it.each([
   ['Takeaways are good.', []],
 ])('finds the takeaways of %j', (markdown, expected) => {
   expect(takeawaysOf(renderMarkdownOrThrow(markdown).tree)).toEqual(expected)
+})
+
+it('gives each takeaway its topic, with one of each topic first', () => {
+  const markdown =
+    '## Takeaways\n\n- Come again\n\n## Retries\n\n- Takeaway: Budget\n- Takeaway: Jitter\n\n## Clocks\n\n- Takeaway: They lie'
+  const found = takeawaysWithTopicsOf(renderMarkdownOrThrow(markdown).tree, 9)
+  expect(found.map(({ text, topic }) => `${topic}: ${text}`)).toEqual([
+    'Retries: Budget',
+    'Clocks: They lie',
+    'Retries: Jitter',
+    'null: Come again',
+  ])
 })
