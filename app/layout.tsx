@@ -7,7 +7,7 @@ import { SkipLink } from '#components/layout/skip-link.tsx'
 import { linkPreviewMetadata, pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
 import { QuickSearch } from '#components/search/quick-search.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
-import { currentTheme } from '#lib/auth/current-request'
+import { currentTheme, renewCurrentSessionCookie } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { requireRequestContext } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
@@ -65,6 +65,7 @@ export async function generateViewport(): Promise<Viewport> {
 
 /** Pages are never rendered at build time, since the CSP nonce, the session and seat counts differ per request. */
 export default async function RootLayout({ children }: { children: ReactNode }): Promise<ReactNode> {
+  await renewCurrentSessionCookie()
   await connection()
   const theme = await currentTheme()
   // Fall back to the default settings, because the error page must render even if the database is down.

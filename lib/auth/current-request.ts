@@ -6,7 +6,7 @@ import { type Draft, readCookielessDraft, readDraft, readSentForm, type SentForm
 import { findRequestContext } from '#lib/http/request-context'
 import { themeOf } from '#lib/http/theme-cookie'
 import type { Actor } from './actor.ts'
-import { actorOfCookieHeader } from './session.ts'
+import { actorOfCookieHeader, renewedSessionCookie } from './session.ts'
 
 /** The actor of this request, read once. For pages and server actions only. */
 export const currentActor: () => Promise<Actor> = cache(async () => {
@@ -15,6 +15,14 @@ export const currentActor: () => Promise<Actor> = cache(async () => {
   if (context) context.identified = true
   return actorOfCookieHeader(header)
 })
+
+/** Extends a member's cookie. Only pages do this: other responses may be cached for everyone, or may set the cookie themselves. */
+export async function renewCurrentSessionCookie(): Promise<void> {
+  const response = findRequestContext()?.response
+  const cookie = response?.req.method === 'GET' && (await renewedSessionCookie((await headers()).get('cookie')))
+  if (cookie && (await currentActor()).kind === 'member' && !response.headersSent)
+    response.appendHeader('set-cookie', cookie)
+}
 
 export async function currentBrowserHash(): Promise<string | null> {
   return browserHashOf((await headers()).get('cookie'))

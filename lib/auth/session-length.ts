@@ -1,1 +1,9 @@
-export const sessionSeconds: number = 30 * 86_400
+/** How many days a session lasts from its last use. An organizer's is shorter, because it opens other people's data. */
+export const sessionDays = { member: 90, organizer: 30 } as const
+
+/** The lifetime of a session's cookie. The session's row decides whether it ends sooner. */
+export const sessionSeconds: number = sessionDays.member * 86_400
+
+export function sessionExpiry(role: keyof typeof sessionDays, usedAt: Date): Date {
+  return new Date(usedAt.getTime() + sessionDays[role] * 86_400_000)
+}

@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'
 import { type Actor, type Member, visitor } from './actor.ts'
-import { sessionSeconds } from './session-length.ts'
+import { sessionExpiry, sessionSeconds } from './session-length.ts'
 
 const seenAtIntervalMs = 3_600_000
 
@@ -26,17 +26,30 @@ export async function sessionCookie(sessionId: string): Promise<string> {
 
 /** The session id in a Cookie header, if its signature is valid. The session may have ended. */
 export async function sessionIdFromCookie(header: string | null): Promise<string | null> {
+  return (await decodeSessionCookie(header))?.sessionId ?? null
+}
+
+/** A Set-Cookie line that extends the session's cookie. Null if it was extended within the last hour. */
+export async function renewedSessionCookie(header: string | null): Promise<string | null> {
+  const cookie = await decodeSessionCookie(header)
+  return cookie && cookie.until < Date.now() + sessionSeconds * 1000 - seenAtIntervalMs
+    ? sessionCookie(cookie.sessionId)
+    : null
+}
+
+async function decodeSessionCookie(header: string | null): Promise<{ sessionId: string; until: number } | null> {
   const token = readCookie(header, 'session')
   if (!token) return null
   const key = [env().secret, salt(), token].join()
   const found = sessionCache.get(key)
-  if (found && Date.now() < found.until) return found.sessionId
+  if (found && Date.now() < found.until) return found
   try {
     const claims = await decode({ token, secret: env().secret, salt: salt() })
     if (typeof claims?.sid !== 'string' || !isId(claims.sid)) return null
     if (sessionCache.size >= maxCachedSessions) sessionCache.clear()
-    sessionCache.set(key, { sessionId: claims.sid, until: Number(claims.exp) * 1000 })
-    return claims.sid
+    const cookie = { sessionId: claims.sid, until: Number(claims.exp) * 1000 }
+    sessionCache.set(key, cookie)
+    return cookie
   } catch {
     return null
   }
@@ -53,6 +66,9 @@ export async function actorOfCookieHeader(header: string | null): Promise<Actor>
   if (!found) return visitor
   const { seenAt, ...person } = found
   if (Date.now() - seenAt.getTime() > seenAtIntervalMs)
-    await db().session.updateMany({ where: { id: sessionId }, data: { seenAt: new Date() } })
+    await db().session.updateMany({
+      where: { id: sessionId },
+      data: { seenAt: new Date(), expiresAt: sessionExpiry(person.role, new Date()) },
+    })
   return { kind: 'member', ...person, sessionId }
 }

@@ -1,4 +1,4 @@
-import { sessionSeconds } from '#lib/auth/session-length'
+import { sessionDays, sessionExpiry } from '#lib/auth/session-length'
 import { db, type Tx } from '#lib/db/client'
 import type { Person, SignInRequest } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
@@ -92,14 +92,20 @@ export async function markSignedIn(tx: Tx, personId: string): Promise<void> {
 /** Creates the session of someone who has signed in, and returns its id, for the cookie. */
 export async function createSession(tx: Tx, personId: string, userAgent: string, now: Date): Promise<string> {
   const id = newId()
-  await createSessions(tx, [{ id, personId, userAgent, bySignIn: true }], now)
+  const { role } = await tx.person.findUniqueOrThrow({ where: { id: personId }, select: { role: true } })
+  await createSessions(tx, [{ id, personId, userAgent, bySignIn: true }], now, role)
   return id
 }
 
 export type NewSession = { id: string; personId: string; userAgent: string; bySignIn: boolean }
 
-export async function createSessions(tx: Tx, sessions: readonly NewSession[], now: Date): Promise<void> {
-  const expiresAt = new Date(now.getTime() + sessionSeconds * 1000)
+export async function createSessions(
+  tx: Tx,
+  sessions: readonly NewSession[],
+  now: Date,
+  role: Person['role'] = 'member',
+): Promise<void> {
+  const expiresAt = sessionExpiry(role, now)
   const data = sessions.map((one) => ({ ...one, userAgent: one.userAgent.slice(0, 200), seenAt: now, expiresAt }))
   if (data.length > 0) await tx.session.createMany({ data })
 }
@@ -193,12 +199,15 @@ export async function lockFirstOrganizerCreation(tx: Tx): Promise<void> {
 /** Sets a person's role. A new organizer loses the sessions that were started by an RSVP link. */
 export async function setPersonRole(tx: Tx, personId: string, role: 'member' | 'organizer'): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role } })
-  if (role === 'organizer') await deleteRsvpLinkSessions(tx, personId)
+  if (role === 'organizer') await limitOrganizerSessions(tx, personId)
 }
 
-/** Ends the sessions that RSVP links started. Those links can be forwarded, so must not give organizer rights. */
-async function deleteRsvpLinkSessions(tx: Tx, personId: string): Promise<void> {
+/** Shortens a new organizer's sessions. Ends those that RSVP links started, since such links can be forwarded. */
+async function limitOrganizerSessions(tx: Tx, personId: string): Promise<void> {
   await tx.session.deleteMany({ where: { personId, bySignIn: false } })
+  await tx.$executeRaw`
+    UPDATE "Session" SET "expiresAt" = least("expiresAt", "seenAt" + make_interval(days => ${sessionDays.organizer}))
+     WHERE "personId" = ${personId}::uuid`
 }
 
 export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolean): Promise<void> {
@@ -208,7 +217,7 @@ export async function setNameHidden(tx: Tx, personId: string, nameHidden: boolea
 /** Makes a person an organizer, and unblocks them if needed. */
 export async function reinstateOrganizer(tx: Tx, personId: string): Promise<void> {
   await tx.person.update({ where: { id: personId }, data: { role: 'organizer', removedAt: null } })
-  await deleteRsvpLinkSessions(tx, personId)
+  await limitOrganizerSessions(tx, personId)
 }
 
 /** The first person with this role, for the sign-in links of local mode. */

@@ -3,7 +3,11 @@ export type KnownCookie = { name: string; purpose: string; lasts: string }
 
 /** Every cookie that the site sets. There are no third-party cookies. */
 export const cookies: readonly KnownCookie[] = [
-  { name: 'session', purpose: 'Keeps you signed in. It names your session and holds nothing else.', lasts: '30 days' },
+  {
+    name: 'session',
+    purpose: 'Keeps you signed in. It names your session and holds nothing else.',
+    lasts: '90 days from your last visit',
+  },
   {
     name: 'browser',
     purpose:
