@@ -40,6 +40,7 @@ import { thanksMails } from '#lib/notes/mail-thanks'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { rerenderAllStoredMarkdown } from '#lib/notes/rerender-markdown'
 import { reportMails } from '#lib/people/conduct-reports'
+import { finishUnopposedEmailChange } from '#lib/people/email-change'
 import { peopleMails } from '#lib/people/mail'
 import { offerMails } from '#lib/people/offers/mail'
 import { subscriptionMails } from '#lib/people/subscriptions/mail'
@@ -94,6 +95,7 @@ export const workers: Workers = {
   'send-webhook': ({ deliveryId }, attempt) => deliverWebhookMessage(deliveryId, attempt),
   'render-texts': () => rerenderAllStoredMarkdown(),
   'check-links': () => checkLinks(),
+  'finish-email-change': ({ changeId }) => finishUnopposedEmailChange(changeId),
   'renew-invitations': ({ personId }) => resendInvitationsToNewEmail(personId),
   'clean-up': () => purgeExpiredData(),
 }

@@ -35,6 +35,7 @@ export type Tasks = {
   'send-webhook': { deliveryId: string }
   'render-texts': Record<string, never>
   'check-links': Record<string, never>
+  'finish-email-change': { changeId: string }
   'renew-invitations': { personId: string }
   'clean-up': Record<string, never>
 }

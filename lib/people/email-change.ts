@@ -1,7 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
-import { isUniqueViolation, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
-import type { AddressChange } from '#lib/db/generated/client'
+import { isUniqueViolation, readDatabaseTime, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
+import type { AddressChange, Person } from '#lib/db/generated/client'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -17,32 +17,87 @@ import {
   emailTakenError,
   isConfirmedByBothAddresses,
   isEmailChangePending,
+  objectionMs,
 } from './rules-email-change.ts'
-import { deleteOtherSessions, lockPerson } from './store.ts'
+import { deleteOtherSessions, deleteSessions, lockPerson } from './store.ts'
 
 /**
  * Starts a change of the actor's email address, and cancels any earlier request. Nothing changes until the old and the
  * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account.
+ * With `oldIsGone`, the old address only has to not object.
  */
-export async function requestAddressChange(actor: Actor, input: { email: string }): Promise<Result<null>> {
+export async function requestAddressChange(
+  actor: Actor,
+  input: { email: string; oldIsGone?: boolean },
+): Promise<Result<null>> {
   if (actor.kind !== 'member') return signInFirst()
-  return transaction(async (tx) => {
+  const { oldIsGone = false } = input
+  return runTransactionOrRollBack(async (tx) => {
     const person = await lockPerson(tx, actor.id)
     if (!person) return signInFirst()
     if (person.email === input.email) {
       const message = 'That’s already your email address.'
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
+    const allowed = oldIsGone ? await checkMayLeaveOldMailbox(tx, person, actor.sessionId) : ok(null)
+    if (!allowed.ok) return allowed
     const now = await readDatabaseTime(tx)
     await endOpenEmailChanges(tx, person.id, now)
     const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
     const { sessionId } = actor
-    const wanted = { personId: person.id, sessionId, oldEmail: person.email, newEmail: input.email, expiresAt }
+    const wanted = {
+      personId: person.id,
+      sessionId,
+      oldEmail: person.email,
+      newEmail: input.email,
+      expiresAt,
+      oldIsGone,
+    }
     const changeId = await createAddressChange(tx, wanted)
     const mail = { payload: { changeId }, limit: 'address' } as const
-    await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
+    const { dropped } = await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
+    // An address that wasn't told can't object.
+    if (dropped && oldIsGone)
+      return fail('limited', 'too-many', 'You’ve asked too often. Try again in an hour.', { retryAfter: 3_600 })
     await enqueueMail(tx, { kind: 'address-to', to: input.email, ...mail })
     return ok(null)
+  })
+}
+
+/**
+ * Without the old mailbox, the session is the only proof. One that an RSVP link started counts only if that RSVP also
+ * created the account, because such links get forwarded.
+ */
+async function checkMayLeaveOldMailbox(tx: Tx, person: Person, sessionId: string): Promise<Result<null>> {
+  if (person.role === 'organizer')
+    return fail(
+      'conflict',
+      'old-mailbox-needed',
+      'Organizers need their old mailbox for this. Add your new address as an organizer instead.',
+    )
+  const session = await tx.session.findUnique({ where: { id: sessionId } })
+  return session && (session.bySignIn || +session.createdAt - +person.createdAt < 60_000)
+    ? ok(null)
+    : fail(
+        'conflict',
+        'old-mailbox-needed',
+        'This browser was signed in by an RSVP link, which isn’t enough here. Use one in which you signed in, or RSVP with your new address.',
+      )
+}
+
+/** The job `finish-email-change`: applies a change to which the old address hasn't objected. Idempotent. */
+export async function finishUnopposedEmailChange(changeId: string): Promise<void> {
+  await transaction(async (tx) => {
+    const personId = (await findAddressChange(tx, changeId))?.personId
+    const person = personId && (await lockPerson(tx, personId))
+    const change = await findAddressChange(tx, changeId)
+    const now = await readDatabaseTime(tx)
+    if (!person || !change?.oldIsGone || !change.newConfirmedAt || !isEmailChangePending(change, now)) return
+    // Signing out everywhere ends the session that asked, and so stops the change too.
+    const allowed = await checkMayLeaveOldMailbox(tx, person, change.sessionId)
+    if (!allowed.ok || person.removedAt || (await isEmailTaken(tx, change.newEmail)))
+      await endOpenEmailChanges(tx, person.id, now)
+    else await applyEmailChange(tx, await markEmailChangeSideConfirmed(tx, change.id, 'old', now), now)
   })
 }
 
@@ -98,6 +153,11 @@ async function applyEmailChangeAnswer(
   if (!isEmailChangePending(change, now) || person.removedAt || person.email !== change.oldEmail)
     return emailChangeEndedError()
   if (action === 'refuse') {
+    // The mailbox isn't gone after all, so whoever said so is not its owner.
+    if (change.oldIsGone && link.side === 'old') {
+      await deleteSessions(tx, person.id, change.sessionId)
+      await notify(tx, 'quorum_person', person.id)
+    }
     await endOpenEmailChanges(tx, person.id, now)
     return ok(null)
   }
@@ -106,19 +166,35 @@ async function applyEmailChangeAnswer(
     if (link.side === 'new' || change.newConfirmedAt) return emailTakenError()
   }
   const agreed = await markEmailChangeSideConfirmed(tx, change.id, link.side, now)
-  if (!isConfirmedByBothAddresses(agreed)) return ok(null)
-  await replaceEmailAddress(tx, agreed)
-  await endOpenEmailChanges(tx, person.id, now)
-  await deleteOtherSessions(tx, person.id, agreed.sessionId)
-  await enqueueJob(tx, 'renew-invitations', { personId: person.id })
-  await notify(tx, 'quorum_person', person.id)
-  await enqueueMail(tx, { kind: 'address-changed', to: change.oldEmail, payload: { changeId: change.id } })
+  if (isConfirmedByBothAddresses(agreed)) await applyEmailChange(tx, agreed, now)
+  else if (change.oldIsGone && link.side === 'new' && !change.newConfirmedAt) {
+    await enqueueJob(tx, 'finish-email-change', { changeId: change.id }, { runAt: new Date(+now + objectionMs) })
+    // The change stays open twice as long, in case the worker is down when the job is due.
+    await tx.addressChange.update({ where: { id: change.id }, data: { expiresAt: new Date(+now + 2 * objectionMs) } })
+  }
   return ok(null)
+}
+
+async function applyEmailChange(tx: Tx, change: AddressChange, now: Date): Promise<void> {
+  const { personId } = change
+  await replaceEmailAddress(tx, change)
+  await endOpenEmailChanges(tx, personId, now)
+  await deleteOtherSessions(tx, personId, change.sessionId)
+  await enqueueJob(tx, 'renew-invitations', { personId })
+  await notify(tx, 'quorum_person', personId)
+  await enqueueMail(tx, { kind: 'address-changed', to: change.oldEmail, payload: { changeId: change.id } })
 }
 
 async function createAddressChange(
   tx: Tx,
-  change: { personId: string; sessionId: string; oldEmail: string; newEmail: string; expiresAt: Date },
+  change: {
+    personId: string
+    sessionId: string
+    oldEmail: string
+    newEmail: string
+    expiresAt: Date
+    oldIsGone: boolean
+  },
 ): Promise<string> {
   const id = newId()
   await tx.addressChange.create({ data: { id, ...change } })

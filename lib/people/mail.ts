@@ -57,6 +57,19 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const change = await findChangeIfOpen(changeId)
     if (!change) return null
     const site = await getSite(visitor)
+    if (change.oldIsGone)
+      return renderMail(
+        `Your email address is about to change: ${isolateBidi(site.name)}`,
+        site,
+        [
+          {
+            text: `Someone signed in as you says that this mailbox is gone, and wants to use ${change.newEmail} instead.`,
+          },
+          { text: 'Not you? You have three days to stop it. That also signs them out.' },
+          { link: { label: 'Review or stop it', url: addressLink(change, 'old') } },
+        ],
+        becauseHasAccount,
+      )
     return renderMail(
       `Confirm your email change: ${isolateBidi(site.name)}`,
       site,

@@ -24,8 +24,8 @@ export async function getOwnSearchVisibility(actor: Actor): Promise<boolean> {
 export async function getPendingAddressChange(actor: Actor): Promise<PendingAddressChange | null> {
   const change = actor.kind === 'member' ? await findOpenAddressChange(actor.id) : null
   if (!change) return null
-  const { newEmail, oldConfirmedAt, newConfirmedAt, expiresAt } = change
-  return { newEmail, oldAgreed: oldConfirmedAt !== null, newAgreed: newConfirmedAt !== null, expiresAt }
+  const { newEmail, oldConfirmedAt, newConfirmedAt, oldIsGone, expiresAt } = change
+  return { newEmail, oldAgreed: oldConfirmedAt !== null, newAgreed: newConfirmedAt !== null, oldIsGone, expiresAt }
 }
 
 /** The data for the page of an email-change link. `oldEmail` is null for the link sent to the new address. */
@@ -34,13 +34,19 @@ export type AddressChangeView = {
   state: 'open' | 'waiting' | 'done' | 'ended' | 'taken'
   newEmail: string
   oldEmail: string | null
+  oldIsGone: boolean
 }
 
 export async function getAddressChangePageData(_actor: Actor, token: string): Promise<AddressChangeView | null> {
   const link = await findAddressChangeByToken(db(), token)
   if (!link) return null
   const { change, side } = link
-  const shown = { side, newEmail: change.newEmail, oldEmail: side === 'old' ? change.oldEmail : null }
+  const shown = {
+    side,
+    oldIsGone: change.oldIsGone,
+    newEmail: change.newEmail,
+    oldEmail: side === 'old' ? change.oldEmail : null,
+  }
   if (isConfirmedByBothAddresses(change)) return { ...shown, state: 'done' }
   if (!isEmailChangePending(change, new Date())) return { ...shown, state: 'ended' }
   if (side === 'old' ? change.oldConfirmedAt : change.newConfirmedAt) return { ...shown, state: 'waiting' }

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
-import { emailAddress, id, label, linkToken, optional } from '#lib/text'
+import { checkbox, emailAddress, id, label, linkToken, optional } from '#lib/text'
 
 export const personName = label('Your name', 60).describe('The name that other people see.')
 
@@ -61,7 +61,7 @@ export const findableBody = z.object({ to: z.enum(['on', 'off']) })
 
 export const nameBody = z.object({ personId: id, name: z.enum(['hidden', 'shown']) })
 
-export const addressBody = z.object({ email: emailAddress })
+export const addressBody = z.object({ email: emailAddress, oldIsGone: checkbox })
 
 export const addressActionBody = z.object({
   token: linkToken,

@@ -28,4 +28,10 @@ export function deviceLabelOf(userAgent: string): string {
 /** A session in the account settings. `current` is true for the session that made this request. */
 export type SessionView = { id: string; device: string; createdAt: Date; seenAt: Date; current: boolean }
 
-export type PendingAddressChange = { newEmail: string; oldAgreed: boolean; newAgreed: boolean; expiresAt: Date }
+export type PendingAddressChange = {
+  newEmail: string
+  oldAgreed: boolean
+  newAgreed: boolean
+  oldIsGone: boolean
+  expiresAt: Date
+}

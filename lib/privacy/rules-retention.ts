@@ -101,10 +101,10 @@ export const retentionRules: readonly RetentionRule[] = [
   },
   {
     what: 'Each browser you’re signed in with: its name, when you signed in, and when you last used it, to the hour',
-    why: 'so you stay signed in, and can see and sign out your devices in Settings',
-    seconds: 30 * day,
+    why: 'so you stay signed in, and can see and sign out your devices in Settings. The time counts from your last visit. For organizers, it’s 30 days.',
+    seconds: 90 * day,
     table: 'Session',
-    since: `"expiresAt" - interval '30 days'`,
+    since: `"expiresAt" - interval '90 days'`,
   },
   {
     what: 'What you typed into notes or a library page as an organizer or moderator, and didn’t save',
@@ -129,10 +129,10 @@ export const retentionRules: readonly RetentionRule[] = [
     since: '"createdAt"',
   },
   {
-    // An email change is kept a day longer than email delivery records, because confirming it can take a day.
+    // An email change is kept a week longer than email delivery records, because it can take that long without the old mailbox.
     what: 'A change of your email address: the old one and the new one',
     why: 'so we can also delete the delivery records for the old one when you delete your account',
-    seconds: 31 * day,
+    seconds: 37 * day,
     table: 'AddressChange',
     since: '"createdAt"',
     only: '"oldConfirmedAt" IS NOT NULL AND "newConfirmedAt" IS NOT NULL',

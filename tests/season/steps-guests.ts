@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { visitor } from '#lib/auth/actor'
 import { guestTopics } from '#lib/board/commands-carry-over'
+import { db } from '#lib/db/client'
 import { acceptInvitation } from '#lib/events/announcements/invitation'
 import { acceptFutureEventsOption, getFutureEventsOptions } from '#lib/events/future-events'
 import { volunteerForRole } from '#lib/events/roles/commands'
@@ -9,6 +10,7 @@ import { runRsvpLinkAction } from '#lib/events/rsvp/commands-link-actions'
 import { rsvpActionBody, type SeatMode } from '#lib/events/schema'
 import { setOwnRegularStatus } from '#lib/events/series/commands-regulars'
 import { confirmOrRefuseEmailChange, requestAddressChange } from '#lib/people/email-change'
+import { createSession } from '#lib/people/store'
 import { setOwnSubscription, unsubscribe } from '#lib/people/subscriptions/commands'
 import { ok } from '#lib/result'
 import { invitationTokens, type Mail } from '#tests/season/inbox'
@@ -130,6 +132,27 @@ const changeAddress = step('PERSON changes their email address', {}, async ({ wo
   return ok(null)
 })
 
+const objectToChange = step(
+  'Someone says that PERSON’s mailbox is gone, and they object',
+  {},
+  async ({ world, person }) => {
+    if (!world.workerRuns || person.blocked) return null
+    const sessionId = await createSession(db(), person.id, 'a borrowed laptop', new Date())
+    const asked = await requestAddressChange(
+      { ...person, sessionId },
+      { email: person.email.replace('@', '.new@'), oldIsGone: true },
+    )
+    if (!asked.ok) return asked
+    await settle(world)
+    const token =
+      lastToken(
+        person.inbox.filter(({ kind }) => kind === 'address-from'),
+        'address',
+      ) ?? ''
+    return confirmOrRefuseEmailChange({ token, action: 'refuse' })
+  },
+)
+
 async function setSubscription(person: Person, to: 'on' | 'off') {
   const token = to === 'off' && lastToken(person.inbox, 'unsubscribe')
   const done = await (token ? unsubscribe(token) : setOwnSubscription(person, to))
@@ -191,6 +214,7 @@ export const anyStep = weighted(
   [2, comeAgain],
   [1, offerToHost],
   [3, changeAddress],
+  [1, objectToChange],
   [1, joinList],
   [1, leaveList],
 )

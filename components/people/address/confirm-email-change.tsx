@@ -9,6 +9,7 @@ type Link = {
   state: 'open' | 'waiting' | 'done' | 'ended' | 'taken'
   newEmail: string
   oldEmail: string | null
+  oldIsGone: boolean
 }
 
 /** The page that confirms a change of email address. Both the old and the new address get a link to it. */
@@ -36,8 +37,27 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
   )
 }
 
-function headerTextOf({ side, state, newEmail, oldEmail }: Link): { title: string; lead: ReactNode } {
+function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { title: string; lead: ReactNode } {
   const address = <strong className="wrap-anywhere">{newEmail}</strong>
+  if (oldIsGone && state === 'open' && side === 'old')
+    return {
+      title: 'Change your email address?',
+      lead: (
+        <>
+          Unless you choose No, we’ll change it to {address} after three days. No also signs out the browser that asked.
+        </>
+      ),
+    }
+  if (oldIsGone && state === 'waiting' && side === 'new')
+    return {
+      title: 'You’re all set',
+      lead: (
+        <>
+          We’ll switch to {address} three days after you confirmed, unless your old address objects. Stay signed in
+          until then.
+        </>
+      ),
+    }
   switch (state) {
     case 'open':
       return side === 'old'
@@ -53,7 +73,10 @@ function headerTextOf({ side, state, newEmail, oldEmail }: Link): { title: strin
         : {
             title: 'Is this your email address?',
             lead: (
-              <>Someone wants to use {address} for their account. It changes once the old address has confirmed, too.</>
+              <>
+                Someone wants to use {address} for their account. It changes{' '}
+                {oldIsGone ? 'three days after you confirm.' : 'once the old address has confirmed, too.'}
+              </>
             ),
           }
     case 'waiting':

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
-import { TextInput } from '#components/ui/field.tsx'
+import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 
@@ -20,6 +20,14 @@ export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
         hint="We’ll email both addresses. The change takes effect once you’ve confirmed from both."
         autoComplete="off"
         required
+      />
+      <Checkbox
+        key={`gone ${typed.oldIsGone}`}
+        scope="address"
+        name="oldIsGone"
+        label="I can’t open my old mailbox"
+        hint="Then confirm only from the new one. The change takes three days."
+        defaultChecked={typed.oldIsGone === 'on'}
       />
       <div>
         <SubmitButton variant="secondary">Change email address</SubmitButton>

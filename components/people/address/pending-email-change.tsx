@@ -7,18 +7,26 @@ type Props = { change: Waiting; cancel: () => Promise<void> }
 
 /** A change of email address that both addresses must confirm, with a button to cancel it. */
 export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNode {
-  const { newEmail, oldAgreed, newAgreed } = change
-  const missing = [oldAgreed ? null : 'your old address', newAgreed ? null : 'the new one'].filter(Boolean)
+  const { newEmail, oldAgreed, newAgreed, oldIsGone } = change
+  const missing = [
+    oldAgreed || oldIsGone ? null : 'your old address',
+    newAgreed ? null : oldIsGone ? 'your new address' : 'the new one',
+  ].filter(Boolean)
   return (
     <div className="grid max-w-[36rem] gap-5">
       <Notice
         title={
           <>
-            Confirm from {missing.join(' and ')} to switch to <span className="wrap-anywhere">{newEmail}</span>.
+            {missing.length > 0 ? `Confirm from ${missing.join(' and ')} to` : 'We’ll'} switch to{' '}
+            <span className="wrap-anywhere">{newEmail}</span>.
           </>
         }
       >
-        <p>The links we emailed you work for 24 hours. Nothing changes until then.</p>
+        <p>
+          {oldIsGone
+            ? 'From when you confirm, your old address has three days to object. Stay signed in here until then.'
+            : 'The links we emailed you work for 24 hours. Nothing changes until then.'}
+        </p>
       </Notice>
       <form action={callOff}>
         <SubmitButton variant="secondary">Cancel the change</SubmitButton>

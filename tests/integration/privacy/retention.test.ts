@@ -11,6 +11,7 @@ import {
 } from '#lib/http/rate-limits'
 import { newId } from '#lib/ids'
 import { requestSignIn } from '#lib/people/commands'
+import { objectionMs } from '#lib/people/rules-email-change'
 import { createSession } from '#lib/people/store'
 import { purgeExpiredData } from '#lib/privacy/purge-expired-data'
 import { formatRetention, keptBackups, retentionRules } from '#lib/privacy/rules-retention'
@@ -166,9 +167,9 @@ describe('the table matches the code', () => {
 
   it('for backups', () => expect(keptBackups).toBe(saved.backupsToKeep))
 
-  it('for changes of address, which outlast delivery records by the day for confirmation', () => {
+  it('for changes of address, which outlast delivery records by the longest time that one can take', () => {
     const agreed = retentionRules.find(({ table, only }) => table === 'AddressChange' && !only?.includes('IS NULL'))
-    expect(agreed?.seconds).toBe(secondsOf('OutgoingMail') + 86_400)
+    expect(agreed?.seconds).toBe(secondsOf('OutgoingMail') + 86_400 + (2 * objectionMs) / 1000)
   })
 
   it('for drafts and sessions', async () => {

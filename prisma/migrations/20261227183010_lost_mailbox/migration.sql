@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "AddressChange" ADD COLUMN     "oldIsGone" BOOLEAN NOT NULL DEFAULT false;
