@@ -87,8 +87,8 @@ export function mountCodeMirror(
 ): Editor {
   const attributes = new Compartment()
   const marks = new Compartment()
-  // Where each picture is inserted once its upload ends. `hasCursor` means that the cursor then moves below the
-  // picture. It becomes false if the user types or moves the cursor during the upload.
+  // Where each picture is inserted once its upload ends. If `hasCursor` is true, the cursor then moves below the
+  // picture. `hasCursor` becomes false if the user types or moves the cursor during the upload.
   const places: { at: number; hasCursor: boolean }[] = []
   const view = new EditorView({
     parent,

@@ -10,7 +10,7 @@ type Action<T> = (form: FormData) => Promise<Result<T>>
 /** An autocomplete suggestion for a `[[link]]`. `insert` is the text that goes between the brackets. */
 export type LinkCompletion = { kind: string; title: string; insert: string }
 
-/** Server actions. Each call's `FormData` has `textKind` and `textId`, which identify the text. */
+/** The editor's server actions. Each takes `textKind` and `textId`, which identify the text being edited. */
 export type EditorActions = {
   autosave: Action<null>
   preview: Action<Root>

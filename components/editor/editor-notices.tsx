@@ -33,7 +33,7 @@ type Props = {
 export function EditorNotices({ draft, scope, state, typed, history, saveIntent }: Props): ReactNode {
   const { failure, compared, merge, isRestored, values } = state
   const answer = useRef<HTMLDivElement>(null)
-  // Focus the result, because the button that was pressed may be far down the page.
+  // Focus the notice with the server's response, because the button that was pressed may be far down the page.
   useEffect(() => {
     if (state.failure || state.compared || state.isRestored) answer.current?.focus()
   }, [state])

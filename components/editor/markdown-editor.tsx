@@ -17,7 +17,7 @@ type Props = Omit<FieldProps, 'label'> & {
   text: TextRef
   defaultValue: string | undefined
   placeholder?: string
-  /** True for a page's main text, whose editor loads at once. Others load on the first click or key press. */
+  /** True for a page's main text, whose editor loads at once. If false, it loads on the first click or key press. */
   long?: boolean
   /** Names of people to highlight in the text. */
   names?: readonly string[] | undefined
@@ -115,7 +115,8 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
           <>
             <div hidden={preview !== null} className="grid min-w-0">
               {editor ? (
-                // This hidden textarea only submits the text. The editor has taken over its id and its label.
+                // This hidden textarea only submits the text. The field's id and label now belong to the CodeMirror
+                // editor.
                 <textarea
                   key="kept"
                   ref={field}

@@ -3,8 +3,8 @@
 import { Fragment, type ReactNode, useState } from 'react'
 
 /**
- * Remounts its children after each save. A save puts a new timestamp `at` into the URL, which is removed again later.
- * So the `key` is the last `at` seen. With `at` itself as the key, its removal would remount the form and lose state.
+ * Remounts its children after each save. `at` is a timestamp that a save adds to the URL and that is removed later. The
+ * key is the last `at` seen, so that the removal doesn't remount the form and lose its state.
  */
 export function ResetOnSave({ at, children }: { at: string | string[] | undefined; children: ReactNode }): ReactNode {
   const [last, setLast] = useState(at)

@@ -30,7 +30,7 @@ export function usePictureUpload(text: TextRef, field: RefObject<HTMLTextAreaEle
       event.stopImmediatePropagation()
       showToast('A picture is still uploading. Try again in a moment.')
     }
-    // Stop the submit in the capture phase, so that autosave and the stored draft don't mistake it for a save.
+    // Stop the submit in the capture phase, so that the listeners for autosave and drafts don't take it for a save.
     form.addEventListener('submit', blockSubmit, true)
     return () => form.removeEventListener('submit', blockSubmit, true)
   }, [isBusy, field])

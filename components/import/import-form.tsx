@@ -17,7 +17,7 @@ import { PeoplePreview } from './people-preview.tsx'
 import { encodeFiles, sendImport, type Upload } from './send-import.ts'
 import { UploadFields } from './upload-fields.tsx'
 
-// A ref callback that focuses each new step, since the button that had the focus is gone by then.
+// A ref callback that focuses the preview or summary as it appears, since the button that had the focus is gone.
 const focus = (element: HTMLElement | null) => element?.focus()
 
 /** The import report on screen. `asked` has the questions that any preview of this upload has asked so far. */

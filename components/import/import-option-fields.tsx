@@ -8,7 +8,7 @@ import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
 
-/** Fields for the import's questions: date order, time zone and board. They stay visible, so answers can be changed. */
+/** Fields for the import's questions: date order, time zone and board. Answered ones stay, so they can be changed. */
 export function ImportQuestionFields({
   report: { boards },
   options,

@@ -41,7 +41,7 @@ function ItemDetails({ item }: { item: ReportItem }): ReactNode {
   )
 }
 
-/** A collapsible preview of an item's texts. Its Markdown is parsed only on opening, as a list can have hundreds. */
+/** A collapsible preview of an item's texts. Parses Markdown only when opened, as there can be hundreds of items. */
 function ItemPreview({ item: { title, texts = [] } }: { item: ReportItem }): ReactNode {
   const [isOpen, setOpen] = useState(false)
   if (texts.length === 0) return null
@@ -80,7 +80,7 @@ function ItemCheckbox({ label, checked, onChange, item }: ItemCheckboxProps): Re
   )
 }
 
-/** Counts the new items of each kind that are still selected. `skip` lists deselected items by key, and whole kinds. */
+/** Counts the new items of each kind that are still selected. `skip` holds deselected item keys and kind names. */
 export function countSelectedItemsByKind({ added, items }: Report, skip: readonly string[] = []): Report['added'] {
   const chosen = { ...added }
   for (const { kind, key, outcome } of items) if (outcome === 'new' && skip.includes(key)) chosen[kind] -= 1

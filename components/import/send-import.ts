@@ -19,7 +19,7 @@ async function zipOf(files: readonly File[]): Promise<File> {
   return new File([zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>], 'Your files')
 }
 
-/** Reads the files into one upload. Preview and import both send it, so they agree even if a file changes on disk. */
+/** Reads the files into one upload. Preview and import both send this copy, in case a file changes on disk. */
 export async function encodeFiles(files: readonly File[]): Promise<Result<Upload>> {
   if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes)
     return fail('too-large', 'list-too-large', tooManyBytes)

@@ -41,7 +41,7 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
       ...decisions.filter((one) => !places.some(({ column, value }) => one.column === column && one.value === value)),
       ...(means ? places.map((place) => ({ ...place, means })) : []),
     ])
-  // Prefer the organizer's choice over the server's report, so that it shows before the next preview arrives.
+  // Prefer the organizer's choice to the server's report, so that the choice shows before the next preview arrives.
   const chosen = (column: number, { value, known, means }: StatusValue) =>
     decided(column, value) ?? (known ? means : decided(column)) ?? ''
   const acceptAll = (name: string, label: string, some: StatusColumn[]) => (

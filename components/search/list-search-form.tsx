@@ -6,7 +6,10 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
 
-/** A search form that works without JavaScript and keeps `otherFilters`. `all` is the list's URL without a search. */
+/**
+ * A form to search a list, which works without JavaScript. `otherFilters` are query parameters to submit with the
+ * search text. `all` is the list's URL without a search.
+ */
 export function ListSearchForm({
   label,
   typed,

@@ -5,7 +5,7 @@ import { isSearchShortcut } from './search-shortcut.ts'
 
 type Dialog = typeof import('./search-dialog.tsx')['SearchDialog']
 
-/** Opens the search dialog on Ctrl+K, on every page. The dialog's code is loaded on the first key press. */
+/** Opens the search dialog on Ctrl+K, on every page. The dialog's code is loaded when the shortcut is first used. */
 export function QuickSearch(): ReactNode {
   const [Dialog, setDialog] = useState<Dialog | null>(null)
   const [open, setOpen] = useState(false)

@@ -16,12 +16,12 @@ const answers: Readonly<Record<string, CalendarReply['answer']>> = {
   TENTATIVE: 'tentative',
 }
 
-/** The size limit of a reply, in characters. Real replies have a few thousand, but anyone can send us one. */
+/** The size limit of a reply, needed because anyone can send one. Real replies have a few thousand characters. */
 const maxReplyLength = 65_536
 
 /**
- * Reads a property as unparsed text. To parse a time, ical.js would evaluate the sender's time zone, and a malicious
- * one can have a rule that repeats every second.
+ * Reads a property as unparsed text. To parse a time, ical.js would evaluate the time zone that the sender defined, and
+ * a malicious definition can have a rule that repeats every second.
  */
 function rawValueOf(component: ICAL.Component, name: string): string {
   return String(component.getFirstProperty(name)?.toJSON()[3] ?? '').trim()

@@ -52,14 +52,15 @@ const [command = 'help', ...given] = process.argv.slice(2)
 const { args, env } = resolveSettingsOrExit()
 if (command in TEST_MINUTES) printProgress(`these tests take about ${TEST_MINUTES[command]} minutes on two cores`)
 const installing = ensureNode()
-// Installs PostgreSQL in parallel with `npm ci`, which uses one core. A failure is reported when the database opens.
+// Install PostgreSQL while `npm ci` runs, as npm uses only one core. Errors are reported later, when the database
+// opens.
 if (needsPostgres() && !existsSync(join(root, 'node_modules'))) ensureProgram('postgresql').catch(() => {})
 await ensureDependencies(root, canInstallWithThisNode() ? process.execPath : await installing)
 const node = await installing
 linkNode(root, node)
 runScript(node)
 
-/** Returns the command's arguments and environment. Exits with the help if requested, or with all invalid settings. */
+/** Returns the command's arguments and environment, or exits after printing the help or all invalid settings. */
 function resolveSettingsOrExit() {
   try {
     const help = helpFor(command, given, { call: 'npm run', commands: COMMANDS })

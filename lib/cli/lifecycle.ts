@@ -5,9 +5,9 @@ import { killChildProcesses } from './run.ts'
 /** Tracks the resources that a command opens, and closes them when it ends or gets a stop signal. */
 export type Lifecycle = {
   /**
-   * Opens a resource with `start`, and registers `close` for the shutdown, which waits up to `withinMs` for it. After a
-   * stop signal it never resolves, so that the command goes no further; a resource that was being opened is still
-   * closed.
+   * Opens a resource with `start`. At shutdown, calls `close` and waits up to `withinMs` for it. After a stop signal
+   * the returned promise never resolves, so that the command goes no further. A resource that was being opened at that
+   * moment is still closed.
    */
   open<T>(start: () => Promise<T>, close?: (opened: T) => Promise<unknown>, withinMs?: number): Promise<T>
   /** Waits for a stop signal, and makes the process exit with code 0 when it comes. Never resolves. */

@@ -28,8 +28,7 @@ async function ensureUnpackedSite(metadata: PackageMetadata): Promise<string> {
     if (isBuilt(version, build)) return
     rmSync(version, { recursive: true, force: true })
     unpackSite(root, metadata, copy)
-    // Pages opened before an upgrade still request the old assets. The server looks for them in each version's
-    // `static`.
+    // Pages opened before an upgrade still request old assets, which the server looks up in each version's `static`.
     symlinkSync(join('package', build, 'static'), join(version, 'static'), 'junction')
     markBuildComplete(version, build)
   })

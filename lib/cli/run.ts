@@ -55,7 +55,7 @@ const packages = {
 }
 export type Tool = keyof typeof packages
 
-/** Runs a tool's script with our Node. Windows cannot start the files in `node_modules/.bin` without a shell. */
+/** Runs a tool's script with this process's Node, since Windows can't start `node_modules/.bin` without a shell. */
 export function runTool(tool: Tool, args: string[], options?: RunOptions): Promise<RunResult> {
   const folder = join(root, 'node_modules', packages[tool])
   const { bin } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { bin: Record<Tool, string> }

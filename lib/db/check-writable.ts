@@ -25,7 +25,7 @@ async function tryTestWrite(): Promise<Outcome> {
     return 'up'
   } catch (error) {
     if (isDiskFull(error)) return 'disk-full'
-    // Other errors, such as a missing privilege, don't show that the database refuses writes, so it counts as up.
+    // Other errors, such as a missing privilege, don't prove that writes are refused, so the database counts as up.
     return isOutage(error) ? 'read-only' : 'up'
   }
 }

@@ -50,7 +50,7 @@ export function db(): PrismaClient {
   return shared.__quorumDb
 }
 
-/** A small separate pool for board batches, so that a slow board cannot exhaust the site's other connections. */
+/** A small separate pool for batched board commands, so that a slow board cannot use up the site's connections. */
 export function boardDb(): PrismaClient {
   shared.__quorumBoardDb ??= createPrismaClient(4, 'quorum-boards')
   return shared.__quorumBoardDb

@@ -17,7 +17,8 @@ declare module 'pg' {
 /**
  * A connection that uses UTC and ISO dates, whatever the server's defaults are. Prisma needs UTC, because it drops the
  * offset of every time that it reads or writes (prisma#26786).
- * Both are sent as startup parameters of their own, which PgBouncer keeps per client; it may refuse `options`.
+ * Both settings are sent as separate startup parameters, which PgBouncer remembers for each client. They don't go in
+ * the `options` parameter, which PgBouncer may refuse.
  */
 export class UtcClient extends pg.Client {
   override getStartupConf(): Record<string, string> {
@@ -30,7 +31,10 @@ type ConnectionOptions = Required<Pick<pg.ClientConfig, 'connectionString' | 'ap
     Client: typeof UtcClient
   }
 
-/** All connections must be opened through this file (rule 13). `name` is the application_name in PostgreSQL. */
+/**
+ * Options for a connection. All connections must be opened through this file (rule 13 in docs/architecture.md). `name`
+ * is the application_name in PostgreSQL.
+ */
 export function connectionOptions(url: string, name: string): ConnectionOptions {
   return {
     connectionString: withLibpqTls(url),

@@ -1,7 +1,7 @@
 import { statfs } from 'node:fs/promises'
 import { sqlState } from './errors.ts'
 
-/** The disk that a folder is on, in bytes. `free` is what an account other than root may use. */
+/** The space on a folder's disk, in bytes. `free` excludes the space that is reserved for root. */
 export type Disk = { folder: string; free: number; total: number }
 
 /** Measures a folder's disk. Null if the folder is missing, or its file system reports no size. */

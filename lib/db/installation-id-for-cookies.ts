@@ -6,8 +6,8 @@ const POLL_MS = 100
 /**
  * Returns the id that all servers of this database use in cookie names. If none is stored yet, stores `offered`, the id
  * from this server's data folder. Earlier releases used that id in cookie names, so people stay signed in.
- * @param yieldMs - how long to wait for another server to store its id first, if people are signed in. Pass it if this
- * server's data folder is new, because no one's cookie has its id.
+ * @param yieldMs - how long to wait for another server to store its id first, if people are signed in. Pass this if the
+ * data folder is new, because then no existing cookie uses `offered`.
  */
 export async function getOrCreateInstallationId(offered: string, yieldMs = 0): Promise<string> {
   const end = performance.now() + yieldMs

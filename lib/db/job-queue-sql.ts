@@ -8,7 +8,10 @@ import type { Tx } from './client.ts'
 // - A finished job is deleted. A job that has used up `max_attempts` stays.
 // - A failure sets `run_at` to the later of now and `run_at`, plus exp(least(attempts, 10)) seconds.
 
-/** A subquery for one `QueueRow` (lib/health/store.ts). `oldest` ignores bulk jobs, which may wait long. */
+/**
+ * A subquery for the queue's statistics (`QueueRow` in lib/health/store.ts). `oldest` ignores bulk jobs (priority above
+ * 0), for which a long wait is normal.
+ */
 export const queueStatsSql = `
   SELECT count(*) FILTER (WHERE run_at <= now() AND attempts < max_attempts)::int AS "waiting",
          count(*) FILTER (WHERE attempts >= max_attempts)::int AS "failed",
@@ -30,7 +33,7 @@ export const shiftedJobTimes = [
   `key ~ '^(message|thanks|seats):' AND extract(second FROM run_at) = 0`,
 ] as const
 
-/** Makes a task's jobs that await a retry due now, and lowers their attempt count by one. Returns how many. */
+/** Moves a task's pending retries to now, and lowers their attempt count by one. Returns the number of jobs. */
 export function makeRetriesDue(tx: Tx, task: string): Promise<number> {
   return tx.$executeRaw`
     UPDATE graphile_worker._private_jobs SET run_at = now(), attempts = attempts - 1

@@ -11,8 +11,8 @@ const LOCKFILE_COPY = 'npm-shrinkwrap.json'
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
- * Runs `npm ci` with a copy of the lockfile that has download URLs, in the pattern of npm's own registry. If the
- * registry uses other URLs, runs `npm ci` again without the copy.
+ * Runs `npm ci` with a copy of the lockfile that has download URLs, laid out like those of registry.npmjs.org. If the
+ * configured registry uses another layout, runs `npm ci` again without the copy.
  * @type {(node: string, root: string, flags: string[]) => ReturnType<typeof npm>}
  */
 export async function runNpmCiWithResolvedUrls(node, root, flags) {

@@ -10,8 +10,8 @@ const newline = /[\n\r]/
 
 /**
  * Parses the text of an environment file. Values may be quoted and span several lines. A backslash escapes the next
- * character; in double quotes only `"`, `\`, `` ` `` and `$`. Lines that begin with # or ; and those without = are
- * comments. The last value of a name wins.
+ * character, but inside double quotes it escapes only `"`, `\`, `` ` `` and `$`. Lines that begin with # or ; or have
+ * no = are ignored. If a name is repeated, its last value wins.
  * @type {(text: string) => Record<string, string>}
  */
 export function readEnvironmentText(text) {
@@ -22,7 +22,8 @@ export function readEnvironmentText(text) {
 }
 
 /**
- * Decodes a file as UTF-8, or as UTF-16 if it has that byte order mark, as files from PowerShell and Notepad may.
+ * Decodes a file as UTF-8, or as UTF-16 if it starts with a UTF-16 byte order mark, as files from PowerShell and
+ * Notepad may.
  * @type {(bytes: Buffer) => string}
  */
 export function decodeFile(bytes) {
@@ -104,8 +105,8 @@ function parseEnvFileLines(text) {
 }
 
 /**
- * Parses a value from after its `=` to the end of the line. Quotes have a meaning only at the start, and directly after
- * other quotes.
+ * Parses a value from after its `=` to the end of the line. A quote opens a quoted string only at the start of the
+ * value or after another quoted string. Anywhere else it is plain text.
  * @type {(characters: string, from: number) => { value: string, commented: boolean, end: number }}
  */
 function readValue(characters, from) {

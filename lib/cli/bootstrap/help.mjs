@@ -73,7 +73,7 @@ const helpByCommand = {
 export const operatorCommands = Object.keys(helpByCommand)
 
 /**
- * The requested help text; null if the command can run.
+ * Returns the help text if the arguments ask for help, or null if the command should run.
  * @param {string | undefined} command
  * @param {readonly string[]} args
  * @param {object} context

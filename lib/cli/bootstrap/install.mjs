@@ -39,8 +39,9 @@ export async function ensureDependencies(root, node) {
 }
 
 /**
- * Moves release 0.1.0's PostgreSQL npm package out of node_modules during `npm ci`, because a running site of that
- * release still loads files from it. Returns a function that moves it back. The next installation deletes it.
+ * Quorum 0.1.0 installed PostgreSQL as an npm package, and a site still running that release loads files from it. Moves
+ * the package out of node_modules during `npm ci`, and returns a function that moves it back. The installation after
+ * this one deletes the package.
  * @type {(root: string) => () => void}
  */
 function preserveLegacyPostgres(root) {

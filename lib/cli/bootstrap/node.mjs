@@ -5,7 +5,7 @@ import process from 'node:process'
 import { ensureProgram, minimumNodeVersion } from '../../programs/install.mjs'
 import { exitWithError, printProgress } from '../../programs/output.mjs'
 
-/** The oldest Node that runs TypeScript. It is accepted if the required version cannot be installed. */
+/** The oldest Node that runs TypeScript. It is accepted only if `minimumNodeVersion` cannot be installed. */
 const oldestFallback = '22.18'
 
 /** @type {(version: string) => boolean} */
@@ -20,7 +20,7 @@ export function isSupportedNode() {
 
 /** Returns the path of a suitable Node, and installs one if needed. Exits with a message if that fails. */
 export async function ensureNode() {
-  // Quorum 0.1.0 put a Node in node_modules. If we run on that one, we need another, since `npm ci` deletes it.
+  // Quorum 0.1.0 installed Node inside node_modules. That binary can't be used, because `npm ci` deletes it.
   const survivesInstall = !/[\\/]node_modules[\\/]node-/.test(process.execPath)
   if (isSupportedNode() && survivesInstall) return process.execPath
   try {

@@ -4,8 +4,9 @@ import { delimiter, dirname } from 'node:path'
 import process from 'node:process'
 
 /**
- * Whether this Node is new enough for npm to install everything. npm silently skips optional packages whose `engines`
- * exclude it, and the native parts of Tailwind, Rolldown and others require 20.19, or 22.12 and newer.
+ * Whether the running Node is new enough for npm to install everything. npm silently skips optional packages whose
+ * `engines` exclude the Node version, and the native parts of Tailwind, Rolldown and others need 20.19, or 22.12 and
+ * newer.
  */
 export function canInstallWithThisNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
@@ -13,7 +14,7 @@ export function canInstallWithThisNode() {
 }
 
 /**
- * Runs npm in a folder with this Node. Returns exit code and output.
+ * Runs npm in `cwd` with the Node binary `node`. Returns the exit code and the output.
  * @type {(node: string, cwd: string, args: string[]) => Promise<{ code: number, output: string }>}
  */
 export function npm(node, cwd, args) {

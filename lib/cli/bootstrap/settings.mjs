@@ -1,5 +1,6 @@
-// Finds the site that a command is for, by its settings: in the environment, a file (--env-file), the running site, or
-// the site's systemd unit. It never guesses, since a wrong guess could fill the wrong database or back up an empty one.
+// Finds the settings of the site that a command is for. They come from the environment, a file (--env-file), the
+// running site or its systemd unit. Never guesses, since a wrong guess could fill the wrong database or back up an
+// empty one.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
@@ -11,7 +12,7 @@ import { decodeFile, envFileWarningsOf, readEnvironmentText, trailingCommentWarn
 /**
  * @typedef {object} Place
  * @property {string} home - the folder with `.data`: the clone, or where an installed package was started
- * @property {string} [call] - how commands are run there, such as `npx quorum`
+ * @property {string} [call] - what the user types before a command's name, such as `npx quorum`
  * @property {string} [units] - the folder with systemd's units
  * @property {Warn} [warn] - prints a warning
  */
@@ -26,7 +27,7 @@ const identifyingSettings = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
 
 /**
  * Returns the arguments without `--env-file`, and the environment with the site's settings.
- * @throws SettingsError with what to do
+ * @throws SettingsError whose message tells the user what to fix
  * @type {(command: string, args: string[], env: Env, place: Place) => { args: string[], env: Env }}
  */
 export function resolveSettings(command, args, env, place) {
@@ -63,7 +64,7 @@ export function resolveSettings(command, args, env, place) {
 const commandLineOf = (command, { call = 'npm run' }) => `${call} ${command}`
 
 /**
- * Refuses to run as root if the site has an account of its own, which could not read files created by root.
+ * Refuses to run as root if the site runs under its own OS account, which could not read files created by root.
  * @type {(call: string, env: Env, home: string) => void}
  */
 function refuseRootIfSiteHasAccount(call, { QUORUM_DATA: data }, home) {
@@ -99,7 +100,8 @@ function readSettings(file) {
 }
 
 /**
- * Reads the file of `--env-file`. Refuses one without a single usable line, which would start a site in local mode.
+ * Reads the file given in `--env-file`. Throws if it has mistakes and no usable setting, because the site would
+ * otherwise start in local mode.
  * @type {(file: string, warn: Warn) => Env}
  */
 function readEnvFileOption(file, warn) {
@@ -114,8 +116,8 @@ function readEnvFileOption(file, warn) {
 }
 
 /**
- * Warns about an unused `.env` file. Next.js projects usually load it, but here a stray one must not change which site
- * starts.
+ * Warns that a `.env` file is not loaded. Next.js projects usually load it, but Quorum doesn't, so that a stray file
+ * can't change which site starts.
  * @type {(command: string, settled: Env, place: Place, warn: Warn) => void}
  */
 function warnAboutDotEnv(command, resolved, { home, call }, warn) {
@@ -202,8 +204,8 @@ function readStartedSites(home) {
 }
 
 /**
- * Whether a process is alive. Its signature is `PID-STARTTIME`, with the start time 0 where it is unavailable
- * (lib/db/embedded/processes.ts).
+ * Whether a process is alive. `signature` is `PID-STARTTIME`, as written by lib/db/embedded/processes.ts. STARTTIME is
+ * 0 on systems that don't report it.
  * @type {(signature: string) => boolean}
  */
 function isProcessAlive(signature) {

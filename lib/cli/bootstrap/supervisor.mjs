@@ -1,6 +1,6 @@
-// The supervisor: runs the command in a child process and exits with it. For an upgrade, the next `npm start` sends
-// SIGUSR2, which starts the new version as a second child. That child takes over when it is ready; if it fails, the
-// first continues.
+// The supervisor runs the command in a child process and exits when the child does. To upgrade, a second `npm start`
+// sends SIGUSR2 to the supervisor, which starts the new version as a second child. The new child takes over when it is
+// ready. If it fails, the old child keeps running.
 import { spawn } from 'node:child_process'
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { constants } from 'node:os'
@@ -24,8 +24,8 @@ function describeKilledChildProcess(signal, pid) {
 }
 
 /**
- * Starts the command, and its new version at each upgrade. From the first upgrade on, a file in `.data` lists the
- * children.
+ * Starts the command as a child process, and another child for each upgrade. From the first upgrade on,
+ * `.data/keeper-PID.json` lists the children.
  * @type {(node: string, args: string[], options: { cwd: string, stdio: 'inherit', env: Partial<NodeJS.ProcessEnv> }) => void}
  */
 export function supervise(node, args, options) {
@@ -69,7 +69,7 @@ export function supervise(node, args, options) {
   // PostgreSQL.
   const windows = process.platform === 'win32'
   for (const signal of stopSignals) process.on(signal, () => windows || forward(signal))
-  // npm signals only the shell that started us, which exits without passing the signal on. So stop when it exits.
+  // npm signals only our parent shell, which exits without passing the signal on. So stop when the parent exits.
   const parent = process.ppid
   // Sends SIGTERM only once: a second signal would end the child before it has stopped the database.
   /** @type {() => unknown} */

@@ -1,8 +1,9 @@
 #!/bin/sh
-# Guards the embedded database, then runs the container's command. `docker exec` does not come this way.
+# Checks that the embedded database is safe to start, then runs the container's command. `docker exec` skips this
+# script.
 set -eu
 
-# From the table of mounts, because a bind mount can be on the same device as the container's own files.
+# Looks up the data folder's mount. Comparing devices won't do: a bind mount can be on the container's own device.
 mounted() { findmnt --noheadings --first-only --output "$1" --target "$QUORUM_DATA" || true; }
 mount=$(mounted TARGET)
 # Daily backups need a folder that outlives the container.
@@ -18,13 +19,13 @@ if [ -z "${DATABASE_URL:-}" ]; then
     exit 1
   fi
   # Containers don't see each other's processes, so two would each start a PostgreSQL on the same files and ruin them.
-  # The lock lasts as long as the command, which inherits it.
+  # The command inherits this lock and holds it until it exits.
   exec 9>>"$QUORUM_DATA/container.lock"
   if ! flock --nonblock 9; then
     echo "Another container uses this volume. Run the command in that one with \"exec\", or stop it first." >&2
     exit 1
   fi
-  # Left by a container that was killed. In this one, its process id belongs to something else.
+  # A killed container leaves postmaster.pid behind. Remove it: in this container, that id belongs to another process.
   if [ -e "$QUORUM_DATA/postgres/postmaster.pid" ]; then
     echo "The last container on this volume was killed. The likely cause is lack of memory, or a crash of its host." >&2
     rm -f "$QUORUM_DATA/postgres/postmaster.pid"

@@ -53,7 +53,7 @@ export async function ensureBuild(): Promise<string> {
     printStep('building for production (half a minute or so)')
     rmSync(join(root, build), { recursive: true, force: true })
     await trimFonts()
-    // Next adds each build's folder to the tsconfig that it is given. So it gets a temporary one that extends ours.
+    // Next edits the tsconfig to add each build's folder, so give it a temporary tsconfig that extends ours.
     mkdirSync(join(root, '.next'), { recursive: true })
     writeFileSync(join(root, TSCONFIG), JSON.stringify({ extends: '../tsconfig.json' }))
     try {
@@ -73,7 +73,7 @@ export async function ensureBuild(): Promise<string> {
   return build
 }
 
-/** Copies the build from another clone with the same sources, if `QUORUM_BUILDS` is that clone's folder of builds. */
+/** Copies a build of the same sources from `QUORUM_BUILDS`, which can name another clone's folder of builds. */
 function copyExistingBuild(build: string, hash: string): void {
   const other = process.env.QUORUM_BUILDS && join(process.env.QUORUM_BUILDS, basename(build))
   if (other && isBuilt(other, hash) && !existsSync(join(root, build)))

@@ -56,7 +56,7 @@ function isBuildInUse(folder: string): boolean {
   return existsSync(users) && readdirSync(users).some(isProcessWithSignatureAlive)
 }
 
-/** When a build was last used, in ms. An unfinished or never-run build gets 0, so that it is not the one kept. */
+/** When a build was last used, in ms. An unfinished or never-run build gets 0, so `deleteOldBuilds` ranks it last. */
 function buildLastUsedAt(folder: string): number {
   if (!existsSync(join(folder, USERS))) return 0
   return statSync(join(folder, STAMP), { throwIfNoEntry: false })?.mtimeMs ?? 0

@@ -3,8 +3,8 @@ import { lstatSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * Hashes names and contents but not modification times, so that clones of the same sources agree. `names` and `without`
- * are files or folders below `base`; missing ones are allowed.
+ * Hashes the files and folders in `names`, except those in `without`. Paths are relative to `base` and may be missing.
+ * Only paths and contents count, not modification times, so that clones of the same sources get the same hash.
  */
 export function hashOfFiles(base: string, names: readonly string[], without: readonly string[] = []): string {
   const hash = createHash('sha256')

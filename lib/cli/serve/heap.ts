@@ -4,7 +4,7 @@ import { nodeMajor } from '../../programs/install.mjs'
 
 /** How much the heap may grow between two full garbage collections, in percent. */
 const growthPercent = 30
-/** With this many board streams, extra garbage collections stop: they triple the p99 latency for 500 voters. */
+/** At this many open board streams, stop the extra garbage collections: they triple the p99 latency for 500 voters. */
 const largeMeetingStreams = 50
 
 function hasHeapLimit(): boolean {

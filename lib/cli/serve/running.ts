@@ -5,8 +5,8 @@ import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/
 import { environmentNames, siteModeOf } from '#lib/env'
 
 /**
- * The site that runs on a port. `signature` is the id and start time of its process, and `keeper` those of its
- * supervisor. `keeper` is null without a supervisor; such a site cannot be upgraded while it runs.
+ * The site that runs on a port. `signature` identifies its process by id and start time. `keeper` is the signature of
+ * its supervisor, or null if it has none. A site without a supervisor cannot be upgraded while it runs.
  */
 export type RunningSite = { signature: string; keeper: string | null; build: string }
 
@@ -21,8 +21,8 @@ export function findRunningSite(port: number): RunningSite | null {
 
 /** Registers this process as the running site. Returns the function that removes the entry. */
 export function registerRunningSite(port: number, build: string): () => void {
-  // QUORUM_KEEPER is the supervisor's process id. It counts only if that process is our parent: it may be inherited
-  // from the supervisor of another command, such as `npm test`, and an upgrade would then restart that command.
+  // QUORUM_KEEPER is the supervisor's process id. Use it only if that process is our parent. The variable may be
+  // inherited from the supervisor of another command, such as `npm test`, which an upgrade would then restart.
   const supervisor = Number(process.env.QUORUM_KEEPER) === process.ppid ? process.ppid : 0
   const site: RunningSite = {
     signature: processSignature(process.pid),

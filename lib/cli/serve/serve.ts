@@ -20,7 +20,7 @@ import { stopOldVersion } from './upgrade.ts'
 /** The time limit for closing the server and the worker. A shutdown has 10 seconds, and the database needs 3. */
 const CLOSE_MS = 7_000
 
-/** What to serve: a build, optionally as the successor of a running site (`after`), or the sources in development. */
+/** What to serve: a build, or the sources ('dev'). In an upgrade, `after` is the running site to replace. */
 export type ServeTarget = BuildToServe | 'dev'
 type BuildToServe = { build: string; after: RunningSite | null }
 
@@ -50,8 +50,7 @@ export async function serve(lifecycle: Lifecycle, env: Env, serving: ServeTarget
         ...(!dev && { builds: dirname(currentVersionFolder(serving.build)) }),
         ...(after && { takesOver: () => stopOldVersion(after) }),
       })
-      // After an upgrade, retry waiting emails: the old version's worker may just have tried them with its old
-      // settings.
+      // After an upgrade, retry waiting emails: the old worker may just have tried them with the old settings.
       if (after) await (await import('#lib/mail/send')).retryWaitingMails()
       return { worker, server, unregister: dev || inContainer ? undefined : finishStartup(env, serving.build) }
     } catch (error) {

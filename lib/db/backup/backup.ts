@@ -27,7 +27,7 @@ export async function writeBackup(databaseUrl: string, out: Writable): Promise<n
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()
   try {
-    // One snapshot for all tables. The settings below make the text independent of the server's configuration.
+    // Read all tables from one snapshot. The settings below make the output independent of the server's configuration.
     await client.query('BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY')
     await client.query("SET LOCAL timezone = 'UTC'; SET LOCAL datestyle = 'ISO'; SET LOCAL extra_float_digits = 3")
     await client.query(

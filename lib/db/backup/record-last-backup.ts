@@ -3,8 +3,8 @@ import { newClient } from '#lib/db/connection'
 const hour = 3_600_000
 
 /**
- * The ms from one backup to the worker's next. After `npm run backup` the worker waits 26 hours: if an operator runs
- * that command nightly, its next run then comes first, even with a random delay or on a 25-hour day.
+ * How long the worker waits after a backup before it makes the next, in ms, by what made the last backup. The 26 hours
+ * after `npm run backup` let a nightly run of that command come first, even with a random delay or on a 25-hour day.
  */
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 

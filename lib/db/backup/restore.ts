@@ -25,7 +25,7 @@ type RestoredToken = { name: string; owner: string }
 /**
  * Restores a backup into an empty database: its schema, all rows in one transaction, then newer migrations. The whole
  * file is checked first. Waiting jobs are restored; sessions are not.
- * @throws BackupError with what to do
+ * @throws BackupError whose message says what to do
  */
 export async function restoreBackup(databaseUrl: string, file: string): Promise<RestoreResult> {
   const { head, end } = await verifyBackup(file)

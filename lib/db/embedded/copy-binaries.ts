@@ -33,8 +33,8 @@ export async function copyPostgresBinaries(binaries: Binaries, to: string): Prom
 }
 
 /**
- * Replaces the installation path that is stored in a program, which uses it to find time zones and other files. A
- * longer path fits, because conda-forge reserves 255 bytes for it, padded with zeros. micromamba does the same.
+ * Replaces the installation path inside a binary, as micromamba does. PostgreSQL uses the path to find time zones and
+ * other files. A longer path fits, because conda-forge reserves 255 bytes for it, padded with zeros.
  */
 async function rewriteInstallPath(program: string, from: string, to: string): Promise<void> {
   const bytes = await readFile(program)

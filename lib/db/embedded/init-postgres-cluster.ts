@@ -33,8 +33,8 @@ export async function ensureCluster(launchConfig: LaunchConfig, password: string
   const draft = `${cluster}.new`
   const passwordFile = `${cluster}.pw`
   await rm(draft, { recursive: true, force: true })
-  // Create the folder only if its owner must be set. Otherwise initdb creates it: on Windows it drops an
-  // administrator's rights, and may be unable to open a folder that we created.
+  // Create the folder only if its owner must be set. Otherwise leave that to initdb, which on Windows drops an
+  // administrator's rights and may then be unable to open a folder that we created.
   if (launchConfig.files) await mkdir(draft, { mode: 0o700 })
   await rm(passwordFile, { force: true })
   await writeFile(passwordFile, password, { mode: 0o600 })

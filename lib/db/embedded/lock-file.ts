@@ -6,7 +6,7 @@ import { isProcessWithSignatureAlive, processSignature } from './processes.ts'
 
 const LOCK_TIMEOUT_MS = 60_000
 
-/** Runs the work under a lock file. Takes over from a dead owner, and waits for a live one, by default for a minute. */
+/** Runs `work` under a lock file. Takes over a dead process's lock, and waits up to `timeoutMs` for a live one's. */
 export async function withLock<T>(
   file: string,
   work: () => Promise<T>,
@@ -46,7 +46,10 @@ async function tryAcquireLock(file: string): Promise<boolean> {
 
 const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
-/** Removes a dead process's lock. Moves it to `aside` first, to put it back if another process has just retaken it. */
+/**
+ * Removes a dead process's lock. The file is moved to `aside` instead of deleted, so that it can be put back if another
+ * process took the lock just before the move.
+ */
 async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)

@@ -18,17 +18,20 @@ export type LaunchConfig = {
   runAs: Owner | undefined
   /** The folder that contains PostgreSQL's data folder. */
   home: string
-  /** Whether pg_ctl starts and stops the server. On Windows, only pg_ctl can signal it, or start it for an admin. */
+  /**
+   * Whether pg_ctl starts and stops the server. True on Windows, where only pg_ctl can signal the server or start it
+   * from an administrator's account.
+   */
   byPgCtl: boolean
 }
 
 const UNSHARE = ['unshare', '--user', '--map-user=1000', '--map-group=1000']
 
 /**
- * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root uses the first that works:
+ * Chooses how to run PostgreSQL for a data folder. A normal user runs it directly. Root tries these in order:
  * 1. The system's account `postgres` or `nobody`, if it can enter the data folder and the programs' folder.
  * 2. A user namespace.
- * 3. That account, with the programs copied into `copies`, and the data folder passed as a file descriptor.
+ * 3. The account from 1, with the programs copied into `copies`, and the data folder passed as a file descriptor.
  */
 export async function chooseLaunchConfig(dataDir: string, copies = '/var/lib'): Promise<LaunchConfig> {
   const binaries = await findBinariesForDataFolder(dataDir)

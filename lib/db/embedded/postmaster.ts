@@ -43,7 +43,7 @@ export async function findPostmaster(launchConfig: LaunchConfig): Promise<Postma
   return undefined
 }
 
-/** Waits until PostgreSQL accepts connections. It gets its own process group, so Ctrl-C reaches only our process. */
+/** Starts PostgreSQL and waits until it accepts connections. It runs detached, so that Ctrl-C doesn't reach it. */
 export async function startPostmaster(
   launchConfig: LaunchConfig,
   dataDir: string,

@@ -22,7 +22,10 @@ export function isProcessWithSignatureAlive(written: string): boolean {
   return pid > 0 && isProcessAlive(pid) && processSignature(pid) === written
 }
 
-/** The ids of processes whose working directory is `folder` (PostgreSQL's is its data). Undefined without /proc. */
+/**
+ * The ids of processes whose working directory is `folder`, or undefined without /proc. PostgreSQL's processes use
+ * their data folder as the working directory.
+ */
 export function processesWorkingInFolder(folder: string): number[] | undefined {
   return allProcessIds()?.filter((pid) => workingFolderOfProcess(pid) === folder)
 }
@@ -35,7 +38,10 @@ function allProcessIds(): number[] | undefined {
     .map(Number)
 }
 
-/** A dummy setting that shows the real path on PostgreSQL's command line, where `-D` may be only a file descriptor. */
+/**
+ * A dummy setting that puts the data folder's real path on PostgreSQL's command line, so that
+ * `findPostmastersByDataFolder` can match it. The `-D` argument may be only a file descriptor.
+ */
 export function postgresArgNamingDataFolder(folder: string): string {
   return `quorum.folder=${join(realpathSync(dirname(folder)), basename(folder))}`
 }

@@ -29,7 +29,10 @@ export type EmbeddedDatabase = {
   stop(): Promise<void>
 }
 
-/** For tests: `durable: false` turns off fsync, and `copies` is another folder for root's copy of the programs. */
+/**
+ * Options for tests. `durable: false` turns off fsync. `copies` overrides the folder that PostgreSQL's programs may be
+ * copied to when we run as root.
+ */
 export type EmbeddedOptions = { durable?: boolean; copies?: string }
 
 /**

@@ -112,7 +112,10 @@ export async function applyMigrations(databaseUrl: string, only?: readonly strin
   }
 }
 
-/** Runs and records a migration in one transaction, unlike Prisma's engine, so a failed or killed one can run again. */
+/**
+ * Runs and records a migration in one transaction, so that it can run again after a failure or a kill. Prisma's engine
+ * doesn't do this.
+ */
 async function applyMigration(client: Client, name: string, script: string): Promise<void> {
   try {
     await client.query('BEGIN; SET LOCAL statement_timeout = 0')

@@ -37,7 +37,7 @@ function loadEngineOnce(): Promise<void> {
   return shared.__quorumSchemaEngine
 }
 
-/** Loads the WebAssembly as the package's entry file for bundlers does. Node would need a flag to import it. */
+/** Instantiates the WebAssembly by hand. The package's entry file imports it directly, for which Node needs a flag. */
 async function instantiateEngine(): Promise<void> {
   // Called when the engine panics.
   const registry = { set_message: (message: string) => throwEnginePanic(message) }
@@ -52,7 +52,7 @@ async function instantiateEngine(): Promise<void> {
   if (typeof start === 'function') start()
 }
 
-/** Keeps the engine's timers from holding the process open, because it never clears its 10-second lock timeout. */
+/** Keeps the engine's timers from holding the process open. The engine never clears its 10-second lock timeout. */
 function unrefTimers([name, value]: [string, WebAssembly.ImportValue]): [string, WebAssembly.ImportValue] {
   if (!name.startsWith('__wbg_setTimeout')) return [name, value]
   return [name, (work: () => void, milliseconds: number) => setTimeout(work, milliseconds).unref()]
