@@ -10,8 +10,9 @@ import { SequentialClient } from './sequential-client.ts'
 const preparedMarker = '/* prepared */'
 
 /**
- * An SQL prefix that makes a query a prepared statement, for frequent ones that take longer to plan than to run. Use it
- * only for lookups by key or without parameters: the best plan of a search or list depends on its parameters.
+ * An SQL prefix that makes a query a prepared statement. It is for frequent queries that take longer to plan than to
+ * run, and only if they look up by key or have no parameters: the best plan of a search or list depends on its
+ * parameters.
  */
 export const prepared = Prisma.raw(preparedMarker)
 
@@ -31,7 +32,7 @@ export function mayBeStalePreparedStatement(sqlState: string | null | undefined)
 const isMarkedPrepared = (args: unknown[]): args is [pg.QueryConfig] =>
   args.length === 1 && (args[0] as pg.QueryConfig).text?.includes(preparedMarker)
 
-/** Part of every prepared statement's name. Increases when one is outdated, so that all connections prepare again. */
+/** Part of each prepared statement's name. An outdated statement increments it, so all connections prepare again. */
 let generation = 0
 
 async function runAsPreparedStatement<T>(
@@ -46,7 +47,10 @@ async function runAsPreparedStatement<T>(
   }
 }
 
-/** Runs queries marked with `prepared` inside a transaction. If a statement is outdated, `transaction` retries. */
+/**
+ * The client for transactions, which prepares the queries marked with `prepared`. If a statement is outdated,
+ * `transaction` in client.ts retries the whole transaction.
+ */
 export class PreparingClient extends SequentialClient {
   override query(...args: unknown[]): never {
     return (

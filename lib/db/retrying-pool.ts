@@ -7,7 +7,10 @@ const maxAttempts = 3
 /** The event loop utilization above which a delay is blamed on this process rather than on the database. */
 const busyUtilization = 0.9
 
-/** Returns a test of whether this process was busy since this call. If so, a timeout isn't the database's fault. */
+/**
+ * Starts measuring the event loop. The returned function tells whether this process has been busy since then, in which
+ * case a timeout isn't the database's fault.
+ */
 export function watchEventLoopLoad(): () => boolean {
   const before = performance.eventLoopUtilization()
   return () => performance.eventLoopUtilization(before).utilization > busyUtilization

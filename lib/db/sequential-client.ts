@@ -1,7 +1,10 @@
 import type { QueryConfig } from 'pg'
 import { UtcClient } from './connection.ts'
 
-/** Our row locking needs READ COMMITTED (rule 1). Prisma's own option for it would cost a second statement. */
+/**
+ * Replaces a plain BEGIN, because our row locking needs READ COMMITTED (rule 1 in docs/architecture.md). Prisma's
+ * `isolationLevel` option would cost a second statement.
+ */
 const begin = { text: 'BEGIN ISOLATION LEVEL READ COMMITTED' }
 
 /**

@@ -22,7 +22,9 @@ type OnProgress = (progress: Progress) => void
 const timeout = 30 * 60_000
 const notAnOrganizer = () => organizersOnly('import')
 
-/** Imports an uploaded file or archive. The signal `clientLeft` (on disconnect) cancels only a dry run. */
+/**
+ * Imports an uploaded file or archive. `clientLeft` signals a disconnect, which cancels a dry run but not an import.
+ */
 export async function importFile(
   actor: Actor | null,
   file: { name: string; bytes: Buffer },

@@ -16,7 +16,10 @@ export type Origin = { file: string; line: number | null }
 /** Something that was left out or changed, and why. */
 export type Problem = Origin & {
   message: string
-  /** `old-link` warns of a link that `replaceLinks` would change; `guests-only`, that only guests see call details. */
+  /**
+   * `old-link` marks a link that the import option `replaceLinks` would change. `guests-only` marks the notice that
+   * only guests see an event's call details.
+   */
   code?: 'old-link' | 'guests-only'
 }
 
@@ -54,7 +57,10 @@ export type PlannedEvent = Planned<'event'> &
     startTime?: string | undefined
     endTime?: string | undefined
     links: Link[]
-    /** Whether the event is from a calendar file. If it isn't, it can match an event of that day with another title. */
+    /**
+     * Whether the event is from a calendar file. Events from other files can be matched with an existing event of the
+     * same day even if the titles differ.
+     */
     fromCalendar?: boolean
     /** The title was generated from the date alone, such as "Meetup on March 2, 2024". */
     hasPlaceholderTitle?: boolean | undefined

@@ -6,7 +6,7 @@ import { truncateText } from '#lib/text'
 import type { Item } from './planned-item-types.ts'
 import type { ReportText } from './view.ts'
 
-/** The character budget for full texts in one report. Beyond it, only the beginning of each text is included. */
+/** The total characters of full texts that one report may hold. After that, texts are cut to `excerptLength`. */
 const maxCharacters = 2_000_000
 const excerptLength = 600
 

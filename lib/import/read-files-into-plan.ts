@@ -72,7 +72,10 @@ export function readFilesIntoPlan(
 /** Matches the files that identify an archive as a LibreOffice or Apple document. */
 const officeMarkerFile = /^(?:mimetype|Index\/Document\.iwa)$/
 
-/** True for a table that doesn't list links, and for plain text with many email addresses or no file extension. */
+/**
+ * Whether to read a file as a list of people. True for a table that doesn't list links, and for plain text with many
+ * email addresses or no file extension.
+ */
 async function isPeopleList(
   { path, read }: SourceFile,
   source: Source,

@@ -6,7 +6,7 @@ import { log } from '#lib/log'
 /** The first half of the key of a worker's advisory lock. The second half is a hash of the worker's id. */
 export const livenessLockNamespace = 0x71756f
 
-/** Jobs stay locked for at least this many seconds, since a new worker without its liveness lock yet looks dead. */
+/** A job stays locked for at least this many seconds, since a new worker looks dead until it has its advisory lock. */
 const graceSeconds = 5
 
 const retryMs = 250

@@ -30,7 +30,8 @@ const schedule = [
 
 /**
  * How many ms a shutdown waits for graphile-worker to record finished jobs in the database. Without a limit, version
- * 0.18.0 would wait forever after several failed writes, as it miscounts them. `unlockJobs` unlocks unrecorded jobs.
+ * 0.18.0 would wait forever after several failed writes, because it miscounts its writes. Jobs that are still
+ * unrecorded then are released by `unlockJobs`.
  */
 const recordMs = 3_000
 

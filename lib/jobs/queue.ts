@@ -48,8 +48,8 @@ const defaultMaxAttempts = 12
 const bulkPriority = 10
 
 /**
- * Enqueues a job in the transaction of the change that causes it (rule 3), so that it runs after the commit or not at
- * all.
+ * Enqueues a job in the transaction of the change that causes it (rule 3 in docs/architecture.md), so that the job runs
+ * after the commit or not at all.
  * @param options.key - replaces a waiting job with the same key
  * @param options.runAt - earliest start
  * @param options.keepsTime - keeps the start time of the job that it replaces

@@ -3,7 +3,7 @@ import { linkTargetToUrl, storedPictureUrl } from './links.ts'
 
 /**
  * A `text` is typed into a form, so its line breaks are preserved. An `article` is often pasted from a file with
- * wrapped lines, so they are not. An article can also link to other articles by their slug.
+ * wrapped lines, so its lines are joined. An article can also link to other articles by their slug.
  */
 export type TextKind = 'text' | 'article'
 
@@ -121,7 +121,8 @@ function toLinkOrLiteralText(node: Link, context: Context): Md.RootContent[] {
   if (url === null) return [text(sourceOf(node, context))]
   const label = 'children' in node ? node.children : [text(node.alt || 'Picture')]
   const children = label.length > 0 ? label : [text(target.url)]
-  // A link's title is added as text, because phones and emails have no tooltips. A definition's title is added once.
+  // Show a link's title as text, because phones and emails have no tooltips. If several links share a definition, only
+  // the first shows its title.
   const title = target.title ? [text(` (${target.title})`)] : []
   if (target !== node) target.title = null
   if (!('children' in node) && storedPictureUrl.test(url))

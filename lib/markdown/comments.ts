@@ -2,8 +2,8 @@ import { textOf } from './excerpt.ts'
 import type { Rendered } from './render.ts'
 
 /**
- * Removes the Markdown comments that readers never saw, judging by the stored tree. Earlier releases hid `<!-- this
- * -->` and `[//]: # (this)`, and a new rendering or an export must not reveal such comments.
+ * Removes the Markdown comments that are not in the stored tree, which readers never saw. Earlier releases hid `<!--
+ * comment -->` and `[//]: # (comment)`, and a new rendering or an export must not reveal them.
  */
 export function withoutHiddenComments({ markdown, tree }: Rendered): string {
   const shown = tree.children.map(textOf).join('')

@@ -41,7 +41,7 @@ function blockMarkupIndex(words: string): number {
   return /^(?:>|[+-](?:\s|$)|\[[ x]\]|[-\s]+$|[|:\-\s]+$)/i.test(words) ? 0 : Number.NEGATIVE_INFINITY
 }
 
-/** Whether brackets and parentheses are balanced and nest at most three deep. Others slow down the parser. */
+/** Whether brackets and parentheses are balanced and nest at most three deep. If not, they slow down the parser. */
 function hasBalancedBrackets(text: string): boolean {
   const open: string[] = []
   for (const [char] of text.matchAll(/[()[\]]/g)) {

@@ -2,8 +2,8 @@ import type { Nodes as TreeNodes } from 'hast'
 import type { Nodes as SourceNodes } from 'mdast'
 
 const maxDepth = 24
-// The most steps that the parser may need for a text, by our estimate; 4 million take up to 0.4 s. The steps grow with
-// the number of punctuation characters times the number of searches for matching markup.
+// The limit on a text's estimated parser steps; 4 million take up to 0.4 s. The estimate grows with the number of
+// punctuation characters times the number of searches for matching markup.
 const maxSteps = 4_000_000
 const maxBrackets = 4_000
 const maxCells = 3_000
@@ -20,8 +20,9 @@ const searchStart = /[[\]]|([*_~`])\1*/g
 const blockBoundary = /\n[ \t]*\n|\n(?= {0,3}[*+-][ \t]+\S)/
 
 /**
- * Whether parsing would take too long. remark is quadratic in many constructs (40 KB of "a\n=\n" take 20 s) and can overflow
- * its stack. This counts the expensive ones in a single pass each; ordinary text of any length stays far below the limits.
+ * Whether parsing would take too long. remark is quadratic in many constructs (40 KB of "a\n=\n" take 20 s) and can
+ * overflow its stack. This function counts each expensive construct in a single pass. Ordinary text of any length stays
+ * far below the limits.
  */
 export function isTooSlowToParse(markdown: string): boolean {
   // Mask escaped characters, because they can't start markup.

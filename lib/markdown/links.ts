@@ -4,8 +4,8 @@ const host = /^(?:[\p{L}\p{N}-]+\.)+\p{L}{2,}(?::\d+)?(?:[/?#]|$)/u
 const fileName = /^[^./]+\.(?:md|html?|pdf|txt|png|jpe?g|gif|svg|webp|docx?|pptx?|xlsx?)(?:[?#]|$)/i
 
 /**
- * Turns the typed target of a link into a URL, adding the scheme, which people often omit. Null if it is no allowed
- * URL. With `allowsSlug`, a bare word links to a page in the same folder.
+ * Turns the typed target of a link into a URL, adding the scheme, which people often omit. Null if the target is not an
+ * allowed URL. With `allowsSlug`, a bare word links to a page in the same folder.
  */
 export function linkTargetToUrl(target: string, allowsSlug: boolean): string | null {
   if (target.startsWith('//')) return `https:${target}`

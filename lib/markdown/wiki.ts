@@ -58,7 +58,7 @@ export function replaceLinks<T extends Root | Element>(node: T, replace: (link: 
   return { ...node, children }
 }
 
-/** Adds the id to each `[[link]]` in an event's description, so that the link opens the target saved for that event. */
+/** Adds `eventId` to each `[[link]]` in an event's description, so the link opens the target saved for that event. */
 export function withEventIdInWikiLinks(tree: Root, eventId: string): Root {
   return replaceLinks(tree, (link) => {
     const name = wikiNameOf(link)

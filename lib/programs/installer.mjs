@@ -1,4 +1,4 @@
-// Finds micromamba, the installer of conda-forge's packages, or downloads it: one file without dependencies.
+// Finds or downloads micromamba, which installs conda-forge's packages. It is one file without dependencies.
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { chmodSync, existsSync, renameSync, writeFileSync } from 'node:fs'

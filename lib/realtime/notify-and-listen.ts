@@ -19,8 +19,9 @@ export function notifySql(channel: Channel, payload: string): Prisma.Sql {
 }
 
 /**
- * Subscribes to a channel's notifications from all processes. `onGap` is called after each connect, the first included:
- * notifications may have been missed, so read the current data. Returns the function that unsubscribes.
+ * Subscribes to a channel's notifications from all processes, and returns a function that unsubscribes. `onGap` is
+ * called after the first connect and every reconnect. It should reload its data, since notifications may have been
+ * missed.
  */
 export function listen(channel: Channel, onNotification: (payload: string) => void, onGap: () => void): () => void {
   return listener().add(channel, { onNotification, onGap })

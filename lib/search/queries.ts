@@ -75,7 +75,10 @@ export async function findSearchWithoutFilters(actor: Actor, text: string): Prom
   return found.ok && found.value.results.length > 0 ? wider : null
 }
 
-/** The ids of a list's items that match a search. `problem` says what is wrong with the search. */
+/**
+ * The ids of a list's items that match a search. `similar` is true if they match only partly. `problem` is the error
+ * message for an invalid search.
+ */
 export type Filter = { ids: ReadonlySet<string>; similar: boolean; problem: string | null }
 
 /**

@@ -90,7 +90,7 @@ function kindOrTagTsqueryOf(field: string, value: string): string {
   return anyWordQuery([...new Set(names)].map((each) => `${field}:${each}`))
 }
 
-/** Parses a search's unquoted words, dropping filler words. With `needsWords`, keeps them if nothing else is left. */
+/** Parses a search's unquoted words. Filler words are dropped, unless `needsWords` is set and nothing else is left. */
 function parseUnquotedWords(text: string, needsWords: boolean): Pick<Query, 'terms' | 'times' | 'isSentence'> {
   const { runs, rest: spaced } = separateUnspacedScripts(text)
   const words = parseSearchWords(spaced)

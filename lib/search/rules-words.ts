@@ -71,7 +71,10 @@ export function separateUnspacedScripts(text: string): { runs: string[]; rest: s
 
 const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
 
-/** For scripts such as Japanese. Drops grammatical particles, and appends a single character to the word before it. */
+/**
+ * Splits text in a script without spaces, such as Japanese, into words. Drops grammatical particles, and joins a
+ * one-character word to the word before it.
+ */
 export function splitUnspacedWords(run: string): string[] {
   const words = ['']
   for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
@@ -164,7 +167,10 @@ export function searchTermOfWord({ key, typed, isName }: Word): Term {
   }
 }
 
-/** The index tokens for the acronym of a title (`initials:`), then of a phrase (`phrase:`). Empty for a non-acronym. */
+/**
+ * The index tokens that match a term as an acronym: of a title (`initials:`), then of a phrase (`phrase:`). Empty if
+ * the term can't be an acronym.
+ */
 export function acronymTokensOf({ typed, plain }: Term): string[] {
   // Drops the plural s of “RPCs”.
   const letters = /^[A-Z\d]{3,}s$/.test(typed) ? plain?.slice(0, -1) : plain

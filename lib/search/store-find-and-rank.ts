@@ -64,8 +64,8 @@ function matchesQuerySql(query: string): Prisma.Sql {
 }
 
 /**
- * Compiles a search into `tsquery` texts that match each word as written, as a prefix, or by its English stem. This
- * runs before the search's own SQL statement, which lets PostgreSQL plan that one with the texts as constants.
+ * Compiles a search into `tsquery` texts that match each word as written, as a prefix, or by its English stem. This is
+ * a separate SQL statement, so that PostgreSQL can plan the search itself with these texts as constants.
  */
 export async function compileQuery(
   tx: Tx,

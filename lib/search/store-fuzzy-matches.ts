@@ -28,7 +28,7 @@ import {
 const maxTerms = 12
 const maxCorrected = 6
 
-/** Partial matching leaves out one frequent search word at a time, for at most this many. Each costs a lookup. */
+/** Partial matching tries leaving out up to this many frequent words, one at a time. Each try is an index lookup. */
 const maxDropped = 4
 
 /** Partial matches that score less than this fraction of the best match's score are left out. */

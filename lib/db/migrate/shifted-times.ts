@@ -5,8 +5,8 @@ import { shiftedJobTimes } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 
 // Releases up to 0.2.0 sent times without an offset, so PostgreSQL read 06:00 UTC as 06:00 in its own time zone. Times
-// that came from the database's clock were stored correctly. This file corrects the shifted ones, in the schema of
-// those releases.
+// that came from the database's clock were stored correctly. This file corrects the shifted times. It runs before the
+// pending migrations, so its SQL is written for the schema of those releases.
 
 /** A stored time, and the correct value that it should have. */
 type Sample = { stored: Date; right: Date }
@@ -24,8 +24,8 @@ const shiftedColumns: (readonly [table: string, column: string, condition?: stri
   ['AccessToken', 'usedAt'],
   ['AuditEntry', 'at'],
   ['FormDraft', 'expiresAt'],
-  // Only whole-minute times are shifted: users entered them, or they derive from an event's start. The others came from
-  // the database's clock.
+  // In the next two columns, only whole-minute times are shifted: users entered them, or they derive from an event's
+  // start. Times with seconds came from the database's clock.
   ['GuestMessage', 'sendAt', 'extract(second FROM "sendAt") = 0'],
   ['Rsvp', 'offeredUntil', 'extract(second FROM "offeredUntil") = 0'],
   ['Rsvp', 'weekReminder'],
@@ -73,7 +73,10 @@ type EventRow = Record<'id' | 'date' | 'timeZone', string> &
   Record<'startTime' | 'endTime', string | null> &
   Record<'startsAt' | 'endsAt', Date>
 
-/** Reads each event's stored start, and computes the correct one from its local date, time and zone (rule 7). */
+/**
+ * Reads each event's stored start, and computes the correct one from its local date, time and zone (rule 7 in
+ * docs/architecture.md).
+ */
 async function readEventTimeSamples(client: Client): Promise<EventSample[]> {
   const { rows } = await client.query<EventRow>(
     'SELECT "id", "date", "startTime", "endTime", "timeZone", "startsAt", "endsAt" FROM "Event"',

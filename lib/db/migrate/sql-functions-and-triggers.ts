@@ -33,7 +33,7 @@ type Definition = { create: string; drop: string; identity: string }
  * Builds the migration that applies `tableChanges` and leaves a database with exactly the functions and triggers in
  * `files`. Empty if there is nothing to do. PostgreSQL parses both versions, so layout and comments only count inside a
  * function's body.
- * @param scratchUrl - a migrated database; `tableChanges` may commit in it
+ * @param scratchUrl - a migrated, disposable database: `tableChanges` may commit its changes there
  * @throws DatabaseError that names the file that PostgreSQL rejects
  */
 export async function buildMigration(scratchUrl: string, files: readonly Script[], tableChanges = ''): Promise<string> {

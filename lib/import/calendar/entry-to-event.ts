@@ -39,7 +39,7 @@ export function makeEventBuilder(
     .find(isWebUrl)
   const description = descriptionOf(event, line, reading)
   const where = locationOf(title, location, description, conference)
-  // Luma puts the event's URL in LOCATION, so look for the street address in the description. It is there if public.
+  // Luma puts the event's URL in LOCATION. The street address is in the description, if the address is public.
   const address = /^Address:\n((?:.+\n?){1,5})/m.exec(description)?.[1]?.trim()
   if (!where.place && !where.joinUrl && (address || event.hasProperty('geo'))) {
     where.mode = 'in-person'

@@ -16,7 +16,10 @@ class BoundedIterator extends ical.RecurIterator {
   }
 }
 
-/** Lists a rule's days up to `last` or its COUNT, or says why it can't. `goesOn` means more follow after `last`. */
+/**
+ * Lists a recurrence rule's days, up to its COUNT or else up to `last`. `goesOn` is true if more days follow `last`.
+ * For an unsupported rule, returns the reason as a string.
+ */
 export async function expandRecurrence(
   written: ical.Recur,
   first: string,

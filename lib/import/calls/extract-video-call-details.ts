@@ -32,7 +32,7 @@ class CallExtractor {
     return rest + markdown.slice(most)
   }
 
-  /** Removes call details from a title or place. Splits it at punctuation first, so that the other parts stay. */
+  /** Removes call details from a title or place. Splits it at punctuation first, so the rest of the line is kept. */
   line(text: string, more: Partial<CallClues> = {}): string {
     const parts = text.slice(0, 2000).split(/(?<=[,;|] | [-–] )| (?=\(|https?:)/)
     const before = this.findings.length
@@ -45,7 +45,7 @@ class CallExtractor {
   }
 }
 
-/** The context for finding call details. `secrets` are those found so far in the item's file. */
+/** The context for finding call details. `secrets` are the call links, hosts and passcodes seen so far in the file. */
 type CallContext = { secrets: Set<string>; now: Date; mode: EventMode | undefined }
 
 /**

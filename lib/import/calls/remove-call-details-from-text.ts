@@ -36,9 +36,10 @@ const callWord =
   /\b(?:zoom|jitsi|(?:ms|microsoft|on|via) teams|webex|bbb|bigbluebutton|google meet|hangout|visio(?:conf\S*)?|video ?(?:call|chat|konferenz|conference|llamada)|(?:meeting|call|video)[ -]?(?:link|url|room)|dial[ -]in|(?:the|our) call)\b|^\W*(?:call|meet|teams)\W*$/i
 const remoteWord = /\b(?:online|remote(?:ly)?|virtu\p{L}+|en ligne|en línea)/iu
 const joinWord = /\b(?:join|where|location|room|teiln|beitr|rejoi|particip|unirse)|^\W*link\W*$/i
-/** Matches words that show a link is not a call link. `nonPasscodeLabel` matches labels such as "date" or "price". */
+/** Matches words that show that a link is not a call link. */
 const nonCallLinkWord =
   /\b(?:agenda|slides?|record\w+|watch|rsvp|regist\w+|sign[ -]?up|tickets?|slack|discord|mailing list|newsletter|forum|blog|map|source|for more|learn more)\b/i
+/** Matches labels such as "date" or "price", whose values are not passcodes. */
 const nonPasscodeLabel =
   /\b(?:date|time|when|day|start|end|duration|place|venue|address|floor|topic|title|subject|theme|speakers?|hosts?|moderator|facilitator|organi[sz]ers?|attendees|present|notes?|scribe|language|level|price|cost|fee|seats|contact|agenda|tags|isbn)\b/i
 const dateOrAmount =
@@ -66,7 +67,7 @@ export function removeCallDetails(markdown: string, clues: CallClues): { rest: s
   const belowLinks = new Set(
     sentences.filter(({ urls }) => urls.some((url) => classifyUrl(url) === 'unknown')).map(({ line }) => line.row + 1),
   )
-  // Scan forward, backward and forward again: each call detail that is found makes nearby sentences more suspect.
+  // Scan forward, backward and forward again, because each finding makes nearby sentences more likely to match.
   for (const order of [sentences, sentences.toReversed(), sentences]) {
     for (const sentence of order.filter(({ finding, text }) => !finding && text)) {
       const { line } = sentence

@@ -138,7 +138,8 @@ export async function importItems(
 const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
 
 /**
- * Finds "only guests see the call" warnings to withdraw: the site has those events, so only their notes are imported.
+ * Finds the "only guests see the call" warnings that no longer apply. If an event already exists, only its notes are
+ * imported, and not its call details.
  */
 function findObsoleteVideoCallWarnings({ verdicts, problems }: Plan, eventTargets: EventTargets): Set<Problem> {
   const keys = new Set([...eventTargets].flatMap(([{ key }, { exists: isThere }]) => (isThere ? key : [])))
@@ -148,7 +149,7 @@ function findObsoleteVideoCallWarnings({ verdicts, problems }: Plan, eventTarget
   )
 }
 
-/** Marks items as `known` if they were imported before or the site has them. Returns where each event is saved. */
+/** Marks items as `known` if they were imported before or the site has them. Returns the id to use for each event. */
 async function markAlreadyExistingItems(
   tx: Tx,
   verdicts: readonly Verdict[],

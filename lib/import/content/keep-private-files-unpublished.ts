@@ -59,8 +59,8 @@ export function extractPrivacyReason(data: FrontMatter, firstLines: readonly str
 }
 
 /**
- * Keeps the items of private files unpublished: events and pages become drafts, and resources become suggestions. Their
- * pictures stay private with them. Returns the items that can't be drafts, and so must be left out.
+ * Keeps the items of private files unpublished, along with their pictures: events and pages become drafts, and
+ * resources become suggestions. Returns the items that can't be drafts, and so must be left out.
  * @param reasons - why each file is private, by path
  * @param asDrafts - the organizer wants events and pages as drafts
  */

@@ -33,7 +33,7 @@ const participationFields = /^(?:about|format|call)$/
 
 /**
  * Reports links to an outside form, board or event page that this site takes over from, such as Google Forms. With
- * `replaces`, it also points them to this site or removes them.
+ * `replaces`, also points those links to this site or removes them.
  */
 export function checkOldServiceLinks(items: readonly Item[], replaces: boolean, now: Date): Problem[] {
   return items.flatMap((item) => {

@@ -8,7 +8,7 @@ import { truncateText } from '#lib/text'
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
   const suffixChoices = [
-    // Try these suffixes in order. The first marks only study notes, so an article with the same title keeps its title.
+    // Ways to make a title's suffix, tried in order. The first suffixes only study notes, so articles keep their title.
     (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds[page.type].toLowerCase() : ''),
     (page: PlannedEntry) => page.file.split('/').at(-2) ?? '',
     (page: PlannedEntry) => page.day ?? '',
@@ -37,8 +37,8 @@ export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
 
 /**
  * Rewrites links between files as `[[links]]` to the imported titles. A link to any other file becomes plain text.
- * @param isHidden - whether an item is hidden from visitors. A public link to it becomes plain text, since its title is
- * private too.
+ * @param isHidden - whether an item is hidden from visitors. A link from a public item to a hidden one becomes plain
+ * text, since the hidden item's title is private too.
  */
 export async function resolveFileLinks(items: readonly Item[], isHidden: (item: Item) => boolean): Promise<void> {
   const targets = items.filter((item) => item.kind === 'entry' || item.kind === 'event')

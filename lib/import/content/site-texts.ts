@@ -27,7 +27,10 @@ export async function skipExistingSiteTexts(
   }
 }
 
-/** Saves site texts and raises the settings' revision, so open forms notice. The caller must lock the Site row. */
+/**
+ * Saves site texts and raises the settings' revision, so that settings forms that are already open detect the change.
+ * The caller must lock the Site row.
+ */
 export async function writeSiteTexts({ tx, now }: WriteContext, items: readonly PlannedText[]): Promise<void> {
   await createSite(tx, { name: defaultSite.name, stage: 'empty' })
   const {

@@ -5,7 +5,7 @@ import type { Result } from '#lib/result'
 
 export type WriteContext = { tx: Tx; now: Date; draft: boolean }
 
-/** Unwraps a result. A refusal aborts the import with an error that names the item's file. */
+/** Returns a result's value. A failure aborts the import with an error that names the item's file. */
 export function unwrapOrAbort<T>({ file, title }: Item, result: Result<T>): T {
   if (result.ok) return result.value
   throw new UnreadableError(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
@@ -14,7 +14,7 @@ export function unwrapOrAbort<T>({ file, title }: Item, result: Result<T>): T {
 /** Serializing a batch blocks the event loop, so a batch must be small enough not to delay a live board. */
 const batchLimits = { items: 10, characters: 50_000 }
 
-/** Prepares items and writes them in batches, in order. The next batch is prepared while the database writes the last. */
+/** Prepares items and writes them in batches, in order. Each batch is prepared while the previous one is written. */
 export async function writeInBatches<From, To>(
   items: readonly From[],
   steps: { lengthOf(item: From): number; prepare(item: From): Promise<To>; write(batch: To[]): Promise<void> },

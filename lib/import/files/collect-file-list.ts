@@ -5,7 +5,7 @@ import { UnreadableError } from './unreadable-file-errors.ts'
 /** Matches hidden, temporary and generated files, which are ignored. */
 const ignoredPath = /(?:^|\/)(?:\.|~\$|(?:__MACOSX|node_modules|_site|Thumbs\.db|desktop\.ini)(?:\/|$))/i
 
-/** Collects the files of a folder or an archive, within the limits. */
+/** Collects the files of a folder or an archive, and enforces the import's limits on their number and size. */
 export class FileListing {
   readonly #name: string
   readonly #files: SourceFile[] = []

@@ -3,7 +3,10 @@ import { posix } from 'node:path'
 /** Extensions to try, since site generators and notes apps omit or change them in links. */
 const extensions = ['', '.md', '.markdown', '.txt', '/README.md', '/index.md']
 
-/** Resolves a link relative to the linking file, to the root, or, as Obsidian does, by the end of its path. */
+/**
+ * Returns a function that finds a link's target among `paths`. It tries the link relative to the linking file, then
+ * relative to the root, then as the end of a path, as Obsidian does.
+ */
 export function makeLinkedFileResolver(paths: readonly string[]): (target: string, from: string) => string | null {
   const byEnd = new Map<string, string>()
   for (const path of paths.toSorted((a, b) => b.length - a.length)) {

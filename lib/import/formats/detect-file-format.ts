@@ -9,7 +9,10 @@ import { readMarkdown } from './markdown.ts'
 import { readLinkJson, readOpml } from './opml-and-json-links.ts'
 import { readTrello } from './trello.ts'
 
-/** The items of one file. `as` is the kind a text was read as, such as `notes`; the organizer can override it. */
+/**
+ * The items of one file. `as` is the kind of text that the file was read as, such as `notes`: a guess, unless the
+ * organizer chose it.
+ */
 type ReadResult = { items: Item[]; as?: TextKind }
 
 type Format = {

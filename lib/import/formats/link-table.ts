@@ -22,7 +22,10 @@ const sampleSize = 65_536
 /** A CSV table of links. `names` are its lowercase headers, with the detected columns renamed `url` and `title`. */
 type Table = { names: string[]; rows: Row[]; isOfPeople: boolean }
 
-/** Finds the URL and title columns by content, as a header can be missing or in any language. Null without links. */
+/**
+ * Finds the URL and title columns by their content, since the header can be missing or in any language. Returns null if
+ * the table has too few links.
+ */
 function detectLinkColumns(all: readonly Row[]): Table | null {
   const first = all.findIndex(({ cells }) => cells.some(isUrl))
   if (first < 0) return null

@@ -158,11 +158,11 @@ export type Meetings = {
   dated: Map<Section, DateLine>
   /** The year that applies to each section, from a heading or line above it. */
   years: Map<Section, number | undefined>
-  /** For each meeting and for the whole text, the number of subsections that stay in it despite having another date. */
+  /** For each meeting and for the whole text: how many subsections have another date but were not split off. */
   within: Map<Section, number>
 }
 
-/** A section is a meeting if it has a date, unless it consists mostly of subsections with other dates. */
+/** Finds the sections that are meetings: those that have a date and aren't mostly subsections with other dates. */
 export async function findMeetings(document: Document): Promise<Meetings> {
   const { root, data, reading } = document
   const { years, within }: Omit<Meetings, 'dated'> = { years: new Map(), within: new Map() }

@@ -203,7 +203,7 @@ function plannedEventOf(
   const edges = blocks.filter((_, at) => at < heading || heading < 0 || at > last + 1)
   const linked = new Map(edges.slice(0, 20).map((block) => [block, onlyLinkIn(block, document)]))
   const links = [...linked.values()].flatMap((link) => link ?? [])
-  // Remove the event's links from the text, and generic labels of collapsible sections such as "Meeting Notes".
+  // Remove from the text the event's links and generic `<summary>` labels such as "Meeting Notes".
   const text = blocks.filter(
     (block) =>
       !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && genericTitle.test(textOf(block))),

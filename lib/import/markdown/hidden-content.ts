@@ -35,7 +35,8 @@ export function removeHiddenContent(text: string, isHtml: boolean): { shown: str
       if (closer.test(text)) end = closer.lastIndex
       else neverClosed.add(closer)
     }
-    // As in editors, an unclosed comment that starts a line hides the rest. Mid-line, it is more likely plain text.
+    // As in Markdown editors, an unclosed comment at the start of a line hides the rest of the text. In the middle of a
+    // line, the opening mark is more likely plain text.
     if (end === null && !/(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, index - 40), index))) continue
     end ??= text.length
     const [before, breaks] = [text.slice(from, index), text.slice(index, end).replace(/[^\n]+/g, '')]

@@ -6,7 +6,10 @@ import type { ResourceKind } from '#lib/resources/view'
 import { type Document, lineOf, textOf } from './parse-into-sections.ts'
 import { externalUrlOf } from './to-site-markdown.ts'
 
-/** A span of text and the URL it links to. The URL is empty if the link has none or points to an imported file. */
+/**
+ * A span of text. For a link, `target` is its destination as written, and `url` is its web address, which is empty if
+ * the link has none or points to an imported file.
+ */
 type TextSpan = { text: string; url?: string; target?: string }
 
 /** A list item, table row or line that may describe a resource. `under` has the texts of its parent list items. */

@@ -57,7 +57,7 @@ export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
   return blocks ? withFileLineNumbers(blocks, piece.line).flatMap(cleanUpNode) : fallBackToCodeBlock(piece, context)
 }
 
-/** Parses Markdown into blocks that have no HTML and no references. */
+/** Parses Markdown into blocks, converting HTML to Markdown nodes and reference links to inline links. */
 export function parseMarkdown(piece: TextChunk, context: Context): RootContent[] {
   const { text, line } = piece
   if (text.length > maxChunkLength || isTooSlowToParse(text)) return fallBackToCodeBlock(piece, context)

@@ -3,7 +3,10 @@ import type { Meaning } from './view-status-meanings.ts'
 // This file lists the words that mark a person's status in an imported list. A word that is missing here never gets
 // someone imported by mistake, since the organizer is asked about unknown statuses.
 
-/** A person's status in an imported list. A ticket in another row outweighs `no`, but not `unsubscribed`. */
+/**
+ * A person's status in an imported list. If a guest has several rows, a valid ticket in one overrides a `no` in
+ * another, but never an `unsubscribed`.
+ */
 export type Status = Meaning | 'unsubscribed' | 'unknown'
 
 /** Only the letters of a text, in lower case and without accents. */

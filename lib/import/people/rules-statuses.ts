@@ -59,7 +59,7 @@ function couldBeStatus({ asks, inverts }: ColumnRules, values: Map<string, Tally
   if (asks === 'if-answers') return false
   if (mostly(isDate)) return values.has('') || inverts === true
   const rows = filled.reduce((sum, { count }) => sum + count, 0)
-  // Statuses usually repeat, but a short list may have each only once. So up to three values count without repeats.
+  // Statuses usually repeat, but not in a short list. So a column with up to three distinct values needs no repeats.
   const isShort = filled.length <= 3 && filled.some(({ value }) => value.length <= 25)
   const repeats = isFew && filled.length <= rows * 0.7
   // Databases often store a status as one digit.
@@ -143,7 +143,7 @@ export function readColumnStatuses(
 
 /** Which status wins if the columns of one row disagree, strongest first. */
 const precedenceInRow: Status[] = ['unsubscribed', 'no', 'unknown', 'unconfirmed', 'to-approve', 'waitlist', 'yes']
-/** Which status wins among a guest's rows, strongest first. They may have canceled one ticket and kept another. */
+/** Which status wins among one guest's rows, strongest first. A guest may cancel one ticket and keep another. */
 const precedenceAcrossRows: Status[] = ['unsubscribed', 'yes', 'waitlist', 'to-approve', 'unconfirmed', 'no', 'unknown']
 
 export function isHigherPriorityStatus(one: Status, other: Status, amongTickets = false): boolean {

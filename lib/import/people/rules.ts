@@ -63,7 +63,10 @@ export function countPeopleWithUnmappedStatus(entries: readonly PersonEntry[]): 
   return entries.filter(({ outcome, status }) => outcome === 'new' && status === 'unknown').length
 }
 
-/** The warning that people are left out until the organizer says what their status values mean. Null if no one is. */
+/**
+ * The warning that people are left out until the organizer says what their status values mean. Null if no one is left
+ * out for that reason.
+ */
 export function undecidedStatusWarning(
   entries: readonly PersonEntry[],
   columns: readonly StatusColumn[],
