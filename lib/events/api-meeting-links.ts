@@ -34,7 +34,7 @@ export type JoinOption =
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */
 export const staysOpenMs = 60 * 60_000
 
-/** What a personal meeting link is signed for. It has no email address, so the link survives a change of address. */
+/** The scope of a personal meeting link's token. It omits the email address, so the link survives an address change. */
 export function meetingLinkTokenScope(rsvp: { eventId: string; generation: number }): TokenScope {
   return { purpose: 'join', subject: rsvp.eventId, generation: rsvp.generation }
 }

@@ -10,7 +10,8 @@ import { ok, type Result } from '#lib/result'
 import type { FutureEventsChoice } from './api-future-events.ts'
 import { invalidLinkError, noSuchSeries } from './rules.ts'
 
-// After “Your seat is saved”, a guest is offered invitations, or a seat at every event of the series.
+// After saving a seat, a guest can subscribe to invitations to future events, or get a seat at every event of the
+// series.
 
 const offerMs = 86_400_000
 
@@ -23,8 +24,8 @@ const tokenScopeOf = (email: string, choice: FutureEventsChoice): TokenScope => 
 export type FutureEventsOption = { choice: FutureEventsChoice; token: string }
 
 /**
- * What to offer a guest who has just saved a seat. So that they are asked once, invitations come only with their first
- * RSVP, and the series only with their first RSVP in it. People who unsubscribed are offered nothing.
+ * The options to offer a guest who has just saved a seat. Each is offered only once: subscribing with their first RSVP,
+ * and joining a series with their first RSVP in that series. People who unsubscribed are offered nothing.
  * @param email - the caller must have checked that the viewer may act for this address
  */
 export async function getFutureEventsOptions(
@@ -49,7 +50,7 @@ export async function getFutureEventsOptions(
     .map((choice) => ({ choice, token: makeToken(seat.id, expiresAt, tokenScopeOf(email, choice)) }))
 }
 
-/** Takes one of the options of `getFutureEventsOptions`. Idempotent. */
+/** Applies the option from `getFutureEventsOptions` that the guest chose. Idempotent. */
 export async function acceptFutureEventsOption({ choice, token: text }: FutureEventsOption): Promise<Result<null>> {
   const token = readToken(text)
   if (!token) return invalidLinkError()

@@ -45,7 +45,7 @@ export async function checkInByMeetingLink(text: string): Promise<Result<{ to: s
   })
 }
 
-/** Links the RSVP of a personal link to a guest on its event's board, so that they are counted once. */
+/** Records that the owner of a personal meeting link and a board participant are one person, who then counts once. */
 export async function linkMeetingRsvpToParticipant(
   text: string,
   eventId: string,
@@ -72,8 +72,8 @@ async function resolveJoinLink(tx: Tx, text: string): Promise<JoinRsvp | null> {
 export type JoinView = {
   name: string
   /**
-   * The name under which to join the board as a guest. Empty if an organizer has hidden it on all boards, or if the link
-   * has already brought a guest there: the next one may be someone else, and types their own name.
+   * The name under which to join the board as a guest. Empty if an organizer has hidden the name on all boards. Also
+   * empty if this link was already used to join the board, since its next user may be someone else.
    */
   boardName: string
   eventId: string
@@ -125,8 +125,8 @@ function boardNameOf({ person, participantId }: Pick<JoinRsvp, 'person' | 'parti
 }
 
 /**
- * A guest who is known without being signed in. The link to an RSVP proves who they are. An invitation does not, because
- * people forward it.
+ * A guest who isn't signed in, but was recognized by a link. An RSVP link proves who they are. An invitation link does
+ * not, because people forward invitations.
  */
 export type KnownGuest = { email: string; by: 'rsvp-link' | 'invitation' }
 

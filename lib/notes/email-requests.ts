@@ -23,8 +23,8 @@ import { nextEventBlocks, notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
 
 /**
- * Stores a request to get an event's notes, and emails a link to confirm it (rule 4). It treats known and unknown
- * addresses alike, and returns success even if the hourly limit dropped the email.
+ * Stores a request to get an event's notes, and emails a link to confirm it (rule 4 in docs/architecture.md). It treats
+ * known and unknown addresses alike, and returns success even if the hourly limit dropped the email.
  */
 export async function requestNotesByEmail(
   slug: string,

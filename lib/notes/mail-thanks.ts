@@ -35,7 +35,7 @@ function truncateNotes(tree: Root): Root {
   return fits === -1 ? tree : { ...tree, children: tree.children.slice(0, fits) }
 }
 
-/** When the next event is. A `guest` without an RSVP gets the button that saves their seat. */
+/** The email blocks that say when the next event is. A `guest` without an RSVP to it also gets an RSVP button. */
 export async function nextEventBlocks(
   event: Event,
   hourCycle: HourCycle,
@@ -50,7 +50,7 @@ export async function nextEventBlocks(
     : [{ text, links: [{ label: 'See the next event', url: env().siteUrl + paths.event(next.slug) }] }]
 }
 
-/** The takeaways and the event's card, then `beforeNotes`, then the notes themselves. */
+/** The body of an email with notes: the takeaways and the event's card, then `beforeNotes`, then the notes. */
 export async function notesMailBlocks(
   event: Event,
   { tree, extras }: { tree: Root; extras: NotesExtras },
@@ -101,7 +101,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const { siteUrl } = env()
     const scope = feedbackTokenScope({ eventId: event.id, email: to })
     const feedback = siteUrl + paths.feedback(makeToken(rsvpId, feedbackExpiry(event.endsAt), scope))
-    // If attendance was counted without checking this guest in, the email asks whether they came: they may have.
+    // If attendance was counted but this guest wasn't recorded, they may still have come, so the email asks them.
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent =
       thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))

@@ -27,7 +27,7 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     const meeting = await readEventWithNotes(db(), { id: eventId })
     const person = await findPersonByEmail(db(), to)
     if (meeting?.notes?.status !== 'draft' || !person || person.removedAt) return null
-    // Skip the email if the board was reopened. Reopening empties a generated draft, so check the text for those.
+    // Skip the email if the board was reopened. For a generated draft, empty text shows that: reopening empties it.
     if (saved ? meeting.board !== 'closed' : meeting.notes.markdown === '') return null
     const publishes = person.role === 'organizer'
     if (!publishes && meeting.event.status === 'draft') return null

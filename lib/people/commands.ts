@@ -142,7 +142,7 @@ export async function requestSignIn(
       payload: { requestId: id },
       limit: known ? 'sign-in-known' : 'sign-in',
     })
-    // If the hourly limit dropped the new email, keep the previous sign-in request open and ask for that one's code.
+    // If the hourly limit dropped the new email, keep the previous sign-in request open, so that its code still works.
     const last = await store.findLatestSignInRequestId(tx, { email, browser, except: id, now })
     const activeRequestId = (dropped && last) || id
     await store.endSignInRequests(tx, { email, browser, except: activeRequestId, now })
@@ -173,7 +173,10 @@ export async function signInByCode(
   })
 }
 
-/** Signs in with the link from an email, after the button on its page was pressed (rule 5). A link works once. */
+/**
+ * Signs in with the link from an email, after the button on its page was pressed (rule 5 in docs/architecture.md). A
+ * link works once.
+ */
 export async function signInByLink(
   attempt: { token: string; name?: string | undefined },
   userAgent: string,

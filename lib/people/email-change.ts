@@ -23,8 +23,8 @@ import { deleteOtherSessions, deleteSessions, lockPerson } from './store.ts'
 
 /**
  * Starts a change of the actor's email address, and cancels any earlier request. Nothing changes until the old and the
- * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account.
- * With `oldIsGone`, the old address only has to not object.
+ * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account. With
+ * `oldIsGone` (the actor has lost the old mailbox), the old address need not confirm, but gets time to object.
  */
 export async function requestAddressChange(
   actor: Actor,
@@ -56,7 +56,7 @@ export async function requestAddressChange(
     const changeId = await createAddressChange(tx, wanted)
     const mail = { payload: { changeId }, limit: 'address' } as const
     const { dropped } = await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
-    // An address that wasn't told can't object.
+    // Refuse if the rate limit dropped the email to the old address, since its owner would have no chance to object.
     if (dropped && oldIsGone)
       return fail('limited', 'too-many', 'You’ve asked too often. Try again in an hour.', { retryAfter: 3_600 })
     await enqueueMail(tx, { kind: 'address-to', to: input.email, ...mail })
@@ -65,8 +65,9 @@ export async function requestAddressChange(
 }
 
 /**
- * Without the old mailbox, the session is the only proof. One that an RSVP link started counts only if that RSVP also
- * created the account, because such links get forwarded.
+ * Checks that a person may change their address without confirming from the old mailbox. Their session is then the only
+ * proof of who they are. A session started by an RSVP link counts only if that RSVP also created the account, because
+ * such links get forwarded.
  */
 async function checkMayLeaveOldMailbox(tx: Tx, person: Person, sessionId: string): Promise<Result<null>> {
   if (person.role === 'organizer')
@@ -93,7 +94,7 @@ export async function finishUnopposedEmailChange(changeId: string): Promise<void
     const change = await findAddressChange(tx, changeId)
     const now = await readDatabaseTime(tx)
     if (!person || !change?.oldIsGone || !change.newConfirmedAt || !isEmailChangePending(change, now)) return
-    // Signing out everywhere ends the session that asked, and so stops the change too.
+    // Check the requesting session again, so that signing out everywhere also stops the change.
     const allowed = await checkMayLeaveOldMailbox(tx, person, change.sessionId)
     if (!allowed.ok || person.removedAt || (await isEmailTaken(tx, change.newEmail)))
       await endOpenEmailChanges(tx, person.id, now)
@@ -153,7 +154,7 @@ async function applyEmailChangeAnswer(
   if (!isEmailChangePending(change, now) || person.removedAt || person.email !== change.oldEmail)
     return emailChangeEndedError()
   if (action === 'refuse') {
-    // The mailbox isn't gone after all, so whoever said so is not its owner.
+    // A refusal from the supposedly lost mailbox means that the requester isn't its owner, so end their session.
     if (change.oldIsGone && link.side === 'old') {
       await deleteSessions(tx, person.id, change.sessionId)
       await notify(tx, 'quorum_person', person.id)
@@ -169,7 +170,7 @@ async function applyEmailChangeAnswer(
   if (isConfirmedByBothAddresses(agreed)) await applyEmailChange(tx, agreed, now)
   else if (change.oldIsGone && link.side === 'new' && !change.newConfirmedAt) {
     await enqueueJob(tx, 'finish-email-change', { changeId: change.id }, { runAt: new Date(+now + objectionMs) })
-    // The change stays open twice as long, in case the worker is down when the job is due.
+    // Keep the change open for twice the objection period, in case the worker is down when the job is due.
     await tx.addressChange.update({ where: { id: change.id }, data: { expiresAt: new Date(+now + 2 * objectionMs) } })
   }
   return ok(null)

@@ -71,7 +71,7 @@ export async function getAccountAndSubscription(actor: Actor, id: string): Promi
   return subscriber ? ok({ accountId: null, subscriber }) : noSuchPerson()
 }
 
-/** The organizers who could take over from this person, each with the host and contact to suggest. */
+/** The organizers who could take over from this person, each with suggestions for the site's hosts and contact. */
 export async function getSuccessors(actor: Actor, from: ManagedPerson): Promise<Successor[]> {
   if (!isOrganizer(actor)) return []
   const site = await getSite(actor)

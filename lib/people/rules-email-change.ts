@@ -4,7 +4,7 @@ import { fail } from '#lib/result'
 /** How many hours the old and the new email address have to confirm a change. */
 export const addressChangeHours = 24
 
-/** If the old mailbox is said to be gone, it has this long to object, from when the new address confirms. */
+/** In ms: how long an old address that was reported lost can object to a change, once the new one has confirmed. */
 export const objectionMs = 3 * 86_400_000
 
 /** Which of the two email addresses a link was sent to. */

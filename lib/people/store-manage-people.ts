@@ -26,8 +26,8 @@ const columns = {
 } as const
 
 /**
- * SQL subquery for everyone with an account or a subscription, once each. A guest who opts out without having subscribed
- * has a subscription that ends as it begins, and so no source.
+ * SQL subquery for everyone with an account or a subscription, once each. An opt-out by a guest who never subscribed is
+ * stored as a subscription whose `endedAt` equals its `confirmedAt`. Such a row gets a null `source`.
  */
 const allPeopleSql = Prisma.sql`(
   SELECT coalesce(p."id", s."id") AS "id", coalesce(nullif(p."name", ''), s."name", '') AS "name", "email",
@@ -56,7 +56,7 @@ async function countPeopleByFilter(): Promise<PeoplePage['counts']> {
 
 /**
  * A page of people whose name, email address or tags contain the search words. If no one matches, returns people with
- * similar names. A search of everyone also finds former subscribers, whom that list otherwise leaves out.
+ * similar names. The filter `everybody` includes former subscribers only during a search.
  */
 export async function searchPeople(query: PeopleQuery): Promise<PeoplePage> {
   const { search, show } = query

@@ -19,7 +19,7 @@ export type ManagedPerson = {
 export type ListedPerson = Omit<ManagedPerson, 'role' | 'removedAt' | 'createdAt'> & {
   role: ManagedPerson['role'] | 'subscriber'
   subscribed: boolean
-  /** When they joined; in a list of subscriptions, when theirs began or ended. */
+  /** When the person joined. In a list of subscriptions, when their subscription began or ended. */
   since: Date
   /** Where they subscribed; null if they never did. */
   source: string | null

@@ -147,7 +147,7 @@ async function erasePersonFromEvents(
   const invited: { eventId: string; sequence: number }[] = []
   await removeOfferRows(tx, withOfferIds, 'all-series')
   const upcoming = await store.listUpcomingRsvpEvents(tx, personId, await readDatabaseTime(tx))
-  // One loop does both, because events must be locked in id order.
+  // Remove the "With" rows and the RSVPs in one loop, because events must be locked in id order to avoid deadlocks.
   for (const eventId of new Set([...upcoming, ...(await listEventsWithOfferRows(tx, withOfferIds))].sort())) {
     await removeOfferRows(tx, withOfferIds, { eventId })
     const seats = upcoming.includes(eventId) && (await lockSeats(tx, eventId))

@@ -14,7 +14,10 @@ export type OwnData = Record<string, unknown> & { about: string; profile: object
 
 type Payload = { reason?: string; note?: string; message?: string; source?: string; parts?: { payload: Payload }[] }
 
-/** Reads an email's payload. An email about a series repeats its note for each date, so only the first note is used. */
+/**
+ * Extracts what organizers wrote from an email's payload. An email about a series repeats its note for each date, so
+ * only the first note is used.
+ */
 function organizerNotesInMailPayload({ reason, note, message, source, parts = [] }: Payload) {
   return { reason, message, source, note: note ?? parts.find(({ payload }) => payload.note)?.payload.note }
 }

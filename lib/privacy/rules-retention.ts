@@ -129,7 +129,8 @@ export const retentionRules: readonly RetentionRule[] = [
     since: '"createdAt"',
   },
   {
-    // An email change is kept a week longer than email delivery records, because it can take that long without the old mailbox.
+    // An email change is kept a week longer than email delivery records, because a change can take that long to
+    // complete if the person has lost their old mailbox.
     what: 'A change of your email address: the old one and the new one',
     why: 'so we can also delete the delivery records for the old one when you delete your account',
     seconds: 37 * day,

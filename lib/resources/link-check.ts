@@ -87,7 +87,10 @@ async function cancelPendingLinkChecks(tx: Tx): Promise<boolean> {
 /** A URL to check. `again` is true if this is a retry. */
 type UncheckedLink = { resourceId: string; url: string; again: boolean }
 
-/** Lists retries last. Sorting by the resources' random ids mixes the websites, so none gets many requests at once. */
+/**
+ * Lists the URLs still to check, retries last. Sorting by the resources' random ids mixes the websites, so none gets
+ * many requests at once.
+ */
 async function listUncheckedLinks(tx: Tx, limit: number): Promise<UncheckedLink[]> {
   return tx.$queryRaw<UncheckedLink[]>`
     SELECT "resourceId", "url", "problem" IS NOT NULL AS "again" FROM "LinkCheck" WHERE "checkedAt" IS NULL

@@ -1,7 +1,7 @@
 /** The default accent color. It must equal `--rim` in the light theme of components/ui/tokens.css. */
 export const defaultAccent = '#1a48bc'
 
-/** The accent as the site stores it: null for the default, which has its own colors in the dark theme. */
+/** The accent color to store. The default accent is stored as null, because it has its own dark theme colors. */
 export const customAccentOf = (color = defaultAccent): string | null => (color === defaultAccent ? null : color)
 
 /**

@@ -96,7 +96,7 @@ export async function saveHostAndContact(
 
 /** Creates the site’s settings. Returns false if there are some already. */
 export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 'name' | 'stage'>): Promise<boolean> {
-  // A new site sends fewer reminders for events without a limit on seats. Older sites keep theirs.
+  // By default, a new site sends fewer reminders for events with unlimited seats. Existing sites are not affected.
   const blank = { tagline: '', frequency: '', timeZone: 'UTC', topics: [], mutedReminders: ['without-limit'] }
   const made = await tx.site.createMany({ data: [{ id: siteId, ...blank, ...row }], skipDuplicates: true })
   return made.count === 1

@@ -85,7 +85,10 @@ export async function startAllDueAnnouncements(): Promise<void> {
     })
 }
 
-/** If the event has no organizer of its own, as after an import, all organizers are told. */
+/**
+ * Warns an event's organizers that it will soon be announced automatically. If the event has no organizer of its own,
+ * as after an import, all organizers get the email.
+ */
 async function tellOrganizersBeforeAnnouncement(tx: Tx, eventId: string, now: Date): Promise<void> {
   const [waiting] = await store.listUnannouncedEvents(tx, { eventId })
   if (!waiting?.needsNotice || (await store.countAnnouncementRecipients(tx, eventId)) === 0) return

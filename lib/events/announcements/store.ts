@@ -2,7 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import type { Announcement } from '#lib/db/generated/client'
 import { type Event, Prisma } from '#lib/db/generated/client'
 
-/** Who gets an invitation: a subscription, or for the button in a thank-you email, a person. */
+/** Who gets an invitation. `id` is a subscription's id, or a person's id for the RSVP button in a thank-you email. */
 export type Recipient = { id: string; email: string }
 
 // SQL for the active subscribers without an RSVP. Anyone with one, even a canceled one, already knows about the event.
@@ -38,8 +38,8 @@ export async function markNextRecipientsInvited(
 const rsvpsCloseAt = Prisma.sql`(e."startsAt" - make_interval(hours => coalesce(e."rsvpHours", 0)))`
 
 /**
- * SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, is on hold, or RSVPs close
- * first. If its organizers were told late, it waits three hours, so that they can hold it.
+ * SQL for when the invitation to event `e` is sent automatically. Null if it isn't scheduled, is on hold, or RSVPs
+ * close first. The time is at least three hours after the organizers were told, so that they can still put it on hold.
  */
 const sendsAt = Prisma.sql`(
   SELECT greatest(due, e."inviteNoticeAt" + interval '3 hours') FROM (SELECT e."startsAt" - make_interval(
@@ -47,8 +47,9 @@ const sendsAt = Prisma.sql`(
    WHERE due IS NOT NULL AND NOT e."inviteHeld" AND greatest(due, clock_timestamp()) < ${rsvpsCloseAt})`
 
 /**
- * SQL: whether to tell the organizers of event `e` about its automatic invitation now. That is two days ahead, and again
- * if the event was postponed since. In the last six hours for RSVPs, the invitation can't wait for them.
+ * SQL: whether to tell the organizers of event `e` about its automatic invitation now. They are told two days before it
+ * is sent, and again if the event was postponed since. They aren't told if RSVPs close within six hours, because there
+ * is no time to wait for their reaction.
  */
 const needsNotice = Prisma.sql`(${sendsAt} <= clock_timestamp() + interval '2 days'
   AND (e."inviteNoticeAt" IS NULL OR e."inviteNoticeAt" < ${sendsAt} - interval '3 days')

@@ -72,8 +72,8 @@ export function seatChangesOf(
   const mayOffer = after.status === 'published' && closes > +now
   const held = new Set(offered.filter((guest) => mayOffer && staying.includes(guest) && tryTakeSeats(guest)))
 
-  // If one kind of seat is removed, the other kind's waitlist goes before the displaced guests, except at a hybrid
-  // event.
+  // If one kind of seat (in person or online) is removed, guests who were already waiting for the other kind get its
+  // free seats before the displaced guests do, except at a hybrid event.
   const waiting = staying.filter((guest) => guest.status === 'waitlisted' && !guest.awaitsApproval && !held.has(guest))
   const first = after.mode === 'hybrid' || !mayOffer ? [] : waiting.filter(tryTakeSeats)
   const unseated = displaced.filter((guest) => guest.status === 'going' && !tryTakeSeats(guest))

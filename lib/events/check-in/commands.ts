@@ -88,8 +88,8 @@ export async function addWalkIn(
     if (!open.ok) return open
     if (owner?.removedAt) return checkInRefusedError(isOrganizer(actor))
     const rsvp = owner && (await findRsvp(tx, eventId, owner.id))
-    // Ignore an address that belongs to a guest with another name: checking that guest in would tell the host whose it
-    // is.
+    // Ignore an address that belongs to a guest with another name. Checking that guest in would tell the host who owns
+    // the address.
     const listedAs = rsvp && (rsvp.doorName ?? owner.name)
     const person = listedAs && !isOrganizer(actor) && !haveCommonNamePart(listedAs, name) ? null : owner
     if (person && !person.name) await savePersonNameAndTimeZone(tx, person.id, { name })

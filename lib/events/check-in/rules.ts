@@ -24,7 +24,10 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
   return isOrganizer ? state !== 'blocked' : state !== 'to-approve' && !isEndedByOrganizer(state)
 }
 
-/** The refusal of a check-in. Only organizers get the reason: a host could enter any address to learn of its owner. */
+/**
+ * The error for a refused check-in. Only organizers get the reason, or a host could enter any email address to find out
+ * about its owner.
+ */
 export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
     ? 'That person is blocked. Unblock them first.'

@@ -67,7 +67,10 @@ const recordedAttendance = Prisma.sql`CASE WHEN e."overAt" <= clock_timestamp() 
 export const attendanceCount: Prisma.Sql = Prisma.sql`coalesce(
   (SELECT n."came" FROM "Notes" n WHERE n."eventId" = e."id" AND n."status" = 'published'), ${recordedAttendance})`
 
-/** SQL: how many came to event `e`, if the board counted more than check-ins and personal links did. Otherwise null. */
+/**
+ * SQL: the attendance of event `e` if it relies on the board's participants: either no one was checked in, or check-ins
+ * and personal links give a lower count. Otherwise null.
+ */
 export const boardDependentAttendance: Prisma.Sql = Prisma.sql`CASE WHEN ${boardAttendance} > 0
   AND (${recordedAttendance} > ${attendanceByCheckInOrLink} OR NOT ${hasCheckIns}) THEN ${recordedAttendance} END`
 

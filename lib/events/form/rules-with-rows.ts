@@ -13,7 +13,8 @@ export function withRowsFromForm(values: Readonly<Record<string, string>>): Resu
     const picture = hasPicture ? paths.storedPicture(typed('pictureId')) : ''
     const row = { name: typed('name'), line: typed('line'), url: typed('url'), picture }
     if (typed('removed') === 'on' || !Object.values(row).some(Boolean)) continue
-    // A row that now names someone else must stay when its first speaker is deleted. "Dr. Sam" is still "Sam".
+    // Deleting a speaker's account removes the rows with their `offerId`, so clear that id if the row now names someone
+    // else. A name that was only extended or shortened ("Sam" to "Dr. Sam") counts as the same person.
     const isSamePerson = row.name.includes(typed('nameWas')) || typed('nameWas').includes(row.name)
     const parsed = withRowInput.safeParse({ ...row, offerId: isSamePerson ? typed('offerId') : '' })
     if (parsed.success) rows.push(parsed.data)

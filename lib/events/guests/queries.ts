@@ -71,7 +71,10 @@ export async function getGuestNames(_actor: Actor, eventId: string): Promise<str
   return listPublicGuestNames(eventId, maxNames)
 }
 
-/** The names of the last few guests who got a seat, and how many have not confirmed. For organizers and the event's moderators. */
+/**
+ * The names of the last few guests who got a seat, and the number of unconfirmed RSVPs. For organizers and the event's
+ * moderators.
+ */
 export async function getLatestGuests(
   actor: Actor,
   eventId: string,

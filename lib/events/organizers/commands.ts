@@ -8,8 +8,8 @@ import { unseatedOrganizersSql } from './store.ts'
 type Invite = { eventId: string; sequence: number; to: string }
 
 /**
- * Brings organizers' calendars up to date with their events. It compares what they were last sent with what is true now,
- * so it covers every kind of change without being told about it. Idempotent, also with two workers.
+ * Emails organizers the calendar invitations, updates and cancellations for their events. It compares each event with
+ * what was last sent, so code that changes an event need not call it. Idempotent, also with two workers.
  */
 export async function updateOrganizerCalendars(): Promise<void> {
   await transaction(async (tx) => {
@@ -38,8 +38,9 @@ function cancelObsoleteInvites(tx: Tx): Promise<Invite[]> {
 }
 
 /**
- * Of a series, only the next event and those within a week get a first invite, so that a new series sends one email.
- * The invite has its own UID: an organizer can also take and give up a seat, whose invites count their own SEQUENCE.
+ * Saves and returns the calendar invites that organizers are due. In a series, only the next event and those within a
+ * week get a first invite, so that a new series sends one email. These invites have their own UID, because an organizer
+ * may also RSVP as a guest, and a guest's invites have a separate SEQUENCE.
  */
 function saveNewAndChangedInvites(tx: Tx): Promise<Invite[]> {
   return tx.$queryRaw`

@@ -31,7 +31,7 @@ export function generatedCoverUrl({ accent, seed, number, simple }: CoverSpec): 
   return paths.generatedCover(`${parts.join('-')}.svg`)
 }
 
-/** Also reads the names of earlier releases, which start with the color. */
+/** Parses a generated cover's file name. Names from earlier releases lack the `simple-` or `full-` prefix. */
 export function parseCoverFileName(name: string): CoverSpec | null {
   const [, style, accent, seed, number] =
     /^(?:(simple|full)-)?([\da-f]{6})-(\d{1,9})(?:-(\d{1,6}))?\.svg$/.exec(name) ?? []

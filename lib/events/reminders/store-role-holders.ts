@@ -10,9 +10,9 @@ import { isReminderDueSql, sqlInterval } from './store.ts'
 export type RoleReminderRecipient = { eventId: string; startsAt: Date; email: string }
 
 /**
- * Finds role holders and invited moderators who have no seat and are due a reminder; a day before, also the event's
- * organizers. Skips anyone who was already sent this reminder, or recently the email about their role. A lock makes other
- * workers wait until commit.
+ * Finds role holders and invited moderators who have no seat and are due a reminder. The day-before reminder also goes
+ * to the event's organizers. Skips anyone who already got this reminder, or who recently got the email about their
+ * role. A lock makes other workers wait until commit.
  */
 export async function findRoleHoldersToRemind(
   tx: Tx,

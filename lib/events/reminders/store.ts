@@ -60,7 +60,7 @@ export async function markDueGuestsReminded(
       SELECT r."id", e."startsAt", p."email" FROM "Event" e
         JOIN "Rsvp" r ON r."eventId" = e."id" JOIN "Person" p ON p."id" = r."personId"
        WHERE ${isReminderDueSql(reminder)} AND r."status" = 'going' AND NOT ${isReminded(reminder)}
-         -- An import must not set off a reminder that was already due.
+         -- Skip guests who were imported after the reminder became due, so that an import triggers no reminders.
          AND (r."importedFrom" IS NULL OR r."createdAt" < e."startsAt" - ${sqlInterval(from)})
          AND NOT EXISTS (
            SELECT 1 FROM "OutgoingMail" m

@@ -63,8 +63,9 @@ function waitlistReasonText(
 }
 
 /**
- * If a guest gives up their seat and joins the waitlist before the first email is sent, that email is dropped. The waitlist's
- * email must then remove the event from their calendar, with this SEQUENCE. Null in all other cases.
+ * The SEQUENCE of a guest's unsent calendar cancellation; null if there is none. If a guest gives up their seat and
+ * joins the waitlist before the cancellation email is sent, that email is dropped. The waitlist email must then remove
+ * the event from their calendar instead.
  */
 async function sequenceOfUnsentCancellation({ id: rsvpId, person, sequence }: RsvpForMail): Promise<number | null> {
   const unsent = await readUnsentMails(db(), { kinds: ['rsvp-cancelled'], to: person.email, rsvpId })

@@ -38,7 +38,7 @@ export async function updateSeries(
   return tx.series.update({ where: { id }, data: { ...series, revision: { increment: 1 }, updatedAt: now } })
 }
 
-/** Saves a series' skipped dates. Only dates without an event row are listed; a skipped event is marked itself. */
+/** Saves a series' skipped dates that have no event row. A skipped event is marked in its own row (`skippedFrom`). */
 export async function setSkippedDates(tx: Tx, id: string, skipped: readonly string[]): Promise<Series> {
   return tx.series.update({ where: { id }, data: { skipped: [...skipped] } })
 }

@@ -37,7 +37,7 @@ export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Pr
     if (event.seriesId) await markSettingsOverridden(tx, eventId, ['with'])
     const withOfferIds = [...new Set([...person.withOfferIds, id])]
     await tx.person.update({ where: { id: person.id }, data: { withOfferIds } })
-    // Otherwise the event's page would show the talk twice.
+    // Unpublish the offer's topic, or the event's page would show the talk twice.
     await setPublicTopic(tx, id, null)
     const detail = { moved: false }
     await recordAuditEntry(tx, actor, { act: 'event-edited', subject: 'event', subjectId: eventId, detail })

@@ -1,4 +1,4 @@
-// "With" lists the speakers, co-hosts and sponsors of an event or series.
+// The "With" rows of an event or series list its speakers, co-hosts and sponsors.
 
 export type WithRow = {
   name: string
@@ -6,7 +6,7 @@ export type WithRow = {
   url?: string | undefined
   /** The path of a stored picture. */
   picture?: string | undefined
-  /** The offer of a talk that the row was made from. */
+  /** The id of the talk offer that this row was created from, if any. */
   offerId?: string | undefined
 }
 
@@ -18,11 +18,11 @@ export const withSlots = Array.from({ length: withLimits.rows }, (_, at) => at +
 /** The rows of a stored event or series. The cast is needed because Prisma doesn't know the type of a JSON column. */
 export const withRowsOf = (saved: { with?: unknown }): WithRow[] => (saved.with ?? []) as WithRow[]
 
-/** Equal rows give equal text, although PostgreSQL reorders the keys of JSON. */
+/** Serializes the rows with a fixed key order, so that equal rows give equal text: PostgreSQL reorders JSON keys. */
 export const serializeWithRows = (saved: { with?: unknown }): string =>
   JSON.stringify(withRowsOf(saved), ['name', 'line', 'url', 'picture', 'offerId'])
 
-/** The values of the form's fields, for the result of `serializeWithRows`. Unused rows are blank. */
+/** Converts the result of `serializeWithRows` to the values of the form's fields. Unused rows are blank. */
 export function withRowsToFormValues(serialized = '[]'): Record<string, string> {
   const rows: WithRow[] = JSON.parse(serialized)
   return Object.fromEntries(

@@ -11,7 +11,7 @@ export async function listEventsWithOfferRows(tx: Tx, offerIds: readonly string[
   return rows.map(({ id }) => id)
 }
 
-/** Removes the "With" rows made from these offers. The new revision keeps an open form from saving them again. */
+/** Removes the "With" rows made from these offers. Increments the revision, so an open form can't restore them. */
 export async function removeOfferRows(
   tx: Tx,
   offerIds: readonly string[],

@@ -65,7 +65,7 @@ export function notesOutlineOf(tree: Root, known: LibraryItemsByHref): Outline {
 /** `topic` is null for a takeaway of the whole event. */
 export type TakeawayWithTopic = { text: string; topic: string | null }
 
-/** Up to `most` takeaways. Those of topics come first, starting with one from each topic. */
+/** Up to `most` takeaways: the first of each topic, then the second of each, and so on, then the whole event's. */
 export function takeawaysWithTopicsOf(tree: Root, most: number): TakeawayWithTopic[] {
   const ofTopics = notesOutlineOf(tree, new Map())
     .chapters.flatMap((chapter) =>

@@ -19,7 +19,8 @@ function offerFormAnswersOf(input: OfferInput): Record<string, string> {
 
 /**
  * Submits an offer to help, speak or host. Organizers see a member's offer immediately; anyone else must first confirm
- * it by email (rule 4). The response doesn't reveal whether the hourly limit dropped that email.
+ * it by email (rule 4 in docs/architecture.md). The response doesn't reveal whether the hourly limit dropped that
+ * email.
  */
 export async function submitOffer(actor: Actor, input: OfferInput): Promise<Result<{ confirmed: boolean }>> {
   const { kind, name, email } = input

@@ -13,8 +13,8 @@ import * as store from './store.ts'
 import type { FormSource, SubscriptionSource } from './view.ts'
 
 /**
- * Sends the email that asks someone to confirm their subscription to future events (rule 4). Behaves the same for every
- * email address, even over the hourly limit, so as not to reveal who is subscribed.
+ * Sends the email that asks someone to confirm their subscription to future events (rule 4 in docs/architecture.md).
+ * Behaves the same for every email address, even over the hourly limit, so as not to reveal who is subscribed.
  */
 export async function requestSubscription(input: {
   email: string

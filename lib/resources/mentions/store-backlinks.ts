@@ -36,7 +36,7 @@ export async function listBacklinks(
              ORDER BY m."day" DESC, coalesce(m."topicId", m."eventId", m."pageId"), m."said" = m."label", m."position" LIMIT ${most}) m
       LEFT JOIN "Entry" p ON p."id" = m."pageId" LEFT JOIN "Event" e ON e."id" = m."eventId" LEFT JOIN "NotesTopic" t ON t."id" = m."topicId"
     UNION ALL
-    -- Of a series, whose events share a description, only the latest.
+    -- Keep only the latest event with each title, because the events of a series share a description.
     (SELECT DISTINCT ON ("title") "id", 'event', "title", "slug", NULL, NULL, "date", '' FROM described ORDER BY "title", "date" DESC)
     ORDER BY "day" DESC, "id" OFFSET ${range.skip} LIMIT ${range.take}`
 }
