@@ -49,7 +49,7 @@ export function parseIfSchemaGiven<S extends Schema>(schema: S, data: unknown): 
   return (schema ? parse(schema, data) : ok(undefined)) as Result<SchemaOutput<S>>
 }
 
-async function checkBody<B extends Schema>(
+async function readAndValidateJsonBody<B extends Schema>(
   request: Request,
   schema: B,
   maxBytes?: number,
@@ -84,7 +84,7 @@ async function handleRequest<P extends Schema, Q extends Schema, B extends Schem
   const url = new URL(request.url)
   const query = parseIfSchemaGiven(spec.query as Q, Object.fromEntries(url.searchParams))
   if (!query.ok) return problemResponse(query.failure)
-  const body = await checkBody(request, spec.body as B, spec.maxBytes)
+  const body = await readAndValidateJsonBody(request, spec.body as B, spec.maxBytes)
   if (!body.ok) return problemResponse(body.failure)
   const caller = await identifyCaller(spec, request)
   if (!caller.ok) return problemResponse(caller.failure)
