@@ -6,7 +6,9 @@ import { runAction } from '#lib/http/run-server-action'
 import { setActionDone } from '#lib/notes/action-items'
 import { actionChange } from '#lib/notes/rules-action-items'
 
-/** Checks off or reopens an action item. It skips the page refresh, so a checked item stays listed for undoing. */
+/**
+ * Checks off or reopens an action item. Doesn't refresh the page, so a checked item stays listed and can be reopened.
+ */
 export async function checkOff(before: FormState, form: FormData): Promise<FormState> {
   const values = formValues(form)
   const change = parse(actionChange, values)

@@ -11,12 +11,12 @@ const buttonLabels = { invitations: 'Invite me to future events', series: 'Save 
 type Props = {
   eventId: string
   email: string
-  /** The page that shows the offer. Its buttons return there, with the result in `?chose=`. */
+  /** The path of the page that shows this offer. The offer's buttons return there, with the result in `?chose=`. */
   path: string
   chose: string | string[] | undefined
 }
 
-/** Offers future events to a guest whose seat was just saved, or confirms what they chose. */
+/** Invites a guest whose seat was just saved to sign up for future events, or confirms what they chose. */
 export async function FutureEventsOffer({ eventId, email, path, chose }: Props): Promise<ReactNode> {
   const settings = <TextLink href={paths.settings()}>Settings</TextLink>
   if (chose === 'invitations')

@@ -102,7 +102,7 @@ let cachedOptions: ZoneOption[] | undefined
 /** The zones that a form offers, each under its current name, and UTC. */
 export function zoneOptions(): ZoneOption[] {
   if (cachedOptions) return cachedOptions
-  // One call for all zones: creating a formatter for each would take seconds.
+  // Get all supported zones in one call. Testing each zone by creating a formatter would take seconds.
   const supported = new Set(Intl.supportedValuesOf('timeZone').map(currentZoneName))
   const zones = timeZonesNames.filter((name) => name.includes('/') && supported.has(name))
   cachedOptions = [...new Set(['UTC', ...zonePlaces.keys(), ...zones])].map((value) => {

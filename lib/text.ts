@@ -89,7 +89,7 @@ export function truncateText(text: string, max: number): string {
 /** A UUID in the form that PostgreSQL returns. */
 export const id = z.uuid('This needs an id (a UUID).').toLowerCase()
 
-/** The token of an emailed link, from `makeToken`. Only its length is checked here; `readToken` verifies it. */
+/** The token of an emailed link. Only its length is checked here; `checkToken` in lib/auth/token.ts verifies it. */
 export const linkToken = z.string().max(200)
 
 /** A checkbox. Browsers send "on" if it is checked, otherwise nothing. */

@@ -39,7 +39,7 @@ export async function findLinks(form: FormData): Promise<Result<LinkCompletion[]
   return runEditorCommand(form, linkNameBody, (actor, text, { typed }) => listLinkSuggestions(actor, text, typed))
 }
 
-/** Stores a picture, and returns its address. */
+/** Stores a picture, and returns its URL. */
 export async function upload(form: FormData): Promise<Result<string>> {
   return runActionWithFile(async (actor) => {
     const text = parse(textRef, formValues(form))

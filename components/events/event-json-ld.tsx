@@ -24,7 +24,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
   const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
-  // A row has no `@type`, because it may be a person or an organization.
+  // Contributors get no `@type`, because each may be a person or an organization.
   const contributor = event.with.map((row) => ({
     name: row.name,
     description: row.line,

@@ -6,18 +6,21 @@ import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { rememberCallLink } from './remembered-call-link.ts'
 
-// Joining opens the call in a new tab, and the board in this one.
+// The Join controls in this file open the video call in a new tab, and the event's board in the current tab.
 
-/** The board opens after this long even if joining it has no answer yet. */
+/** How long to wait for the request that joins the board. After that, the board's page opens anyway. */
 const joinTimeoutMs = 5_000
 
 type Props = { token: string; event: { id: string; slug: string }; name: string }
 
-/** The button of a personal link. It also joins the board: as the signed-in member, or else as a guest with `name`. */
+/**
+ * The Join button for a guest's personal link to the call. It also joins the board: as the signed-in member, or else as
+ * a guest called `name`.
+ */
 export function JoinCallForm({ token, event, name }: Props): ReactNode {
   async function openBoard(): Promise<void> {
     rememberCallLink(event.id, paths.join(token))
-    // If this is refused, the board asks for what is missing: a name, a code or a sign-in.
+    // If this request fails, the board's page asks for what is missing: a name, an admission code or a sign-in.
     await fetch(paths.api.boardParticipants(event.id), {
       method: 'POST',
       headers: { 'content-type': 'application/json' },
@@ -36,7 +39,7 @@ export function JoinCallForm({ token, event, name }: Props): ReactNode {
 
 type LinkProps = { url: string; slug: string; label?: string; className?: string }
 
-/** The call's own link, which organizers and moderators get. */
+/** A direct link to the video call. Organizers and moderators get this instead of a guest's personal link. */
 export function JoinCallLink({ url, slug, label = 'Join online', className = 'text-link' }: LinkProps): ReactNode {
   return (
     <a

@@ -10,7 +10,10 @@ import { JoinCallForm, JoinCallLink } from './join-call.tsx'
 
 const dayMs = 86_400_000
 
-/** “Starts in 5 minutes” and the button to join. Until it is time (`option` is null), it only waits to refresh the page. */
+/**
+ * Shows “Starts in 5 minutes” and the Join button. Before the meeting opens, `option` is null and nothing is shown. If
+ * the meeting opens within a day, the page refreshes at that time.
+ */
 export function JoinNow({ event, option }: { event: EventView; option: JoinOption | null }): ReactNode {
   const startsAt = new Date(event.startsAt)
   if (!option) {

@@ -15,7 +15,7 @@ import { OnlineJoinDetails } from './location-and-directions.tsx'
 
 type Props = { token: string; link: JoinView; now: Date; failure: Failure | undefined; children: ReactNode }
 
-/** `children` and the button to join the call, or the reason why the guest can't join now. Works without JavaScript. */
+/** Shows `children` and the button to join the call, or why the guest can't join now. Works without JavaScript. */
 export function JoinOnlineMeetingCard({ token, link, now, failure, children }: Props): ReactNode {
   const { barrier, name, details, overAt } = link
   // The event has no call link. Show its details, such as a dial-in number, and keep checking in case a link is added.

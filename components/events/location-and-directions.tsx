@@ -64,7 +64,7 @@ export function guestAccessRowsOf(access: EventAccess | null, slug: string): { l
       ? [
           {
             label: 'Link',
-            // A personal link is a path, and leads to a page with its own Join button.
+            // A relative URL is a guest's personal link. It leads to a page with its own Join button, not to the call.
             value: joinUrl.startsWith('/') ? (
               <a href={joinUrl} rel="nofollow" className="text-link">
                 Join online

@@ -1,7 +1,8 @@
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 
-// A personal link to the call is not a sign-in, so the server can't put it on a guest's board. The tab in which the
-// link was used remembers it instead. It is stored like a form's draft, so that signing out deletes it.
+// Stores a guest's personal link to the call in the browser tab where they used it, so that the board can show it. The
+// server can't supply the link, because using it doesn't sign the guest in. It is stored like a form's draft, so that
+// signing out deletes it.
 
 const storageKeyOf = (eventId: string) => draftKey('guest', `call link ${eventId}`)
 

@@ -11,7 +11,10 @@ import { WithList } from './with-list.tsx'
 
 type Props = { offer: OfferView; eventId: string; saved: WithRow | undefined; action: FormAction }
 
-/** A planned talk's "With" row: the saved one, or a preview with a button that adds it. */
+/**
+ * Shows a planned talk's row in the event's "With" list of speakers, co-hosts and sponsors. If the row isn't saved yet,
+ * shows a preview and a button that adds it.
+ */
 export function TalkWithRow({ offer, eventId, saved, action }: Props): ReactNode {
   return (
     <Section title="On the event’s page">

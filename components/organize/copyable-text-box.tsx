@@ -35,7 +35,7 @@ export function CopyableTextBox({ label, text, short = false, button = 'Copy to 
         value={text}
         rows={short ? 1 : 3}
         onFocus={(event) => event.currentTarget.select()}
-        // iPhones zoom in on a field with text below 16 px.
+        // Use larger text on touch screens, because iPhones zoom in on a field with text below 16 px.
         className={cx('input fact pointer-coarse:text-body', short && 'min-h-0')}
       />
       {hasClipboard ? (

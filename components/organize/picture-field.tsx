@@ -7,7 +7,7 @@ import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 
 type Props = FieldProps & { required?: boolean; thumbnail?: string | null; onChoose?: (chosen: boolean) => void }
 
-/** The limit also applies to all of a form's files together, since they are sent in one request. */
+/** Checks the size limit for this file, and for all of the form's files together, since they share one request. */
 function sizeErrorOf(file: File, form: HTMLFormElement | null): string | null {
   if (file.size > maxPictureBytes) return pictureTooLarge
   const values = form ? [...new FormData(form).values()] : []

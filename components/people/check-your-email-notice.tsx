@@ -8,12 +8,15 @@ type Props = {
   mailbox: string | null
   /** The URL of the form, to try again. */
   again: string
-  /** Null if the browser blocks cookies, or the form was sent long ago. */
+  /** Where the email went. Null if the browser blocks cookies, or the form was sent long ago. */
   sentTo: SentForm | null
   children: ReactNode
 }
 
-/** Tells the user that we emailed a link. `children` says what it does, and must not reveal if the address is known. */
+/**
+ * Tells the user that we emailed a link. `children` says what the link does, and must not reveal whether the email
+ * address is known.
+ */
 export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props): ReactNode {
   return (
     <div className="grid gap-4">

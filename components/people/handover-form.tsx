@@ -18,7 +18,9 @@ type Props = {
   action: FormAction
 }
 
-/** Makes an organizer a member, after asking who becomes the host and the contact. */
+/**
+ * The form that demotes an organizer to member. It asks for a successor, and the site's new hosts and contact email.
+ */
 export function HandoverForm({ personId, isSelf, saved, successors, action }: Props): ReactNode {
   const only = successors.length === 1 ? successors[0] : undefined
   const { hosts, contactEmail } = only ?? saved
@@ -51,7 +53,7 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
         <ErrorSummary failure={failure} scope={scope} />
         <input type="hidden" name="personId" value={personId} />
         <input type="hidden" name="revision" value={typed.revision} />
-        {/* React ignores a new default value of a select, so the key replaces it. */}
+        {/* React ignores changes to a select's default value. Changing the key remounts it with the new one. */}
         <Select key={typed.successorId} {...field('successorId')} label="Who takes over?" onChange={suggest} required>
           {only ? null : <option value="">Choose an organizer</option>}
           {successors.map(({ id, name, email }) => (

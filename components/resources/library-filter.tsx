@@ -24,7 +24,7 @@ type Props = {
 
 const discussedLabel = 'Discussed at our events'
 
-/** The kinds that always show above the list. The others are folded if there are many. */
+/** The kinds of item that always have a filter above the list. Other kinds are collapsed if there are many. */
 const mainKinds: readonly LibraryKind[] = ['page', 'book', 'paper', 'article', 'talk', 'tool']
 
 type LibraryFilterProps = Props & { library: Library; search: Filter | null }

@@ -8,11 +8,11 @@ const avatarClass = (size: Size) => cx('avatar', size !== 'medium' && `avatar-${
 
 const pronoun = '(?:she|hers?|he|him|his|they|them|theirs?|it|xe|ze|any|sie|er|ella|elle|[eé]l|il|ela|ele)'
 
-/** What people add to their name, in the order in which it is removed. */
+/** Patterns for what people add to their names, such as pronouns and titles. They are removed in this order. */
 const additions = [
   /\([^()]*\)|\[[^[\]]*\]/g,
   new RegExp(String.raw`(?:^|[\s,])(?:${pronoun}(?: ?/ ?\p{L}+)+|(?:any|all) pronouns)`, 'giu'),
-  // An employer or a role, as in "Ana Lima | Acme". A comma is not enough, because of "Lima, Ana".
+  // An employer or a role, as in "Ana Lima | Acme". A comma isn't a separator here, since "Lima, Ana" is one name.
   /(?:\s[-–—·•]\s|\s@|\|).*/,
   /^\s*(?:(?:[Dd]ra?|[Pp]rof|Professor|[Mm](?:rs?|s|x)|Miss|Rev|Sir)(?:\.\s*|\s+))+/,
   /[\s,](?:Jr|Sr|II|III|IV|Ph\.?D|M\.?D|MBA|Esq)\.?(?=,|\s|$)/g,
@@ -24,7 +24,7 @@ function withoutAdditions(name: string): string {
     const shorter = rest.replace(addition, ' ')
     return /[\p{L}\p{N}\p{So}]/u.test(shorter) ? shorter : rest
   }, name)
-  // After a full name, a comma starts an addition too.
+  // If two or more words come before a comma, they are the full name, so drop the rest: "Ana Lima, Acme".
   return /^\s*[^\s,]+\s+[^\s,][^,]*/.exec(bare)?.[0] ?? bare
 }
 

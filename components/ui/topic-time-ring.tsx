@@ -42,13 +42,15 @@ export function roundToWholeMinutes(parts: readonly Pick<TopicTime, 'ms'>[]): nu
   return whole.map((minutes, at) => (up.has(at) ? minutes + 1 : minutes))
 }
 
-/** How long the topics took together. Tables talk at the same time, so only the table that talked longest counts. */
+/**
+ * The total time spent on topics. Groups at separate tables talk in parallel, so only the longest table total counts.
+ */
 function elapsedMsOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
   const msAt = (number: number) => parts.reduce((sum, { ms, table }) => ((table ?? 0) === number ? sum + ms : sum), 0)
   return msAt(0) + Math.max(0, ...parts.map(({ table }) => (table ? msAt(table) : 0)))
 }
 
-/** The same in whole minutes: at least one, unless there are no topics. */
+/** `elapsedMsOf` in whole minutes: at least one, unless there are no topics. */
 export function elapsedMinutesOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>[]): number {
   return parts.length === 0 ? 0 : Math.max(1, Math.round(elapsedMsOf(parts) / 60_000))
 }
@@ -56,7 +58,8 @@ export function elapsedMinutesOf(parts: readonly Pick<TopicTime, 'ms' | 'table'>
 export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[]; wholeMs: number }): ReactNode {
   const minutes = roundToWholeMinutes(parts)
   const total = elapsedMinutesOf(parts)
-  // Parallel tables share the same minutes, so the ring stands for the meeting's length at all of them together.
+  // If groups talk at several tables at once, the topics add up to more than the elapsed time. Scale the duration of
+  // the full ring by that ratio, so that all topics fit.
   const parallelism = parts.reduce((sum, { ms }) => sum + ms, 0) / Math.max(elapsedMsOf(parts), 1)
   return (
     <figure className="hour">

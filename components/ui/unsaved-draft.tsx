@@ -26,7 +26,8 @@ function formControlsWithKeysOf(form: HTMLFormElement): [string, FormControl][] 
     const control = element as FormControl
     if (baseVersionFields.includes(control.name)) return [[control.name, control]]
     const fixed = /^(?:hidden|file|password|submit)$/.test(control.type) || ('readOnly' in control && control.readOnly)
-    // The key is the control's id. A Markdown editor takes over its textarea's id, so that key is in `data-draft`.
+    // The key is the control's id. A Markdown editor takes over its textarea's id, so the textarea keeps its key in
+    // `data-draft`.
     const key = control.dataset.draft ?? control.id
     return fixed || !key ? [] : [[key, control]]
   })

@@ -16,7 +16,10 @@ export const currentActor: () => Promise<Actor> = cache(async () => {
   return actorOfCookieHeader(header)
 })
 
-/** Extends a member's cookie. Only pages do this: other responses may be cached for everyone, or may set the cookie themselves. */
+/**
+ * Extends the lifetime of a member's session cookie. Call it only from pages: other responses may be cached for
+ * everyone, or may set the cookie themselves.
+ */
 export async function renewCurrentSessionCookie(): Promise<void> {
   const response = findRequestContext()?.response
   const cookie = response?.req.method === 'GET' && (await renewedSessionCookie((await headers()).get('cookie')))
@@ -35,7 +38,7 @@ export async function currentFormDraft(form: string, id: string | string[] | und
   return header === null ? readCookielessDraft(form, id) : readDraft(browserHashOf(header), form, id)
 }
 
-/** The address that this browser just entered in a form, for “Check your email”. */
+/** The email address that this browser just submitted in a form, for the “Check your email” notice. */
 export async function currentSentForm(form: string): Promise<SentForm | null> {
   const browser = await currentBrowserHash()
   return browser ? readSentForm(browser, form) : null

@@ -1,7 +1,7 @@
-/** How many days a session lasts from its last use. An organizer's is shorter, because it opens other people's data. */
+/** How many days a session lasts after its last use. Organizers get fewer, as they can see other people's data. */
 export const sessionDays = { member: 90, organizer: 30 } as const
 
-/** The lifetime of a session's cookie. The session's row decides whether it ends sooner. */
+/** The lifetime of a session cookie. The session itself may end sooner, as recorded in the database. */
 export const sessionSeconds: number = sessionDays.member * 86_400
 
 export function sessionExpiry(role: keyof typeof sessionDays, usedAt: Date): Date {

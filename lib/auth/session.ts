@@ -29,7 +29,7 @@ export async function sessionIdFromCookie(header: string | null): Promise<string
   return (await decodeSessionCookie(header))?.sessionId ?? null
 }
 
-/** A Set-Cookie line that extends the session's cookie. Null if it was extended within the last hour. */
+/** A Set-Cookie line that extends the session cookie's lifetime. Null if that was done within the last hour. */
 export async function renewedSessionCookie(header: string | null): Promise<string | null> {
   const cookie = await decodeSessionCookie(header)
   return cookie && cookie.until < Date.now() + sessionSeconds * 1000 - seenAtIntervalMs

@@ -1,7 +1,10 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { readCookie, setCookie } from './cookies.ts'
 
-/** A browser, identified by a random cookie. Rows store `hash`; `cookie` is a Set-Cookie line if the browser is new. */
+/**
+ * A browser, identified by a random cookie. `hash` is the cookie's hash, which the database stores. `cookie` is a
+ * Set-Cookie line if the browser has no such cookie yet.
+ */
 export type Browser = { hash: string; cookie: string | null }
 
 const name = 'browser'

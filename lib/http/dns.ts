@@ -5,7 +5,7 @@ import { lookup, Resolver } from 'node:dns/promises'
 
 export type Resolve = (name: string) => Promise<LookupAddress[]>
 
-/** How long the IPv6 answer may take after the IPv4 answer, in ms. Some name servers never send it. */
+/** How long to wait for the IPv6 answer after the IPv4 answer, in ms. Some name servers never answer for IPv6. */
 const ipv6Ms = 250
 
 const isNameNotFound = (answer: PromiseSettledResult<unknown>) =>

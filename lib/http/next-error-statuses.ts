@@ -6,7 +6,7 @@ import { isApiUrl, isMultipart } from './request-url-and-headers.ts'
 
 export const outageRetrySeconds = 5
 
-/** Whether the body or headers are in the format of Next's browser code. Next answers 500 if it cannot decode them. */
+/** Whether the request looks like one from Next's client code. Next answers 500 if it can't decode such a request. */
 const isInNextFormat = (request: IncomingMessage) =>
   isMultipart(request) ||
   ['next-action', 'rsc', 'next-router-state-tree'].some((name) => request.headers[name] !== undefined)

@@ -153,7 +153,7 @@ export function limitUploads(personId: string): Promise<Result<null>> {
   return consumeRateLimitById('upload', personId)
 }
 
-/** Limits exports of a person's own data, which are expensive to build. */
+/** Limits how often one person can download exports, which are expensive to build. */
 export function limitDataExports(personId: string): Promise<Result<null>> {
   return consumeRateLimitById('copy', personId)
 }

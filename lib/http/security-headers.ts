@@ -51,7 +51,10 @@ export function crossOriginResourcePolicyOf(path: string): 'same-origin' | 'cros
 /** The pages that `/embed` links to, and the routes that take their RSVP and subscription forms. */
 const reachedFromEmbed = /^\/(?:events(?:\/[^/]+)?|subscribe|api\/events\/[^/]+\/rsvps|api\/subscriptions)$/
 
-/** The Cross-Origin-Opener-Policy. A tab that inherits a frame's sandbox refuses every response with `same-origin`. */
+/**
+ * The Cross-Origin-Opener-Policy for a path. It is relaxed for pages reached from `/embed`: a tab opened from a
+ * sandboxed iframe inherits the sandbox, and then refuses every response whose policy is `same-origin`.
+ */
 export function crossOriginOpenerPolicyOf(path: string): 'same-origin' | 'unsafe-none' {
   return reachedFromEmbed.test(path) ? 'unsafe-none' : 'same-origin'
 }

@@ -15,7 +15,8 @@ export const linkedInPostSize = { width: 1200, height: 627 }
 
 type Font = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
-// The fonts of link previews. The renderer can't read woff2 and takes one file per name, so each subset has a name.
+// The fonts of link previews. The renderer can't read woff2. It also takes only one file per font name, so each subset
+// of a font is registered under its own name.
 const fontFiles: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],
@@ -61,10 +62,10 @@ export async function renderPreviewPng(element: ReactElement, size = pictureSize
   return new ImageResponse(element, { ...size, fonts: await fonts }).arrayBuffer()
 }
 
-/** WhatsApp may show a link without its picture if the file is larger. */
+/** The size limit of a preview picture. WhatsApp may leave out a larger one. */
 const maxPreviewBytes = 300_000
 
-/** Keeps a PNG that is small enough, since its text is sharper. A larger one, as with a photo, becomes a JPEG. */
+/** Converts a large PNG, such as one with a photo, to JPEG. A small one stays PNG, which keeps text sharper. */
 async function compressIfLarge(png: ArrayBuffer): Promise<Blob> {
   let file = new Blob([png], { type: 'image/png' })
   for (let quality = 85; file.size >= maxPreviewBytes && quality > 0; quality -= 20) {

@@ -20,7 +20,7 @@ function parseReportFields(block: string): Map<string, string> {
 /** Finds the failure status codes in a text, such as 5.1.1. Skips parts of IP addresses that look like them. */
 const findStatusCodes = (text: string) => text.match(/(?<![\d.])[45]\.[0-7]\.\d{1,3}(?!\.?\d)/g) ?? []
 
-/** Reads the part `message/delivery-status` of a report (RFC 3464). Null if the email was delivered, or can still be. */
+/** Parses a report's `message/delivery-status` part (RFC 3464). Null if the email arrived or may still arrive. */
 export function readBounce(report: string): Bounce | null {
   // Joins folded lines (continued with a leading space). Blank lines then separate the block of each recipient.
   const unfolded = report

@@ -51,7 +51,7 @@ const aboutSender = /relay|sender|send ?as|not (?:owned|verified|authorized)|per
 export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   const { code = '', originalCode = '', command = '', responseCode = 0 } = error
   const response = redactSmtpResponse(error.response ?? '')
-  // The enhanced status code without its first digit, which repeats that of the reply code.
+  // The enhanced status code, such as 5.1.1, without its first digit, which repeats the SMTP reply code's first digit.
   const detail = /^\d{3}[ -][245]\.(\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? ''
   if (certificate.test(originalCode)) return 'certificate'
   if (code === 'ETLS' || code === 'EREQUIRETLS' || /^(?:EPROTO|ERR_SSL)/.test(originalCode)) return 'encryption'

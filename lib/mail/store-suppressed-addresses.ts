@@ -4,7 +4,7 @@ import type { FailedDelivery } from './rules-bounce.ts'
 import type { MailFailure } from './rules-delivery-failures.ts'
 import { noFailure } from './store.ts'
 
-/** The kinds of email that a person requests. They are sent even to blocked addresses, which may work again. */
+/** The kinds of email that a person requests. They go even to a blocked address, since it may be working again. */
 const requestedKinds = [
   'sign-in',
   'rsvp-request',

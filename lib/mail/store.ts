@@ -149,7 +149,7 @@ export async function listLocalMail({ to, skip = 0, take }: { to?: string | unde
   }))
 }
 
-/** The most send slots that can be reserved ahead. A slot beyond them is ignored: a wrong clock caused it. */
+/** How many send times can be reserved ahead. A reservation further out comes from a wrong clock, and is ignored. */
 const maxReservedSlots = 200
 
 /**

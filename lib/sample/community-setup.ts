@@ -116,7 +116,7 @@ async function backUpSample(): Promise<Result<null>> {
 }
 
 async function deleteAllSiteData(tx: Tx): Promise<void> {
-  // Without the time of the last backup, the health check would warn until the next one is made.
+  // Keep `BackupState`. Without the time of the last backup, the health check would warn until the next backup.
   const tables = Object.values(Prisma.ModelName)
     .filter((name) => name !== 'BackupState')
     .map((name) => Prisma.raw(`"${name}"`))

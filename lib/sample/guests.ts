@@ -22,7 +22,10 @@ export async function ensureSampleGuests(tx: Tx): Promise<Member[]> {
   return store.findPeople(tx, emails)
 }
 
-/** The running total of distinct guests for each month of the past year. The rest first come to the upcoming event. */
+/**
+ * The running total of distinct guests for each month of the past year. Any remaining guests are first-timers at the
+ * upcoming event.
+ */
 const guestsByMonth = [4, 6, 9, 10, 13, 16, 17, 19, 23, 26, 28, 32]
 
 /** The guests who first came in the nth month. */

@@ -33,7 +33,10 @@ const earlyVotes = [[2, 4], [0, 2], [0, 3, 4], [0], [2, 5], [0, 1], [2], [0, 4]]
 /** How far ahead the first sample event must start, so that it does not begin while someone tries the site. */
 const minLeadTimeMs = 86_400_000
 
-/** The next event's invitation is dated before the newest subscribers joined, so that they are left to invite. */
+/**
+ * How far the next event's invitation is backdated. It then predates the newest subscribers, so the sample has some
+ * people left to invite.
+ */
 const invitedAgoMs = 3_600_000
 
 /**

@@ -6,7 +6,10 @@ import { firstTimersOfMonth } from './guests.ts'
 
 const daysBefore = (at: Date, days: number) => new Date(at.getTime() - days * 86_400_000)
 
-/** Subscribes the guests of new past events, each a while before they first came, and records their invitations. */
+/**
+ * Subscribes the first-time guests of these newly created past events, and records their invitations. Each subscription
+ * is dated a while before the guest's first event.
+ */
 export async function seedSubscribers(
   tx: Tx,
   events: readonly { id: string; nth: number; startsAt: Date }[],
@@ -33,7 +36,9 @@ export async function seedSubscribers(
   for (const { id, startsAt } of events) await recordSampleInvitation(tx, id, daysBefore(startsAt, 14))
 }
 
-/** Records that the sample's guests were invited at this time, unless the event has an invitation. Sends no email. */
+/**
+ * Records that the sample's guests were invited at `at`, unless the event already has an invitation. Sends no email.
+ */
 export async function recordSampleInvitation(tx: Tx, eventId: string, at: Date): Promise<void> {
   if (await tx.announcement.findUnique({ where: { eventId } })) return
   const { count: mailed } = await tx.subscription.updateMany({

@@ -7,7 +7,7 @@ import { paths } from '#lib/paths'
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { subscriberIdBody } from '#lib/people/subscriptions/schema'
 
-/** Deletes a subscriber. Only forms that were opened before an upgrade call this. */
+/** Deletes a subscriber. Kept only for forms that an earlier version of the site rendered and that are still open. */
 export async function remove(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, subscriberIdBody, {
     command: (actor, { id }) => removeSubscriber(actor, id),

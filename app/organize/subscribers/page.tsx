@@ -1,10 +1,10 @@
 import { redirect } from 'next/navigation'
 import { paths } from '#lib/paths'
 import { subscribersQuery } from '#lib/people/subscriptions/schema'
-// A form that was opened before an upgrade still posts its action to this address.
+// Keep this page's server action, because a form that was opened before a site upgrade still posts to this URL.
 import './actions.ts'
 
-/** The former address of the list of subscribers. Keeps its search, filter, order and page. */
+/** Redirects from the subscriber list's former URL, keeping the search, filter, sort order and page number. */
 export default async function SubscribersPage({ searchParams }: PageProps<'/organize/subscribers'>): Promise<never> {
   const { search, show, page } = subscribersQuery.parse(await searchParams)
   redirect(

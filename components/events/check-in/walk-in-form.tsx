@@ -6,7 +6,7 @@ import type { WalkInInput } from '#lib/events/check-in/view'
 
 /**
  * `at` is when hosts can start adding walk-in guests. `now` is true if the server rendered after that time. The first
- * client render uses it, to avoid a hydration mismatch.
+ * client render uses `now` instead of the clock, to avoid a hydration mismatch.
  */
 export type WalkInStart = { at: string; now: boolean }
 

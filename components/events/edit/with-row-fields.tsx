@@ -5,7 +5,10 @@ import { withLimits, withSlots } from '#lib/events/with/rules'
 import { paths } from '#lib/paths'
 import type { EventFormFields } from './event-form-state.ts'
 
-/** The "With" rows from number `slot` on. Blank rows are nested `<details>`, so adding one needs no JavaScript. */
+/**
+ * Fields for the event's speakers, co-hosts and sponsors (its "With" list), from row number `slot` on. Blank rows are
+ * nested `<details>`, so adding one needs no JavaScript.
+ */
 export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; slot?: number }): ReactNode {
   if (slot > withLimits.rows) return null
   const field = (part: string) => fields.field(`with${slot}-${part}`)

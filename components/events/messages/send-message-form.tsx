@@ -12,7 +12,7 @@ const scope = 'send'
 
 type Props = { action: FormAction; values: FormValues; recipients: number; zone: string }
 
-/** Sends a message as it was saved and is shown in its preview, now or later. */
+/** The form that sends a message, now or later. It sends the saved version, which the preview shows. */
 export function SendMessageForm({ action, values, recipients, zone }: Props): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope })
   const isStale = failure?.code === 'edited-meanwhile'

@@ -28,10 +28,10 @@ export function InvitationCard({
   token: string
   invitation: InvitationView
   board: BoardState
-  /** The button that the page shows above this card, which the card doesn't repeat. */
+  /** Describes the Join button that the page shows above this card, so that the card doesn't repeat that button. */
   join: JoinOption | null
   draft: Draft | null
-  /** The offer of future events, after a seat was saved. */
+  /** A prompt to sign up for future events, shown after the guest has saved a seat. */
   offer: ReactNode
 }): ReactNode {
   if (closed)

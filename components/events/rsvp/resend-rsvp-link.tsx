@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 type Props = {
   slug: string
   draft: Draft | null
-  /** The address of the guest whose RSVP the page already shows. */
+  /** The email address of the guest whose RSVP the page already shows. */
   knownEmail: string | undefined
 }
 

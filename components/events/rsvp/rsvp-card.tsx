@@ -146,8 +146,8 @@ function RsvpCardBody({
         <InvitedRsvpStatus state={remembered.state} />
       </div>
     )
-  // Visitors get the form. So does a member whose RSVP for another person was rejected, in order to correct it. That
-  // case shows in `draft`, since a member's own RSVP has no email field.
+  // Visitors get the form. So does a member whose RSVP for another person was rejected, so that they can correct it. An
+  // email address in `draft` identifies that case, since a member's own RSVP has no email field.
   if (!member || draft?.values.email) return <RsvpForm event={event} board={board} draft={draft} />
   return (
     <div className="grid gap-4">

@@ -46,9 +46,9 @@ export type RsvpLinkCardProps = {
   past: boolean
   /** Whether the event is about to start, or running. */
   soon: boolean
-  /** How a guest with a seat gets into the meeting, once it is time. */
+  /** How a guest with a seat joins the meeting. Null until the meeting opens. */
   join: JoinOption | null
-  /** The offer of future events, after a seat was saved. */
+  /** A prompt to sign up for future events, shown after the guest has saved a seat. */
   offer: ReactNode
   /** The content of the guest's check-in QR code, if they have an in-person seat. */
   ticket: string | null

@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 type StillComingPromptProps = {
   token: string
   roles: readonly EventRole[]
-  /** Whether anyone is on the waitlist. If so, the guest must confirm giving up the seat, as someone else gets it. */
+  /** Whether anyone is on the waitlist. If so, canceling asks for confirmation, as the seat goes to someone else. */
   othersWait: boolean
 }
 

@@ -25,7 +25,7 @@ export function AssignOfferToEventForm({ id, state, speaks, chosen, events, acti
     scope: 'plan',
     defaults: ({ values }) => ({ eventId: chosen, ...values }),
   })
-  // The form is for planned offers. It also stays after an error, to show the message even if the state changed.
+  // Show the form only for a planned offer, or to display an error even though the offer's state has since changed.
   if (state !== 'planned' && !failure) return null
   return (
     <form action={submit} className="mt-6 grid max-w-[28rem] gap-4">

@@ -19,7 +19,7 @@ export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactN
   const end = endedAt
     ? [{ label: undeliverable ? 'Email bounced' : 'Unsubscribed', value: <Timestamp at={endedAt} zone={zone} /> }]
     : []
-  // A guest who opts out without having subscribed has a subscription that ends as it begins.
+  // A guest who opts out without ever subscribing is stored as a subscription with equal start and end times.
   const neverSubscribed = endedAt?.getTime() === confirmedAt.getTime()
   return (
     <>

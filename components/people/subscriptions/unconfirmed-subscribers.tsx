@@ -2,7 +2,10 @@ import type { ReactNode } from 'react'
 import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
 import { formatCount } from '#lib/wording'
 
-/** The people who have yet to confirm: by address if an organizer asked them, and as a number if they used a form. */
+/**
+ * Shows who has yet to confirm a subscription. People whom an organizer asked are listed by email address. People who
+ * used a subscribe form are only counted.
+ */
 export function UnconfirmedSubscribers({
   asked,
   fromForms,

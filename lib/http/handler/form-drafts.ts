@@ -47,7 +47,7 @@ export async function saveFormDraft(browser: string, form: string, draft: Draft,
   return id
 }
 
-/** The error that a form shows when it was accepted, and its sender then opens it again with “Wrong address?”. */
+/** The error shown when someone reopens a successfully submitted form through the “Wrong address?” link. */
 export const wrongAddress: Failure = {
   kind: 'invalid',
   code: 'wrong-address',
@@ -55,10 +55,10 @@ export const wrongAddress: Failure = {
   fields: { email: ['Correct your email address.'] },
 }
 
-/** The address that a form sent an email to, and the draft that fills in the form again. */
+/** The email address that was submitted in a form, and the id of the draft that can refill the form. */
 export type SentForm = { email: string; draftId: string }
 
-/** The form of this name that the browser sent last. Null if it was rejected, or its draft has expired. */
+/** Reads this browser's latest submission of the named form. Null if it was rejected, or its draft has expired. */
 export async function readSentForm(browser: string, form: string): Promise<SentForm | null> {
   const where = { browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
   const row = await db().formDraft.findFirst({ where, orderBy: { expiresAt: 'desc' } })

@@ -8,7 +8,7 @@ import { themeOf } from '#lib/http/theme-cookie'
 import { isTrackingParameter } from '#lib/tracking'
 import { NonceText } from './gzip-with-nonce.ts'
 
-/** The paths of cached pages. They are those that outside links lead to: home, events, notes and the library. */
+/** The paths of the pages to cache: home, events, notes and the library. Links from other sites lead to these. */
 const pagePaths = /^\/(?:(?:events|notes)(?:\/[^/]+)?|resources)?$/
 
 /** The paths of cached pictures, which are the same for everyone: generated covers, email covers, link previews. */
@@ -45,7 +45,7 @@ const maxPageLength = 500_000
 
 /** A cached response. Its body is a plain Buffer for a PNG or JPEG, which has no nonce and is already compressed. */
 type Page = { body: NonceText | Buffer; headers: RenderedPage['headers']; nonce: string }
-/** A cache entry. `began` is null while its render waits for the previous one to finish. */
+/** A cache entry. `began` is null while the entry waits for the page's previous render to finish. */
 type CacheEntry = { page: Promise<Page | null>; began: { generation: number; at: number } | null }
 
 /**

@@ -55,7 +55,7 @@ export default async function InvitationPage({
     currentFormDraft('invitation', (await searchParams).draft),
   ])
   const { board, privacy } = gathering
-  // Someone without an RSVP needs the button that saves a seat first.
+  // Offer to join the meeting only to someone with an RSVP (`state`). Anyone else must save a seat first.
   const join = state && (await getJoinOption(actor, event, { email, by: 'invitation' }))
   const rules = privacySummaryRowsOf(privacy)
   return (

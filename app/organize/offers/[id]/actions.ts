@@ -76,7 +76,7 @@ export async function publish(_before: FormState, form: FormData): Promise<FormS
   )
 }
 
-/** Adds a planned talk to its event's "With" rows. */
+/** Adds a planned talk's speaker to the event's "With" list of speakers, co-hosts and sponsors. */
 export async function addWithRow(_before: FormState, form: FormData): Promise<FormState> {
   return runOfferCommand(form, z.object({ id }), addWithRowOfTalk, () => 'with-row-added')
 }

@@ -43,7 +43,7 @@ export async function stepDown(_before: FormState, form: FormData): Promise<Form
   })
 }
 
-/** An organizer who has stepped down can no longer open Organize. */
+/** Redirects after a role change. An organizer who demoted themselves must leave the organizer pages. */
 async function redirectAfterRoleChange(personId: string, role: 'member' | 'organizer'): Promise<never> {
   const actor = await currentActor()
   const steppedDown = role === 'member' && actor.kind === 'member' && actor.id === personId

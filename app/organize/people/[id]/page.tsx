@@ -106,7 +106,7 @@ function accountDetails({ role, createdAt, removedAt }: ManagedPerson, zone: str
   ]
 }
 
-/** `ahead` is the number of their upcoming RSVPs. A new `savedAt` resets the form for tags. */
+/** `ahead` is the number of the person's upcoming RSVPs. Changing `savedAt` resets the tags form. */
 type AccountFormsProps = { actor: Member; person: ManagedPerson; ahead: number; savedAt: string }
 
 async function AccountForms({ actor, person, ahead, savedAt }: AccountFormsProps): Promise<ReactNode> {

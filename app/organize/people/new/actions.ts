@@ -7,7 +7,7 @@ import { addPerson } from '#lib/import/people/commands-add-person'
 import { newPersonBody } from '#lib/import/schema'
 import { paths } from '#lib/paths'
 
-/** Subscribes someone, or asks them to confirm. */
+/** Adds a subscriber at once or, if `consent` is "ask", asks the person to confirm first. */
 export async function add(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, newPersonBody, {
     command: addPerson,

@@ -47,7 +47,7 @@ export const GET = handle(finishProviderSignIn, async ({ params, query, request,
     return answer
   }
 
-  // The browser got an id cookie when sign-in started. If it needs a new one (`browser.cookie`), it has not kept it.
+  // The browser was given an id cookie when sign-in started. If it needs a new one now, it isn't storing cookies.
   if (browser.cookie) return redirectWithFailure(cookiesNeededError().failure)
   const limited = await limitProviderSignIns(address)
   const answered = limited.ok ? await readProfileFromSignInProvider(provider, query, pending) : limited

@@ -15,7 +15,7 @@ const announcementForm = z.preprocess(
   announcementBody.extend({ id }),
 )
 
-/** Announces the event to subscribers, saves or holds the invitation, or sends a test. */
+/** Emails the event's invitation to subscribers, saves it, puts it on hold, or sends a test. */
 export async function announce(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, announcementForm, {
     command: (actor, input) => announceEvent(actor, input.id, input),

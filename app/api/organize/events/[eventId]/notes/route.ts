@@ -7,7 +7,7 @@ import { getNotesForEditor } from '#lib/notes/queries'
 import type { NotesAction } from '#lib/notes/schema'
 import { ok, type Result } from '#lib/result'
 
-/** An event's notes, published or draft, for people who may edit them. */
+/** An event's notes, published or draft. Only for people who may edit the notes. */
 export const GET = handle(readNotes, async ({ actor, params }) => {
   const found = await getNotesForEditor(actor, params.eventId)
   if (!found.ok) return found
