@@ -26,6 +26,8 @@ export async function handOver(
     await saveHostAndContact(tx, { hosts, contactEmail }, await readDatabaseTime(tx))
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
   }
+  // The calendar invites of these events and series follow within minutes.
+  await tx.owner.updateMany({ where: { personId: from.id }, data: { personId: successor.id } })
   if (successor.id !== actor.id)
     await enqueueMail(tx, { kind: 'handed-over', to: successor.email, payload: { fromId: from.id } })
   return ok(null)

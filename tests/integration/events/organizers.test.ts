@@ -6,6 +6,7 @@ import { getToDos } from '#lib/events/organizer-to-dos'
 import { sendDueInvitationsAndReminders } from '#lib/events/reminders/commands'
 import { cancelRsvpAsMember, rsvpAsMember } from '#lib/events/rsvp/commands'
 import { createSeries, editSeries } from '#lib/events/series/commands'
+import { setRole } from '#lib/people/commands'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
 import { runDueJobs } from '#tests/support/due-jobs'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
@@ -60,6 +61,14 @@ describe('an organizer’s own event', () => {
     valued(await deleteDraft(omar, id))
     await runWorkers()
     expect(await calendarOf(olga)).toEqual(['REQUEST 0', 'CANCEL 1', 'REQUEST 2', 'CANCEL 3'])
+  })
+
+  it('moves to the calendar of their successor', async () => {
+    const { olga, omar } = await publishedByOlga()
+    const handover = { successorId: omar.id, hosts: 'Omar', contactEmail: omar.email, revision: 0 }
+    valued(await setRole(olga, { personId: olga.id, role: 'member', handover }))
+    await runWorkers()
+    expect([await calendarOf(olga), await calendarOf(omar)]).toEqual([['REQUEST 0', 'CANCEL 1'], ['REQUEST 0']])
   })
 
   it('is in the calendar once, with or without a seat', async () => {
