@@ -51,7 +51,7 @@ export default async function HomePage(): Promise<ReactNode> {
   ])
   const board = gathering?.board ?? null
   const state = next?.mine?.state ?? remembered?.state
-  const join = next && (await getJoinOption(actor, next, remembered && { ...remembered, by: 'invitation' }))
+  const join = next && (await getJoinOption(actor, next, remembered && { ...remembered, by: 'invitation-cookie' }))
   const intro = site.tagline || (await getAboutExcerpt(actor))
   return (
     <Page tight>

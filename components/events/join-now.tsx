@@ -39,8 +39,8 @@ function JoinButton({ event: { id, slug }, option }: { event: EventView; option:
     )
   if (option.kind === 'email-link')
     return (
-      <form method="post" action={paths.api.rsvpLink(slug)}>
-        <input type="hidden" name="email" value={option.email} />
+      <form method="post" action={option.email ? paths.api.rsvpLink(slug) : paths.api.rememberedRsvpLink(slug)}>
+        {option.email ? <input type="hidden" name="email" value={option.email} /> : null}
         <SubmitButton wide>Email me my link</SubmitButton>
       </form>
     )

@@ -27,8 +27,8 @@ export type JoinOption =
   | { kind: 'personal-link'; token: string; boardName: string }
   /** Opens the call's own URL, which organizers and moderators may see. */
   | { kind: 'call'; url: string }
-  /** Emails a guest their personal link. */
-  | { kind: 'email-link'; email: string }
+  /** Emails a guest their personal link. `email` is null if the server knows it from a cookie. */
+  | { kind: 'email-link'; email: string | null }
   | { kind: 'board' }
 
 /** How long the online meeting stays open after the event is over, so that guests can reconnect if it runs late. */

@@ -128,7 +128,7 @@ function boardNameOf({ person, participantId }: Pick<JoinRsvp, 'person' | 'parti
  * A guest who isn't signed in, but was recognized by a link. An RSVP link proves who they are. An invitation link does
  * not, because people forward invitations.
  */
-export type KnownGuest = { email: string; by: 'rsvp-link' | 'invitation' }
+export type KnownGuest = { email: string; by: 'rsvp-link' | 'invitation' | 'invitation-cookie' }
 
 /** How this viewer gets into the meeting. Null unless it is about to start, or running. */
 export async function getJoinOption(
@@ -150,7 +150,7 @@ export async function getJoinOption(
   if (!rsvp || 'barrier' in meetingUrlOrRefusalOf(rsvp, rsvp.event, now)) return { kind: 'board' }
   return member || guest?.by === 'rsvp-link'
     ? { kind: 'personal-link', token: personalMeetingTokenOf(rsvp), boardName: boardNameOf(rsvp) }
-    : { kind: 'email-link', email }
+    : { kind: 'email-link', email: guest?.by === 'invitation' ? email : null }
 }
 
 /** The personal link of someone with a seat online; null for everyone else. */

@@ -124,7 +124,9 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       `You’re taking over: ${isolateBidi(site.name)}`,
       site,
       [
-        { text: `${from ? isolateBidi(from) : 'An organizer'} has left the organizers, and you’re taking over.` },
+        {
+          text: `${from ? isolateBidi(from) : 'An organizer'} has left the organizers, and you’re taking over. You’ll get the calendar invites for their events.`,
+        },
         { text: `Events say “Hosted by ${isolateBidi(site.hosts || site.name)}”.` },
         {
           text: site.contactEmail

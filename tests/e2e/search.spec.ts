@@ -16,7 +16,7 @@ async function openSearch(page: Page): Promise<void> {
 
 test('Ctrl+K finds a page with the keyboard alone, and Escape returns to what was being typed', async ({ page }) => {
   await page.goto('/')
-  const email = page.getByRole('main').getByRole('textbox', { name: 'Invite me to future events' })
+  const email = page.getByRole('contentinfo').getByRole('textbox', { name: 'Invite me to future events' })
   await email.fill('ana@exam')
   await openSearch(page)
   await page.keyboard.press('Escape')

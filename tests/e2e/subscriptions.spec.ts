@@ -15,7 +15,7 @@ test.describe('without JavaScript', () => {
     test.slow()
     const email = freshAddress('reader')
     await page.goto('/')
-    const form = page.getByRole('main').locator('form', { has: page.getByRole('button', { name: 'Invite me' }) })
+    const form = page.getByRole('contentinfo').locator('form', { has: page.getByRole('button', { name: 'Invite me' }) })
     await form.getByRole('textbox').fill('reader@nowhere')
     await form.getByRole('button').click()
     const again = page.getByRole('main').getByRole('textbox', { name: 'Invite me to future events' })

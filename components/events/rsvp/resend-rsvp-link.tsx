@@ -8,29 +8,35 @@ import { paths } from '#lib/paths'
 type Props = {
   slug: string
   draft: Draft | null
-  /** The email address of the guest whose RSVP the page already shows. */
-  knownEmail: string | undefined
+  /** Whether the browser remembers the guest, who then needn't type their address. */
+  known: boolean
 }
 
 /** A form that emails guests their RSVP link again. Works without JavaScript. */
-export function ResendRsvpLink({ slug, draft, knownEmail }: Props): ReactNode {
+export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
   const scope = 'again'
   return (
     <details className="fold mt-5" open={draft !== null}>
-      <summary>{knownEmail ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
-      <form method="post" action={paths.api.rsvpLink(slug)} className="mt-4 grid gap-4">
+      <summary>{known ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
+      <form
+        method="post"
+        action={known ? paths.api.rememberedRsvpLink(slug) : paths.api.rsvpLink(slug)}
+        className="mt-4 grid gap-4"
+      >
         <p>We’ll email you the link again, to join, or to change or cancel your RSVP.</p>
         <FormErrors failure={draft?.failure} scope={scope} />
-        <TextInput
-          scope={scope}
-          name="email"
-          type="email"
-          label="The address you used"
-          autoComplete="email"
-          required
-          defaultValue={draft?.values.email ?? knownEmail}
-          errors={draft?.failure.fields?.email}
-        />
+        {known ? null : (
+          <TextInput
+            scope={scope}
+            name="email"
+            type="email"
+            label="The address you used"
+            autoComplete="email"
+            required
+            defaultValue={draft?.values.email}
+            errors={draft?.failure.fields?.email}
+          />
+        )}
         <SubmitButton variant="secondary" wide>
           Email me the link
         </SubmitButton>

@@ -100,7 +100,9 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
       </div>
       {canResendLink && props.sent === 'link' ? (
         <CheckYourEmailNotice mailbox={props.mailbox} sentTo={props.sentTo} again={`${paths.event(event.slug)}#rsvp`}>
-          If you have an RSVP with this address, we’ve sent you its link.
+          {props.remembered
+            ? 'We’ve sent you your link.'
+            : 'If you have an RSVP with this address, we’ve sent you its link.'}
         </CheckYourEmailNotice>
       ) : open ? (
         <RsvpCardBody {...props} full={full} undo={undo} />
@@ -108,7 +110,7 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
         <RsvpsClosed event={event} over={past} />
       )}
       {canResendLink && props.sent === null ? (
-        <ResendRsvpLink slug={event.slug} draft={props.againDraft} knownEmail={props.remembered?.email} />
+        <ResendRsvpLink slug={event.slug} draft={props.againDraft} known={props.remembered !== null} />
       ) : null}
     </Card>
   )

@@ -81,6 +81,20 @@ export const answerInvitation = operation({
   },
 })
 
+export const askForRememberedLink = operation({
+  method: 'POST',
+  path: '/api/events/{slug}/rsvps/my-link',
+  tag: 'events',
+  summary:
+    'Emails the link of the RSVP that a cookie remembers from an invitation. Without that cookie, it does nothing.',
+  form: true,
+  params: slugParams,
+  body: z.object({}),
+  examples: [{}],
+  answers: { 202: z.strictObject({}) },
+  refusals: { 404: ['no-such-event'], 409: ['event-cancelled', 'event-over'], 429: ['too-many'] },
+})
+
 export const forgetInvitation = operation({
   method: 'POST',
   path: '/api/events/{slug}/rsvps/forget',

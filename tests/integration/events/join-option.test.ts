@@ -47,6 +47,10 @@ it('leads only those to the call who may see its link', async () => {
   }
   const invitation = { email: ana.email, by: 'invitation' } as const
   expect(await optionOf(visitor, invitation)).toEqual({ kind: 'email-link', email: ana.email })
+  expect(await optionOf(visitor, { ...invitation, by: 'invitation-cookie' })).toEqual({
+    kind: 'email-link',
+    email: null,
+  })
   expect(await optionOf(bo, invitation)).toEqual({ kind: 'board' })
   expect(await optionOf(visitor, { email: bo.email, by: 'rsvp-link' })).toEqual({ kind: 'board' })
 })

@@ -254,6 +254,11 @@ export const routeRows: Readonly<Record<string, Row>> = {
     at: ({ event }) => `/api/events/${event.slug}/rsvps/link`,
     send: ({ unknown }) => ({ email: `${unknown}@example.org` }),
   },
+  'POST api/events/[slug]/rsvps/my-link/route.ts': {
+    cells: '202',
+    at: ({ event }) => `/api/events/${event.slug}/rsvps/my-link`,
+    send: () => ({}),
+  },
   'POST api/events/[slug]/rsvps/forget/route.ts': {
     cells: '200',
     at: ({ event }) => `/api/events/${event.slug}/rsvps/forget`,

@@ -141,7 +141,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       ? null
       : await getRsvpFromInvitationCookie(actor, await currentCookies(), event.id)
   const access = eventAccess && { ...eventAccess, joinUrl: joinPath ?? eventAccess.joinUrl }
-  const join = await getJoinOption(actor, found, remembered && { ...remembered, by: 'invitation' })
+  const join = await getJoinOption(actor, found, remembered && { ...remembered, by: 'invitation-cookie' })
   const live = !over && board?.stage === 'running'
   const card: RsvpCardProps = {
     event,

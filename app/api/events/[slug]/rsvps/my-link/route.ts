@@ -1,0 +1,24 @@
+import { askForRememberedLink } from '#lib/events/announcements/api'
+import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
+import { getEvent } from '#lib/events/queries'
+import { resendRsvpLink } from '#lib/events/rsvp/resend-link'
+import { noSuchEvent } from '#lib/events/rules'
+import { handleForm } from '#lib/http/handler/handle-form'
+import { limitEmailRequests } from '#lib/http/rate-limits'
+import { paths } from '#lib/paths'
+import { ok } from '#lib/result'
+
+/** “Email me my link” for a remembered guest. Their address stays off the page, since others may use the same browser. */
+export const POST = handleForm(
+  askForRememberedLink,
+  { name: 'rsvp-again', back: ({ slug }) => `${paths.event(slug)}#rsvp` },
+  async ({ actor, params: { slug }, request, address }) => {
+    const event = await getEvent(actor, slug)
+    if (!event) return noSuchEvent()
+    const guest = await getRsvpFromInvitationCookie(actor, request.headers.get('cookie'), event.id)
+    if (!guest) return ok({ to: `${paths.event(slug)}#rsvp`, status: 202, json: {} })
+    const limited = await limitEmailRequests(address)
+    const done = limited.ok ? await resendRsvpLink(slug, guest.email) : limited
+    return done.ok ? ok({ to: `${paths.linkSent(slug)}#rsvp`, status: 202, json: {} }) : done
+  },
+)
