@@ -3,22 +3,24 @@
 import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
-import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/commands'
+import { cancelScheduledMessage, saveOrSendPreviewedMessage } from '#lib/events/messages/commands'
 import { getMessage } from '#lib/events/messages/queries'
 import { messageBody, messageRef } from '#lib/events/messages/schema'
 import { paths } from '#lib/paths'
 
 // The timestamp gives each success its own URL, so that the page resets the form.
-const redirectToMessage = (eventId: string | null, id: string, what: string) =>
-  redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}`)
+const redirectToMessage = (eventId: string | null, id: string, what: string, later = '') =>
+  redirect(`${paths.organizeMessage(eventId, id)}?done=${what}&at=${Date.now()}${later}`)
 
 /** Saves a message and, depending on the button, sends a test to the organizer or sends it to its recipients. */
 export async function write(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, messageBody, {
-    command: saveOrSendMessage,
-    done: ({ eventId, id, intent, date }) => {
-      const send = date ? 'message-scheduled' : 'message-sent'
-      return redirectToMessage(eventId, id, { save: 'saved', try: 'message-tried', send }[intent])
+    command: saveOrSendPreviewedMessage,
+    done: ({ eventId, id, intent, date, time }, { needsPreview }) => {
+      if (intent === 'send' && !needsPreview)
+        return redirectToMessage(eventId, id, date ? 'message-scheduled' : 'message-sent')
+      const what = { save: 'saved', try: 'message-tried', send: 'message-changed' }[intent]
+      return redirectToMessage(eventId, id, what, `&${new URLSearchParams({ date: date ?? '', time: time ?? '' })}`)
     },
     stale: async (actor, { eventId, id }, values) => {
       const theirs = await getMessage(actor, { eventId, id, page: 1 })

@@ -8,6 +8,7 @@ const successMessages = {
   discarded: 'Changes discarded.',
   published: 'Published. People can RSVP now.',
   announced: 'Your email is on its way to subscribers.',
+  'message-changed': 'Saved, but not sent yet. Check the new preview, then send it.',
   'message-tried': 'It’s on its way to you. Check your inbox.',
   'message-sent': 'Your message is on its way.',
   'message-scheduled': 'Scheduled. You can change or stop it until then.',

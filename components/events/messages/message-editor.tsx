@@ -8,22 +8,24 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
+import { formatCount } from '#lib/wording'
 import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageDeliveryStatus } from './message-delivery-status.tsx'
 import { MessageForm } from './message-form.tsx'
-import { SendMessageForm } from './send-message-form.tsx'
 
 type Props = {
   id: string
   message: MessageView
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
   who: string
+  /** The date and time that were typed before the last save. A draft doesn't store them, so the URL does. */
+  later: { date?: unknown; time?: unknown }
   write: FormAction
   stop: FormAction
 }
 
 /** A message's page: the form while it is a draft, and its recipients once it is sent. */
-export function MessageEditor({ id, message, who, write, stop }: Props): ReactNode {
+export function MessageEditor({ id, message, who, later, write, stop }: Props): ReactNode {
   const { event, timeZone, state, saved, outcome, post } = message
   const ids = { id, eventId: event?.id ?? '' }
   return (
@@ -32,7 +34,8 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
         <Notice title="This message is scheduled." className="mb-12">
           <SingleButtonForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
-              It goes out on <Timestamp at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
+              It goes to {formatCount(saved.recipients, 'person', 'people')} on{' '}
+              <Timestamp at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
             </p>
             <SubmitButton variant="secondary">Change or stop it</SubmitButton>
           </SingleButtonForm>
@@ -46,14 +49,6 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
       {saved ? (
         <Section title="The email">
           <MailPreview mail={saved.mail} />
-          {state === 'draft' ? (
-            <SendMessageForm
-              action={write}
-              values={messageFormValues(message, ids)}
-              recipients={saved.recipients}
-              zone={zoneName(timeZone)}
-            />
-          ) : null}
         </Section>
       ) : null}
       {state === 'draft' ? (
@@ -61,7 +56,13 @@ export function MessageEditor({ id, message, who, write, stop }: Props): ReactNo
           <MessageForm
             who={who}
             action={write}
-            values={messageFormValues(message, ids)}
+            values={{
+              ...messageFormValues(message, ids),
+              date: String(later.date ?? ''),
+              time: String(later.time ?? ''),
+            }}
+            zone={zoneName(timeZone)}
+            recipients={saved?.recipients ?? 0}
             counts={message.counts}
             tags={message.tags}
             isNew={!saved}

@@ -8,6 +8,7 @@ import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
+import { formatCount } from '#lib/wording'
 import { audienceLabels } from './message-labels.ts'
 
 const scope = 'message'
@@ -23,10 +24,23 @@ type Props = {
   isNew: boolean
   /** Whether the message can be limited to in-person or online guests. */
   hasPools: boolean
+  zone: string
+  /** How many people would get the message as it is saved. */
+  recipients: number
 }
 
 /** The form for writing a message. It keeps its values after an error, and a draft in this tab until it is saved. */
-export function MessageForm({ who, action, values, counts, tags, isNew, hasPools }: Props): ReactNode {
+export function MessageForm({
+  who,
+  action,
+  values,
+  counts,
+  tags,
+  isNew,
+  hasPools,
+  zone,
+  recipients,
+}: Props): ReactNode {
   const { state, failure, submit, field, typed } = useForm(action, {
     scope,
     defaults: (result) => (result.failure ? result.values : values),
@@ -101,13 +115,27 @@ export function MessageForm({ who, action, values, counts, tags, isNew, hasPools
           </Select>
         ) : null}
       </fieldset>
+      <fieldset className="grid gap-3">
+        <legend className="field-label mb-2">Send it later? Leave both blank to send it now.</legend>
+        <div className="grid grid-cols-2 items-start gap-4 sm:grid-cols-[10.5rem_8.75rem]">
+          <TextInput {...field('date')} type="date" label="Date" optional />
+          <TextInput {...field('time')} type="time" label="Time" optional hint={zone} />
+        </div>
+      </fieldset>
       <div className="flex flex-wrap gap-3">
-        <SubmitButton name="intent" value="save" variant={isNew ? 'primary' : 'secondary'}>
+        <SubmitButton name="intent" value="save" variant={recipients > 0 ? 'secondary' : 'primary'}>
           Save and preview
         </SubmitButton>
         <SubmitButton name="intent" value="try" variant="secondary">
           Send me a test
         </SubmitButton>
+        {recipients > 0 ? (
+          <SubmitButton name="intent" value="send">
+            Send to {formatCount(recipients, 'person', 'people')}
+          </SubmitButton>
+        ) : isNew ? null : (
+          <p className="self-center text-muted">No one would get it yet.</p>
+        )}
       </div>
     </form>
   )

@@ -42,6 +42,23 @@ function isRepeatedSendRequest(
   )
 }
 
+/** For the form: a message that differs from its preview is only saved, so that the organizer sees what goes to whom. */
+export async function saveOrSendPreviewedMessage(
+  actor: Actor,
+  input: MessageInput,
+): Promise<Result<{ needsPreview: boolean }>> {
+  if (!isOrganizer(actor)) return organizersOnly('manage events')
+  const [saved, text] = [await store.findMessage(input.id), renderMarkdown(input.markdown)]
+  const isPreviewed =
+    text.ok &&
+    saved?.markdown === text.value.markdown &&
+    saved.subject === input.subject &&
+    saved.audience.join() === encodeAudience(input).join()
+  const needsPreview = input.intent === 'send' && !isPreviewed
+  const done = await saveOrSendMessage(actor, needsPreview ? { ...input, intent: 'save' } : input)
+  return done.ok ? ok({ needsPreview }) : done
+}
+
 /** Saves a message. Depending on `intent`, also sends it, or a test to the organizer. Sending twice sends once. */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('manage events')

@@ -30,7 +30,15 @@ export default async function SubscriberMessagePage({
         title="Message to subscribers"
         actions={<TextLink href={paths.organizeMessages(null)}>All messages</TextLink>}
       />
-      <MessageEditor key={String(at)} id={id} message={found.value} who={actor.id} write={write} stop={stop} />
+      <MessageEditor
+        key={String(at)}
+        id={id}
+        message={found.value}
+        who={actor.id}
+        later={await searchParams}
+        write={write}
+        stop={stop}
+      />
     </Page>
   )
 }

@@ -24,7 +24,15 @@ export default async function MessagePage({
   if (!event.ok) return refusedPage(event.failure)
   return (
     <OrganizeEventLayout event={event.value} activePage="messages" edits now={new Date()} done={done}>
-      <MessageEditor key={String(at)} id={id} message={found.value} who={actor.id} write={write} stop={stop} />
+      <MessageEditor
+        key={String(at)}
+        id={id}
+        message={found.value}
+        who={actor.id}
+        later={await searchParams}
+        write={write}
+        stop={stop}
+      />
     </OrganizeEventLayout>
   )
 }
