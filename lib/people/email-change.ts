@@ -23,8 +23,8 @@ import { deleteOtherSessions, deleteSessions, lockPerson } from './store.ts'
 
 /**
  * Starts a change of the actor's email address, and cancels any earlier request. Nothing changes until the old and the
- * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account. With
- * `oldIsGone` (the actor has lost the old mailbox), the old address need not confirm, but gets time to object.
+ * new address have both confirmed. It behaves the same if the new address is taken, to hide who has an account.
+ * With `oldIsGone`, the change applies three days after the new address confirms, unless the old one refuses.
  */
 export async function requestAddressChange(
   actor: Actor,
@@ -39,11 +39,11 @@ export async function requestAddressChange(
       const message = 'That’s already your email address.'
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
-    const allowed = oldIsGone ? await checkMayLeaveOldMailbox(tx, person, actor.sessionId) : ok(null)
+    const allowed = oldIsGone ? await checkMayChangeWithoutOldMailbox(tx, person, actor.sessionId) : ok(null)
     if (!allowed.ok) return allowed
     const now = await readDatabaseTime(tx)
     await endOpenEmailChanges(tx, person.id, now)
-    const expiresAt = new Date(now.getTime() + addressChangeHours * 3_600_000)
+    const expiresAt = new Date(now.getTime() + (oldIsGone ? objectionMs : addressChangeHours * 3_600_000))
     const { sessionId } = actor
     const wanted = {
       personId: person.id,
@@ -64,12 +64,13 @@ export async function requestAddressChange(
   })
 }
 
+const sessionCreatedWithAccountMs = 60_000
+
 /**
- * Checks that a person may change their address without confirming from the old mailbox. Their session is then the only
- * proof of who they are. A session started by an RSVP link counts only if that RSVP also created the account, because
- * such links get forwarded.
+ * Without the old mailbox, the session is the only proof. One that an RSVP link started counts only if that RSVP also
+ * created the account, and its owner moderates nothing and has never signed in. Such links get forwarded.
  */
-async function checkMayLeaveOldMailbox(tx: Tx, person: Person, sessionId: string): Promise<Result<null>> {
+async function checkMayChangeWithoutOldMailbox(tx: Tx, person: Person, sessionId: string): Promise<Result<null>> {
   if (person.role === 'organizer')
     return fail(
       'conflict',
@@ -77,7 +78,9 @@ async function checkMayLeaveOldMailbox(tx: Tx, person: Person, sessionId: string
       'Organizers need their old mailbox for this. Add your new address as an organizer instead.',
     )
   const session = await tx.session.findUnique({ where: { id: sessionId } })
-  return session && (session.bySignIn || +session.createdAt - +person.createdAt < 60_000)
+  const createdAccount = session && +session.createdAt - +person.createdAt < sessionCreatedWithAccountMs
+  return session?.bySignIn ||
+    (createdAccount && !person.hasSignedIn && (await tx.eventModerator.count({ where: { personId: person.id } })) === 0)
     ? ok(null)
     : fail(
         'conflict',
@@ -94,11 +97,12 @@ export async function finishUnopposedEmailChange(changeId: string): Promise<void
     const change = await findAddressChange(tx, changeId)
     const now = await readDatabaseTime(tx)
     if (!person || !change?.oldIsGone || !change.newConfirmedAt || !isEmailChangePending(change, now)) return
-    // Check the requesting session again, so that signing out everywhere also stops the change.
-    const allowed = await checkMayLeaveOldMailbox(tx, person, change.sessionId)
+    // Signing out everywhere ends the session that asked, and so stops the change too.
+    const allowed = await checkMayChangeWithoutOldMailbox(tx, person, change.sessionId)
     if (!allowed.ok || person.removedAt || (await isEmailTaken(tx, change.newEmail)))
       await endOpenEmailChanges(tx, person.id, now)
     else await applyEmailChange(tx, await markEmailChangeSideConfirmed(tx, change.id, 'old', now), now)
+    await enqueueMail(tx, { kind: 'address-changed', to: change.newEmail, payload: { changeId } })
   })
 }
 
@@ -170,8 +174,11 @@ async function applyEmailChangeAnswer(
   if (isConfirmedByBothAddresses(agreed)) await applyEmailChange(tx, agreed, now)
   else if (change.oldIsGone && link.side === 'new' && !change.newConfirmedAt) {
     await enqueueJob(tx, 'finish-email-change', { changeId: change.id }, { runAt: new Date(+now + objectionMs) })
-    // Keep the change open for twice the objection period, in case the worker is down when the job is due.
-    await tx.addressChange.update({ where: { id: change.id }, data: { expiresAt: new Date(+now + 2 * objectionMs) } })
+    // The change stays open a day longer, in case the worker is down when the job is due.
+    await tx.addressChange.update({
+      where: { id: change.id },
+      data: { expiresAt: new Date(+now + objectionMs + 86_400_000) },
+    })
   }
   return ok(null)
 }

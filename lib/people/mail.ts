@@ -99,10 +99,27 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       becauseEmailEntered,
     )
   },
-  'address-changed': async ({ changeId }) => {
+  'address-changed': async ({ changeId }, to) => {
     const change = await findAddressChange(db(), changeId)
-    if (!change || !isConfirmedByBothAddresses(change)) return null
+    if (!change) return null
     const site = await getSite(visitor)
+    const isDone = isConfirmedByBothAddresses(change)
+    // Without the old mailbox, the result comes days after the last click, so the new address is told.
+    if (to === change.newEmail)
+      return renderMail(
+        `Your email address ${isDone ? 'has changed' : 'didn’t change'}: ${isolateBidi(site.name)}`,
+        site,
+        [
+          {
+            text: isDone
+              ? 'From now on, sign in with this address.'
+              : 'We couldn’t finish the change. That happens if you sign out meanwhile, or if this address gets an account of its own.',
+          },
+          { link: { label: 'Open Settings', url: env().siteUrl + paths.settings() } },
+        ],
+        becauseHasAccount,
+      )
+    if (!isDone) return null
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
     return renderMail(
       `Your email address has changed: ${isolateBidi(site.name)}`,

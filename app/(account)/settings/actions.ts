@@ -55,12 +55,12 @@ export async function askForAddress(_before: FormState, form: FormData): Promise
   if (!limited.ok) return { failure: limited.failure, values }
   const done = await runAction((actor) => requestAddressChange(actor, input.value))
   if (!done.ok) return { failure: done.failure, values }
-  redirect(`${paths.settings()}#address`)
+  return redirectToSettingsSection('address')
 }
 
 export async function callOffAddress(): Promise<void> {
   await cancelAddressChange(await currentActor())
-  redirect(`${paths.settings()}#address`)
+  return redirectToSettingsSection('address')
 }
 
 /** Turns emails about future events on or off. */

@@ -15,6 +15,8 @@ type Link = {
 /** The page that confirms a change of email address. Both the old and the new address get a link to it. */
 export function ConfirmEmailChange({ link, token }: { link: Link; token: string }): ReactNode {
   const { title, lead } = headerTextOf(link)
+  // Whoever reads a mailbox that is said to be gone most likely wants to object.
+  const mayObject = link.oldIsGone && link.side === 'old'
   return (
     <>
       <PageHeader title={title} lead={lead} />
@@ -23,12 +25,12 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
           <form method="post" action={paths.api.addressChange()} className="flex flex-wrap gap-3">
             <input type="hidden" name="token" value={token} />
             {link.state === 'open' ? (
-              <SubmitButton name="action" value="confirm">
+              <SubmitButton name="action" value="confirm" variant={mayObject ? 'secondary' : 'primary'}>
                 {link.side === 'old' ? 'Change my email address' : 'Yes, use this address'}
               </SubmitButton>
             ) : null}
-            <SubmitButton name="action" value="refuse" variant="secondary">
-              {link.state === 'open' ? 'No' : 'Cancel the change'}
+            <SubmitButton name="action" value="refuse" variant={mayObject ? 'primary' : 'secondary'}>
+              {mayObject ? 'Stop the change' : link.state === 'open' ? 'No' : 'Cancel the change'}
             </SubmitButton>
           </form>
         </Card>
@@ -44,7 +46,8 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
       title: 'Change your email address?',
       lead: (
         <>
-          Unless you choose No, we’ll change it to {address} after three days. No also signs out the browser that asked.
+          Unless you stop it, we’ll change it to {address} after three days. Stopping also signs out the browser that
+          asked.
         </>
       ),
     }
@@ -53,11 +56,13 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
       title: 'You’re all set',
       lead: (
         <>
-          We’ll switch to {address} three days after you confirmed, unless your old address objects. Stay signed in
-          until then.
+          We’ll switch to {address} three days after you confirmed, unless your old address objects. Until then, stay
+          signed in, and don’t sign in or RSVP with the new one.
         </>
       ),
     }
+  if (oldIsGone && state === 'ended')
+    return { title: 'The change is stopped', lead: 'The account keeps its email address.' }
   switch (state) {
     case 'open':
       return side === 'old'

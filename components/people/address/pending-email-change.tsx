@@ -5,7 +5,7 @@ import type { PendingAddressChange as Waiting } from '#lib/people/view'
 
 type Props = { change: Waiting; cancel: () => Promise<void> }
 
-/** A change of email address that both addresses must confirm, with a button to cancel it. */
+/** A pending change of email address, with a button to cancel it. */
 export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNode {
   const { newEmail, oldAgreed, newAgreed, oldIsGone } = change
   const missing = [
@@ -24,7 +24,7 @@ export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNod
       >
         <p>
           {oldIsGone
-            ? 'From when you confirm, your old address has three days to object. Stay signed in here until then.'
+            ? 'It takes three days from your confirmation, and we’ll email you. Until then, stay signed in, and don’t use the new address here.'
             : 'The links we emailed you work for 24 hours. Nothing changes until then.'}
         </p>
       </Notice>

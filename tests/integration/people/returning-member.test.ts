@@ -57,6 +57,7 @@ describe('without the old mailbox', () => {
     expect(await addressAfter(4 * day)).toBe(ana.email)
     await answer(wish.email, 'confirm')
     expect([await addressAfter(3 * day - hour), await addressAfter(3 * day + hour)]).toEqual([ana.email, wish.email])
+    expect((await mailbox(wish.email))[0]?.subject).toMatch(/^Your email address has changed/)
   })
 
   it.each(['objects', 'signs out everywhere'])('nothing changes if the owner %s', async (how) => {
