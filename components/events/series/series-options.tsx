@@ -14,7 +14,7 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
         {...field('inviteDays')}
         label="Invite subscribers"
         optional
-        hint="This many days before each event, or right away if it’s closer. Leave it blank to invite them yourself."
+        hint="This many days before each event, or in three hours if it’s closer. We email you first. Leave it blank to invite them yourself."
         inputMode="numeric"
         autoComplete="off"
       />

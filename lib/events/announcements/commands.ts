@@ -67,9 +67,14 @@ async function startAnnouncement(tx: Tx, eventId: string): Promise<boolean> {
   return true
 }
 
-/** Starts due announcements; one without recipients waits for a later run. The caller must hold the Event locks. */
+/**
+ * Tells organizers about announcements that are near, and starts those that are due. One without recipients waits for a
+ * later run. The caller must hold the Event locks.
+ */
 export async function startDueAnnouncements(tx: Tx, which: { seriesId: string } | { eventId: string }): Promise<void> {
-  for (const { id, due } of await store.listUnannouncedEvents(tx, which)) if (due) await startAnnouncement(tx, id)
+  for (const { id, due, needsNotice } of await store.listUnannouncedEvents(tx, which))
+    if (needsNotice) await tellOrganizersBeforeAnnouncement(tx, id)
+    else if (due) await startAnnouncement(tx, id)
 }
 
 /** Starts the due announcements of all events, and tells organizers about the next ones. Idempotent, also with two workers. */
@@ -78,27 +83,20 @@ export async function startAllDueAnnouncements(): Promise<void> {
     ({ due, needsNotice }) => due || needsNotice,
   ))
     await transaction(async (tx) => {
-      const seats = await lockSeats(tx, eventId)
-      if (!seats) return
-      await tellOrganizersBeforeAnnouncement(tx, eventId, seats.now)
-      await startDueAnnouncements(tx, { eventId })
+      if (await lockSeats(tx, eventId)) await startDueAnnouncements(tx, { eventId })
     })
 }
 
-/**
- * Warns an event's organizers that it will soon be announced automatically. If the event has no organizer of its own,
- * as after an import, all organizers get the email.
- */
-async function tellOrganizersBeforeAnnouncement(tx: Tx, eventId: string, now: Date): Promise<void> {
-  const [waiting] = await store.listUnannouncedEvents(tx, { eventId })
-  if (!waiting?.needsNotice || (await store.countAnnouncementRecipients(tx, eventId)) === 0) return
+/** Emails the event's organizers that its invitation is about to go out. If it has none, as after an import, emails all. */
+async function tellOrganizersBeforeAnnouncement(tx: Tx, eventId: string): Promise<void> {
+  if ((await store.countAnnouncementRecipients(tx, eventId)) === 0) return
   const own = await listEventOrganizerEmails(tx, eventId)
   const emails = own.length > 0 ? own : await listOrganizerEmails(tx)
   await enqueueMails(
     tx,
     emails.map((to) => ({ kind: 'invitation-due', to, payload: { eventId } })),
   )
-  await store.saveAnnouncementSettings(tx, eventId, { inviteNoticeAt: now })
+  await store.saveAnnouncementSettings(tx, eventId, { inviteNoticeAt: await readDatabaseTime(tx) })
 }
 
 /** Runs the job `announce-event`. Progress is saved with each batch of emails, so a restarted job repeats none. */

@@ -165,9 +165,17 @@ describe('a series', () => {
       ...change,
     })
 
-  it('invites to a near event at once, with its whole description', async () => {
+  /** Checks that no one is invited while the organizer can still hold it, and lets that time pass. */
+  async function letTimeToHoldPass() {
+    expect(await invited()).toEqual([])
+    await db().event.updateMany({ where: { inviteNoticeAt: { not: null } }, data: { inviteNoticeAt: fromNow(-day) } })
+    await sendDueInvitationsAndReminders()
+  }
+
+  it('invites to a near event after telling the organizer, with its whole description', async () => {
     const [olga, ana] = [await aMember('Olga', 'organizer'), await aSubscriber('ana')]
     const { id } = valued(await createSeries(olga, weekly({ inviteDays: '7', summary: 'Hello.\n\n- Voting\n- Cake' })))
+    await letTimeToHoldPass()
     expect(await invited()).toEqual(['ana'])
     expect((await mailbox(ana.email))[0]?.text).toContain('- Cake')
     expect(valued(await getSeriesForOrganizer(olga, id)).dates.map(({ event }) => event?.unannounced)).toEqual([
@@ -187,6 +195,7 @@ describe('a series', () => {
     for (const [revision, change] of [{ inviteDays: '7' }, {}, { inviteDays: '' }].entries()) {
       valued(await editSeries(olga, id, revision, weekly(change)))
       saved.push(valued(await getSeriesForOrganizer(olga, id)).inviteDays)
+      if (revision === 1) await letTimeToHoldPass()
     }
     expect(saved).toEqual([7, 7, null])
     expect(await invited()).toEqual(['ana'])
@@ -197,9 +206,7 @@ describe('a series', () => {
     expect(await invited()).toEqual([])
     await aSubscriber('ana')
     await sendDueInvitationsAndReminders()
-    // The organizer has now been told, and their time to hold the invitation passes.
-    await db().event.updateMany({ data: { inviteNoticeAt: fromNow(-day) } })
-    await sendDueInvitationsAndReminders()
+    await letTimeToHoldPass()
     expect(await invited()).toEqual(['ana'])
   })
 
@@ -209,6 +216,7 @@ describe('a series', () => {
     const { id } = valued(await createSeries(olga, weekly({ inviteDays: '7', publishes: 'false' })))
     expect(await invited()).toEqual([])
     valued(await publishSeriesDrafts(olga, id))
+    await letTimeToHoldPass()
     expect(await invited()).toEqual(['ana'])
   })
 })
