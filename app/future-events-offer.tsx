@@ -13,11 +13,13 @@ type Props = {
   email: string
   /** The path of the page that shows this offer. The offer's buttons return there, with the result in `?chose=`. */
   path: string
+  /** For the page of an invitation. That may have been forwarded, so a press there is no consent to a subscription. */
+  seriesOnly?: boolean
   chose: string | string[] | undefined
 }
 
-/** Invites a guest whose seat was just saved to sign up for future events, or confirms what they chose. */
-export async function FutureEventsOffer({ eventId, email, path, chose }: Props): Promise<ReactNode> {
+/** Offers future events to a guest whose seat was just saved, or confirms what they chose. */
+export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chose }: Props): Promise<ReactNode> {
   const settings = <TextLink href={paths.settings()}>Settings</TextLink>
   if (chose === 'invitations')
     return (
@@ -37,7 +39,9 @@ export async function FutureEventsOffer({ eventId, email, path, chose }: Props):
         You can choose future events in {settings}.
       </Notice>
     )
-  const options = await getFutureEventsOptions(await currentActor(), eventId, email)
+  const options = (await getFutureEventsOptions(await currentActor(), eventId, email)).filter(
+    ({ choice }) => !seriesOnly || choice === 'series',
+  )
   if (options.length === 0) return null
   return (
     <section aria-labelledby="future-events" className="grid gap-2 py-2">

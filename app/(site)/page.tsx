@@ -93,7 +93,7 @@ export default async function HomePage(): Promise<ReactNode> {
       {next ? (
         <TopicsSoFar title="Next on the table" board={board} slug={next.slug} past={false} waiting={waiting} most={4} />
       ) : null}
-      {/* Phones show only the first row of these two lists, to keep the page short. */}
+      {/* Phones show one later date and two past events, to keep the page short. */}
       {later.length > 0 ? (
         <Section
           title="Later dates"

@@ -51,7 +51,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
     getOpenActions(actor),
     getTurnout(actor, wanted),
   ])
-  const isTime = next !== null && isMeetingTime(next.view, new Date())
+  const isMeetingNow = next?.view.hasTime && isMeetingTime(next.view, new Date())
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant={next ? 'secondary' : 'primary'} size="small">
       New event
@@ -62,12 +62,12 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
       <OrganizeNav active="home" />
       <SuccessNotice done={listQuery.done} />
       <PageHeader title="Organize" actions={create} />
-      {isTime ? null : <GettingStarted />}
+      {isMeetingNow ? null : <GettingStarted />}
       {turnout.page > 1 ? null : (
         <>
           {next?.event.ok ? (
             <EventOverviewCard event={next.event.value} loadedView={next.view}>
-              <p className="eyebrow">{isTime ? 'Now' : 'Next event'}</p>
+              <p className="eyebrow">{isMeetingNow ? 'Now' : 'Next event'}</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
                 <TextLink href={paths.organizeEvent(next.view.id)}>
                   <bdi>{next.view.title}</bdi>

@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 
 // These components take durations rather than times, since the device's clock may be wrong.
 
-/** Counts `ms` down, in whole minutes rounded up. Stays right after the device has slept. */
+/** Counts `ms` down, in whole minutes rounded up. Is still correct after the device wakes from sleep. */
 function useMinutesLeft(ms: number): number {
   const [minutes, setMinutes] = useState(Math.ceil(ms / 60_000))
   useEffect(() => {

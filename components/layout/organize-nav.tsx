@@ -24,8 +24,8 @@ const sections = [
     pages: [
       { key: 'library', label: 'Contents', href: paths.organizeLibrary() },
       { key: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
-      { key: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks(), onlyWhileOpen: true },
-      { key: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks(), onlyWhileOpen: true },
+      { key: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks(), onlyWhenActive: true },
+      { key: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks(), onlyWhenActive: true },
     ],
   },
   {
@@ -44,7 +44,7 @@ const sections = [
 export type OrganizePageKey = (typeof sections)[number]['pages'][number]['key']
 export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
-type OrganizePage = { key: string; label: string; href: string; onlyWhileOpen?: true }
+type OrganizePage = { key: string; label: string; href: string; onlyWhenActive?: true }
 
 /** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
@@ -101,7 +101,7 @@ function PageLinks({ label, pages, active }: PageLinksProps): ReactNode {
   return (
     <ul aria-label={label}>
       {pages
-        .filter(({ key, onlyWhileOpen }) => !onlyWhileOpen || key === active)
+        .filter(({ key, onlyWhenActive }) => !onlyWhenActive || key === active)
         .map(({ key, label: words, href }) => (
           <li key={key}>
             <NavLink href={href} current={key === active}>

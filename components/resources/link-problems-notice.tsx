@@ -7,7 +7,7 @@ import { formatCount } from '#lib/wording'
 
 type Props = { checks: Pick<LinkReport, 'dead' | 'unknown'>; broken: { links: readonly unknown[]; hasMore: boolean } }
 
-/** A notice that links to the list of dead links and the list of broken links. An empty list is left out. */
+/** Links to the lists of dead and broken links, leaving out an empty list. */
 export function LinkProblemsNotice({ checks: { dead, unknown }, broken: { links, hasMore } }: Props): ReactNode {
   if (dead + unknown + links.length === 0) return null
   return (

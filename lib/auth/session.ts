@@ -5,7 +5,7 @@ import { env } from '#lib/env'
 import { cookieName, readCookie, setCookie } from '#lib/http/cookies'
 import { isId } from '#lib/ids'
 import { type Actor, type Member, visitor } from './actor.ts'
-import { sessionExpiry, sessionSeconds } from './session-length.ts'
+import { sessionCookieSeconds, sessionExpiry } from './session-length.ts'
 
 const seenAtIntervalMs = 3_600_000
 
@@ -17,11 +17,11 @@ const salt = () => cookieName('session')
 
 /** A JWT that holds the session's id and nothing else (rule 6). */
 export async function sessionToken(sessionId: string): Promise<string> {
-  return encode({ token: { sid: sessionId }, secret: env().secret, salt: salt(), maxAge: sessionSeconds })
+  return encode({ token: { sid: sessionId }, secret: env().secret, salt: salt(), maxAge: sessionCookieSeconds })
 }
 
 export async function sessionCookie(sessionId: string): Promise<string> {
-  return setCookie('session', await sessionToken(sessionId), sessionSeconds)
+  return setCookie('session', await sessionToken(sessionId), sessionCookieSeconds)
 }
 
 /** The session id in a Cookie header, if its signature is valid. The session may have ended. */
@@ -32,7 +32,7 @@ export async function sessionIdFromCookie(header: string | null): Promise<string
 /** A Set-Cookie line that extends the session cookie's lifetime. Null if that was done within the last hour. */
 export async function renewedSessionCookie(header: string | null): Promise<string | null> {
   const cookie = await decodeSessionCookie(header)
-  return cookie && cookie.until < Date.now() + sessionSeconds * 1000 - seenAtIntervalMs
+  return cookie && cookie.until < Date.now() + sessionCookieSeconds * 1000 - seenAtIntervalMs
     ? sessionCookie(cookie.sessionId)
     : null
 }

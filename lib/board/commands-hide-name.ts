@@ -4,6 +4,7 @@ import { findBoardIdsByNameVisibility } from '#lib/board/store/read'
 import { commandHashOf } from '#lib/board/write/board-change-request'
 import { runCommandsOnLockedBoard } from '#lib/board/write/run-batch'
 import { db, transaction } from '#lib/db/client'
+import { removeWithRowsOfSpeaker } from '#lib/events/with/commands'
 import { newId } from '#lib/ids'
 import { lockPerson, setNameHidden } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
@@ -22,6 +23,7 @@ export async function setNameHiddenOnAllBoards(
     const person = await lockPerson(tx, personId)
     if (!person || person.nameHidden === hidden) return person !== null
     await setNameHidden(tx, personId, hidden)
+    if (hidden) await removeWithRowsOfSpeaker(tx, person)
     const act = hidden ? 'name-hidden' : 'name-restored'
     await recordAuditEntry(tx, actor, { act, subject: 'person', subjectId: personId })
     return true

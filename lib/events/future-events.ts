@@ -6,6 +6,7 @@ import { makeRegular } from '#lib/events/series/commands-regulars'
 import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
+import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { ok, type Result } from '#lib/result'
 import type { FutureEventsChoice } from './api-future-events.ts'
 import { invalidLinkError, noSuchSeries } from './rules.ts'
@@ -13,7 +14,7 @@ import { invalidLinkError, noSuchSeries } from './rules.ts'
 // After saving a seat, a guest can subscribe to invitations to future events, or get a seat at every event of the
 // series.
 
-const offerMs = 86_400_000
+const optionLifetimeMs = 86_400_000
 
 const tokenScopeOf = (email: string, choice: FutureEventsChoice): TokenScope => ({
   purpose: 'future-events',
@@ -24,9 +25,9 @@ const tokenScopeOf = (email: string, choice: FutureEventsChoice): TokenScope => 
 export type FutureEventsOption = { choice: FutureEventsChoice; token: string }
 
 /**
- * The options to offer a guest who has just saved a seat. Each is offered only once: subscribing with their first RSVP,
- * and joining a series with their first RSVP in that series. People who unsubscribed are offered nothing.
- * @param email - the caller must have checked that the viewer may act for this address
+ * What to offer a guest who has just saved a seat. So that they are asked once, invitations come only with their first
+ * RSVP, and the series only with their first RSVP in it. People who unsubscribed are offered nothing.
+ * @param email - the caller must have checked that the viewer has a session or an emailed link of this address
  */
 export async function getFutureEventsOptions(
   _actor: Actor,
@@ -44,13 +45,13 @@ export async function getFutureEventsOptions(
              WHERE o."personId" = p."id" AND o."createdAt" < r."createdAt" AND o."importedFrom" IS NULL) earlier
      WHERE p."email" = ${email} AND e."id" = ${eventId}::uuid AND r."status" = 'going' AND NOT has_unsubscribed(p."email")`
   if (!seat) return []
-  const expiresAt = new Date(+seat.createdAt + offerMs)
+  const expiresAt = new Date(+seat.createdAt + optionLifetimeMs)
   return (['invitations', 'series'] as const)
     .filter((choice) => seat[choice] && new Date() < expiresAt)
     .map((choice) => ({ choice, token: makeToken(seat.id, expiresAt, tokenScopeOf(email, choice)) }))
 }
 
-/** Applies the option from `getFutureEventsOptions` that the guest chose. Idempotent. */
+/** Subscribes the guest, or makes them a regular of the series. Idempotent. */
 export async function acceptFutureEventsOption({ choice, token: text }: FutureEventsOption): Promise<Result<null>> {
   const token = readToken(text)
   if (!token) return invalidLinkError()
@@ -63,6 +64,7 @@ export async function acceptFutureEventsOption({ choice, token: text }: FutureEv
     const now = await readDatabaseTime(tx)
     if (!person || checkToken(token, tokenScopeOf(person.email, choice), now) !== 'good') return invalidLinkError()
     if (person.removedAt) return personBlockedError()
+    if (await hasUnsubscribed(tx, person.email)) return invalidLinkError()
     const { seriesId } = rsvp.event
     if (choice === 'series') return seriesId ? makeRegular(tx, seriesId, person.id) : noSuchSeries()
     await subscribeConfirmedEmail(tx, { email: person.email, source: 'rsvp', askedAt: now })

@@ -50,7 +50,7 @@ export async function nextEventBlocks(
     : [{ text, links: [{ label: 'See the next event', url: env().siteUrl + paths.event(next.slug) }] }]
 }
 
-/** The body of an email with notes: the takeaways and the event's card, then `beforeNotes`, then the notes. */
+/** The takeaways, then `beforeNotes`, then the event's card and the notes themselves. */
 export async function notesMailBlocks(
   event: Event,
   { tree, extras }: { tree: Root; extras: NotesExtras },
@@ -67,8 +67,9 @@ export async function notesMailBlocks(
   )
   return [
     ...(takeaways.length > 0 ? [{ heading: 'Takeaways', notes: takeaways }] : []),
-    extras.photos.length > 0 ? { ...card, cover: photo } : card,
     ...beforeNotes,
+    ...(beforeNotes.length > 0 ? [{ text: 'Here’s what we talked about:' }] : []),
+    extras.photos.length > 0 ? { ...card, cover: photo } : card,
     { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
     {
       text: beginning === tree ? 'Want to share the notes?' : 'There’s more.',

@@ -7,10 +7,7 @@ import { editConflict, ok, type Result } from '#lib/result'
 import { lockSite, readSite, saveHostAndContact } from '#lib/site/store'
 import type { Handover } from './schema-manage-people.ts'
 
-/**
- * Saves the site's new hosts and contact address when an organizer leaves, and emails the successor, unless the
- * successor is the actor. The caller must lock both Person rows.
- */
+/** Passes an organizer's duties to another organizer, and emails the successor. The caller has locked both people. */
 export async function handOver(
   tx: Tx,
   from: Person,

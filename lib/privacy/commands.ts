@@ -9,7 +9,7 @@ import { releaseRoles } from '#lib/events/roles/commands-release-and-restore'
 import { nextCalendarSequence } from '#lib/events/rules'
 import { fillFreeSeatsFromWaitlist } from '#lib/events/seats/commands'
 import { findRsvp, lockSeats } from '#lib/events/store'
-import { listEventsWithOfferRows, removeOfferRows } from '#lib/events/with/store'
+import { listEventIdsShowingOffers, removeOfferRows } from '#lib/events/with/store'
 import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { enqueueMail } from '#lib/mail/outbox'
@@ -147,8 +147,8 @@ async function erasePersonFromEvents(
   const invited: { eventId: string; sequence: number }[] = []
   await removeOfferRows(tx, withOfferIds, 'all-series')
   const upcoming = await store.listUpcomingRsvpEvents(tx, personId, await readDatabaseTime(tx))
-  // Remove the "With" rows and the RSVPs in one loop, because events must be locked in id order to avoid deadlocks.
-  for (const eventId of new Set([...upcoming, ...(await listEventsWithOfferRows(tx, withOfferIds))].sort())) {
+  // One loop does both, because events must be locked in id order.
+  for (const eventId of new Set([...upcoming, ...(await listEventIdsShowingOffers(tx, withOfferIds))].sort())) {
     await removeOfferRows(tx, withOfferIds, { eventId })
     const seats = upcoming.includes(eventId) && (await lockSeats(tx, eventId))
     const rsvp = seats && (await findRsvp(tx, eventId, personId))

@@ -96,8 +96,8 @@ export async function saveHostAndContact(
 
 /** Creates the site’s settings. Returns false if there are some already. */
 export async function createSite(tx: Tx, row: Partial<SiteRow> & Pick<SiteView, 'name' | 'stage'>): Promise<boolean> {
-  // By default, a new site sends fewer reminders for events with unlimited seats. Existing sites are not affected.
-  const blank = { tagline: '', frequency: '', timeZone: 'UTC', topics: [], mutedReminders: ['without-limit'] }
+  // A new site sends fewer reminders for events without a limit on seats. Older sites keep theirs.
+  const blank = { tagline: '', frequency: '', timeZone: 'UTC', topics: [], mutedReminders: ['all-without-seat-limit'] }
   const made = await tx.site.createMany({ data: [{ id: siteId, ...blank, ...row }], skipDuplicates: true })
   return made.count === 1
 }

@@ -19,6 +19,8 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   const got = async () => (await mailsTo(request, guest)).filter((mail) => mail.subject === subject).length
 
   await page.goto(`/organize/events/${id}/messages`)
+  await page.getByRole('button', { name: /Turn off.*An hour before/ }).click()
+  await expect(page.getByRole('button', { name: /Turn on.*An hour before/ })).toBeVisible()
   await page.getByRole('link', { name: 'Write a message' }).click()
   await expect(page.getByLabel('People with a seat (1)')).toBeChecked()
   await page.getByLabel('Subject').fill(subject)
@@ -45,8 +47,15 @@ test('an organizer writes to guests: preview, a post, to themselves first, later
   await expect.poll(sentTo).toBe(1)
   expect(await got()).toBe(0)
 
+  // A change after the preview is saved instead of sent, and a typed time stays.
+  await page.getByLabel('Message', { exact: true }).fill('There’s **no** dishwasher. Really.')
+  await page.getByLabel(/^Time/).fill('08:15')
+  await page.getByRole('button', { name: 'Send to 1 person' }).click()
+  await expect(page.getByText('Saved, but not sent yet.')).toBeVisible()
+  await expect(preview.getByText('Really.').last()).toBeVisible()
+  await expect(page.getByLabel(/^Time/)).toHaveValue('08:15')
+
   const schedule = async () => {
-    await page.getByText('Send it later').click()
     await page.getByLabel('Date').fill(new Date(Date.now() + 3 * 86_400_000).toISOString().slice(0, 10))
     await page.getByLabel(/^Time/).fill('09:30')
     await page.getByRole('button', { name: 'Send to 1 person' }).click()

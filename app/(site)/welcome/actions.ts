@@ -5,7 +5,7 @@ import { cookies, headers } from 'next/headers'
 import { redirect } from 'next/navigation'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { sessionToken } from '#lib/auth/session'
-import { sessionSeconds } from '#lib/auth/session-length'
+import { sessionCookieSeconds } from '#lib/auth/session-length'
 import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { requireLocalRequest } from '#lib/http/require-local-request'
@@ -33,7 +33,7 @@ export async function start(_before: FormState, form: FormData): Promise<FormSta
     jar.set(cookieName('session'), await sessionToken(sessionId), {
       httpOnly: true,
       sameSite: 'lax',
-      maxAge: sessionSeconds,
+      maxAge: sessionCookieSeconds,
     })
   }
   refresh()

@@ -14,7 +14,7 @@ export const POST = handleForm(
   offerSomething,
   {
     name: 'offer',
-    sendsEmail: true,
+    keepsDraftOnSuccess: true,
     back: (_params, { kind, side }) => (isOfferKind(kind) ? paths.getInvolvedAs(kind, { side }) : paths.getInvolved()),
     long: ['help', 'about', 'links', 'accessibility'],
   },

@@ -14,7 +14,7 @@ import { ok } from '#lib/result'
  */
 export const POST = handleForm(
   subscribe,
-  { name: 'subscribe', sendsEmail: true, back: () => paths.subscribe() },
+  { name: 'subscribe', keepsDraftOnSuccess: true, back: () => paths.subscribe() },
   async ({ body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited

@@ -6,7 +6,7 @@ import { runForm } from '#app/run-form'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { mergeSettingsEdit, settingsFormValuesOf } from '#components/site/settings-form-values.ts'
 import { setReminderEnabled } from '#lib/events/reminders/commands'
-import { reminderSwitch } from '#lib/events/reminders/schema'
+import { siteReminderSwitch } from '#lib/events/reminders/schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { removeLogo, saveLogo, saveSiteSettings } from '#lib/site/commands'
@@ -54,7 +54,7 @@ export async function takeLogoAway(_before: FormState, form: FormData): Promise<
 
 /** Switches a reminder on or off for all events. */
 export async function remind(_before: FormState, form: FormData): Promise<FormState> {
-  return runForm(form, reminderSwitch.omit({ id: true }), {
+  return runForm(form, siteReminderSwitch, {
     command: setReminderEnabled,
     done: () => redirectAfterSettingsChange('reminder'),
   })

@@ -5,7 +5,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-rsvp-questions'
-import { withSlots } from '#lib/events/with/rules'
+import { withRowNumbers } from '#lib/events/with/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { formatCount } from '#lib/wording'
 import type { EventFormFields } from './event-form-state.ts'
@@ -26,7 +26,9 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
   const { field, typed, hasError } = fields
   const deadline = live.rsvpHours ?? 'end'
   const questions = questionSlots.filter((slot) => live[`questionText${slot}`]?.trim()).length
-  const withCount = withSlots.filter((slot) => live[`with${slot}-name`]?.trim() && !live[`with${slot}-removed`]).length
+  const withCount = withRowNumbers.filter(
+    (slot) => live[`with${slot}-name`]?.trim() && !live[`with${slot}-removed`],
+  ).length
   const needed = eventRoles.reduce((sum, role) => sum + (Number(live[wantedFields[role]]) || 0), 0)
   const rsvps = [
     live.approves === 'on' && 'with approval',

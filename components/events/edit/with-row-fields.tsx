@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
-import { withLimits, withSlots } from '#lib/events/with/rules'
+import { withLimits, withRowNumbers } from '#lib/events/with/rules'
 import { paths } from '#lib/paths'
 import type { EventFormFields } from './event-form-state.ts'
 
@@ -56,7 +56,7 @@ export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; s
       <WithRowFields fields={fields} slot={slot + 1} />
     </>
   )
-  if (slot === 1 || withSlots.slice(slot - 1).some(isUsed)) return rows
+  if (slot === 1 || withRowNumbers.slice(slot - 1).some(isUsed)) return rows
   return (
     <details className="fold">
       <summary>Add another</summary>

@@ -16,13 +16,13 @@ const reminderTexts = {
     text: 'Reminds guests and the organizer. If seats are limited, it asks guests “Still coming?”.',
   },
   hour: { title: 'An hour before', text: 'Has the button to join online, or the ticket for the door.' },
+  'all-without-seat-limit': {
+    title: 'All reminders for events with no seat limit',
+    text: 'Such events remind a week before too, and ask “Still coming?”.',
+  },
   thanks: {
     title: 'After the event',
     text: 'Thanks guests when you publish the notes, and asks for a rating.',
-  },
-  'without-limit': {
-    title: 'Also without a limit on seats',
-    text: 'Such events remind a week before too, and ask “Still coming?”.',
   },
 }
 const order = Object.keys(reminderTexts)
@@ -52,7 +52,7 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
                   {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
                 </div>
                 {event && offForSite ? (
-                  <TextLink href={paths.organizeSettings()}>Off in Site settings</TextLink>
+                  <TextLink href={paths.organizeSettings()}>Off for events like this</TextLink>
                 ) : (
                   <SubmitButton variant="secondary" size="small">
                     {on ? 'Turn off' : 'Turn on'}

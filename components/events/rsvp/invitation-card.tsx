@@ -23,7 +23,7 @@ export function InvitationCard({
   board,
   join,
   draft,
-  offer,
+  futureEvents,
 }: {
   token: string
   invitation: InvitationView
@@ -31,8 +31,8 @@ export function InvitationCard({
   /** Describes the Join button that the page shows above this card, so that the card doesn't repeat that button. */
   join: JoinOption | null
   draft: Draft | null
-  /** A prompt to sign up for future events, shown after the guest has saved a seat. */
-  offer: ReactNode
+  /** The offer of future events, after a seat was saved. */
+  futureEvents: ReactNode
 }): ReactNode {
   if (closed)
     return (
@@ -60,8 +60,8 @@ export function InvitationCard({
       {state ? (
         <>
           <InvitedRsvpStatus state={state} />
-          {state === 'going' && join?.kind !== 'board' ? <BoardLink slug={event.slug} board={board} wide /> : null}
-          {offer}
+          {state === 'going' && !join ? <BoardLink slug={event.slug} board={board} wide /> : null}
+          {futureEvents}
           {join?.kind === 'email-link' ? null : (
             <form method="post" action={paths.api.rsvpLink(event.slug)}>
               <input type="hidden" name="email" value={email} />

@@ -48,8 +48,8 @@ export type RsvpLinkCardProps = {
   soon: boolean
   /** How a guest with a seat joins the meeting. Null until the meeting opens. */
   join: JoinOption | null
-  /** A prompt to sign up for future events, shown after the guest has saved a seat. */
-  offer: ReactNode
+  /** The offer of future events, after a seat was saved. */
+  futureEvents: ReactNode
   /** The content of the guest's check-in QR code, if they have an in-person seat. */
   ticket: string | null
 }
@@ -149,7 +149,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
           {...((asksStillComing || link.event.mine?.offeredUntil) && { variant: 'secondary' })}
         />
       )}
-      {props.offer}
+      {props.futureEvents}
       {ticket ? <CheckInQrCode address={ticket} /> : null}
       <details
         className="fold"

@@ -21,7 +21,7 @@ export function StillComingPrompt({ token, roles, othersWait }: StillComingPromp
     <div className="grid gap-4">
       <h2 className="text-title">Still coming?</h2>
       <p>
-        If you can’t make it, release your seat, so someone else can have it.
+        If you can’t make it, release your seat, so {othersWait ? 'someone else can have it' : 'we know who to expect'}.
         {roles.length > 0 ? ` You’d also give up ${rolesPhrase(roles)}.` : null}
       </p>
       <div className="grid gap-3 sm:grid-cols-2">

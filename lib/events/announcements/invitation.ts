@@ -134,7 +134,7 @@ type Acceptance = Invited & { input: InvitationInput }
 
 const acceptBatched = batchRsvpsByEvent(acceptInvitations)
 
-/** Handles the button on an invitation's page: RSVPs for the subscriber, or for another member who is signed in. */
+/** Handles the button on an invitation's page: RSVPs for the recipient, or for another member who is signed in. */
 export async function rsvpByInvitation(
   actor: Actor,
   tokenText: string,
@@ -149,7 +149,7 @@ export async function rsvpByInvitation(
 }
 
 /**
- * Creates the invited subscriber's RSVP, since the invitation's link proves that the address is theirs. An existing
+ * Creates the recipient's RSVP, since the invitation's link proves that the address is theirs. An existing
  * RSVP stays unchanged, even if it is canceled.
  */
 export async function acceptInvitation(

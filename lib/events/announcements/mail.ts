@@ -13,6 +13,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { withEventIdInWikiLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
+import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
 import { invitationToken } from './invitation.ts'
 import { readPreviewedTopicMailBlocks } from './previewed-topics.ts'
@@ -27,10 +28,12 @@ export function rsvpButton(event: Event, recipient: Recipient | null): { link: M
   return { link: { label: rsvpButtonLabel(event), url } }
 }
 
-/** The RSVP button for a guest of an earlier event, who need not be a subscriber. Null if they have an RSVP, or can't make one. */
+/** The RSVP button for a guest of an earlier event, who need not be a subscriber. Null if they have an RSVP, unsubscribed, or RSVPs are closed. */
 export async function readRsvpButtonForGuest(tx: Tx, event: Event, guest: Recipient): Promise<MailBlock | null> {
   const hasRsvp = (await tx.rsvp.count({ where: { eventId: event.id, personId: guest.id } })) > 0
-  return hasRsvp || !checkRsvpDeadline(event, new Date()).ok ? null : rsvpButton(event, guest)
+  return hasRsvp || (await hasUnsubscribed(tx, guest.email)) || !checkRsvpDeadline(event, new Date()).ok
+    ? null
+    : rsvpButton(event, guest)
 }
 
 /**

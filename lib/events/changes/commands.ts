@@ -40,7 +40,8 @@ export async function computeChangeConsequences(
 
 /**
  * Saves changes to events, with their consequences. The caller must hold the Event locks. This is the only function
- * that changes an event's fields or status, or deletes it. A change whose plan has a `refusal` is skipped. Each person
+ * that changes an event's fields or status, or deletes it; only lib/events/with also changes `with`.
+ * A change whose plan has a `refusal` is skipped. Each person
  * gets one email, even if several of their events change.
  */
 export async function applyChanges(

@@ -6,7 +6,7 @@ import { previewSeriesEdit } from '#lib/events/series/queries'
 import { seriesBody } from '#lib/events/series/schema'
 import type { SeriesPlan } from '#lib/events/series/view'
 import { previewFingerprintOf } from '#lib/events/series/view'
-import { withSlots } from '#lib/events/with/rules'
+import { withRowNumbers } from '#lib/events/with/rules'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import type { Result } from '#lib/result'
@@ -30,7 +30,7 @@ export async function readEventForm(
 ): Promise<{ values: Values; failure: Failure } | { values: Values; failure: null; extras: CoverAndVenue }> {
   const values = { ...typed }
   const refused: Failure[] = []
-  for (const name of ['cover', 'photo', ...withSlots.map((slot) => `with${slot}-picture`)]) {
+  for (const name of ['cover', 'photo', ...withRowNumbers.map((slot) => `with${slot}-picture`)]) {
     const bytes = await readUploadedPicture(form, name)
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {

@@ -32,15 +32,17 @@ export async function markOrganizerInvitesOutdated(tx: Tx, personId: string): Pr
 function cancelObsoleteInvites(tx: Tx): Promise<Invite[]> {
   return tx.$queryRaw`
     UPDATE "OrganizerInvite" i SET "sequence" = i."sequence" + 1, "eventSequence" = NULL FROM "Person" p
-     WHERE p."id" = i."personId" AND i."eventSequence" IS NOT NULL AND i."startsAt" > now()
+     WHERE p."id" = i."personId" AND i."eventSequence" IS NOT NULL
+       -- An event that took place stays in the calendar.
+       AND (i."startsAt" > now() OR (i."startsAt" > now() - interval '1 hour' AND NOT EXISTS (
+         SELECT 1 FROM "Event" e WHERE e."id" = i."eventId" AND e."status" = 'published')))
        AND (i."eventId", i."personId") NOT IN (SELECT "eventId", "personId" FROM ${unseatedOrganizersSql} g)
     RETURNING i."eventId", i."sequence", p."email" AS "to"`
 }
 
 /**
- * Saves and returns the calendar invites that organizers are due. In a series, only the next event and those within a
- * week get a first invite, so that a new series sends one email. These invites have their own UID, because an organizer
- * may also RSVP as a guest, and a guest's invites have a separate SEQUENCE.
+ * Of a series, only the next event and those within a week get a first invite, so that a new series sends one email.
+ * The invite has its own UID: an organizer can also take and give up a seat, and a seat's invites have a separate SEQUENCE.
  */
 function saveNewAndChangedInvites(tx: Tx): Promise<Invite[]> {
   return tx.$queryRaw`

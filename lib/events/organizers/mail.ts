@@ -122,9 +122,9 @@ async function uninvitedTextsOf(eventId: string, to: string): Promise<[subject: 
       'Invite replaced',
       'You have a seat now, with its own calendar invite. This email removes the one that you got as organizer.',
     ]
-  const isOn = (await findEvent(eventId))?.status === 'published'
+  const isPublished = (await findEvent(eventId))?.status === 'published'
   return [
     'Off your calendar',
-    `${isOn ? 'You no longer organize this event' : 'This event is no longer planned'}, so this email takes it off your calendar.`,
+    `${isPublished ? 'You no longer organize this event' : 'This event is no longer planned'}, so this email takes it off your calendar.`,
   ]
 }

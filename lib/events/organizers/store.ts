@@ -21,8 +21,8 @@ export async function setEventOwner(tx: Tx, eventId: string, actor: Actor | null
   await tx.owner.upsert({ where: { eventId }, create: { id: newId(), eventId, personId }, update: { personId } })
 }
 
-/** Makes the actor the owner of a series, unless another organizer owns it. An imported series starts with no owner. */
-export async function claimSeries(tx: Tx, seriesId: string, actor: Actor): Promise<void> {
+/** Makes the actor the owner of a series, unless another organizer is. An imported series has no owner at first. */
+export async function setSeriesOwnerIfNone(tx: Tx, seriesId: string, actor: Actor): Promise<void> {
   if (actor.kind !== 'member') return
   await tx.owner.deleteMany({ where: { seriesId, person: { isNot: { role: 'organizer', removedAt: null } } } })
   await tx.owner.createMany({ data: [{ id: newId(), seriesId, personId: actor.id }], skipDuplicates: true })

@@ -7,11 +7,18 @@ import { findEvent } from '#lib/events/store'
 import { readNotesEmailBacklog } from '#lib/events/store-feedback'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
-import { isTooLateForReminder, optionalMails, reminders, reminderTime, type SiteSwitch, siteSwitches } from './rules.ts'
+import {
+  isTooLateForReminder,
+  optionalMails,
+  reminders,
+  reminderTime,
+  type SiteReminderSetting,
+  siteReminderSettings,
+} from './rules.ts'
 import * as store from './store.ts'
 
 export type ReminderView = {
-  reminder: SiteSwitch
+  reminder: SiteReminderSetting
   /** Whether the reminder is on for this event. In the site-wide settings, whether it is on for all events. */
   on: boolean
   offForSite: boolean
@@ -31,7 +38,7 @@ export async function getReminders(
   const muted = await store.readMutedReminders()
   const counts = event && (await store.countReminders(event.id))
   const hasFewer = event !== null && (await store.hasFewerReminders(event.id))
-  const view = (reminder: SiteSwitch): ReminderView => {
+  const view = (reminder: SiteReminderSetting): ReminderView => {
     const timed = reminders.find((one) => one === reminder)
     return {
       reminder,
@@ -39,10 +46,10 @@ export async function getReminders(
       offForSite: muted.includes(reminder) || (hasFewer && reminder === 'week'),
       at: event && timed ? reminderTime(timed, event.startsAt) : null,
       over: event && timed ? isTooLateForReminder(timed, event.startsAt, new Date()) : false,
-      sent: counts && reminder !== 'without-limit' ? counts[reminder] : 0,
+      sent: counts && reminder !== 'all-without-seat-limit' ? counts[reminder] : 0,
     }
   }
-  return { reminders: (event ? optionalMails : siteSwitches).map(view), kept: counts?.kept ?? 0 }
+  return { reminders: (event ? optionalMails : siteReminderSettings).map(view), kept: counts?.kept ?? 0 }
 }
 
 export async function getRemindersByEventId(

@@ -9,11 +9,11 @@ export const optionalMails = ['week', 'day', 'thanks', 'hour'] as const
 export type OptionalMail = (typeof optionalMails)[number]
 
 /**
- * The switches in Site settings. With `without-limit` off, an event without a limit on seats has no reminder a week before,
+ * The switches in Site settings. With `all-without-seat-limit` off, an event without a limit on seats has no reminder a week before,
  * and doesn't ask “Still coming?”.
  */
-export const siteSwitches = [...optionalMails, 'without-limit'] as const
-export type SiteSwitch = (typeof siteSwitches)[number]
+export const siteReminderSettings = [...optionalMails, 'all-without-seat-limit'] as const
+export type SiteReminderSetting = (typeof siteReminderSettings)[number]
 
 /**
  * When each reminder is sent, in ms before the event's start. It is due at `from`. After downtime, or if the event was

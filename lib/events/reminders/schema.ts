@@ -1,14 +1,16 @@
 import { z } from 'zod'
 import { id } from '#lib/text'
-import { optionalMails, siteSwitches } from './rules.ts'
+import { optionalMails, siteReminderSettings } from './rules.ts'
 
 export const reminderBody = z.object({
   reminder: z.enum(optionalMails, 'Choose an email.'),
   to: z.enum(['on', 'off'], 'Choose on or off.'),
 })
 
+export const eventReminderSwitch = reminderBody.extend({ id })
+export const siteReminderSwitch = reminderBody.extend({ reminder: z.enum(siteReminderSettings, 'Choose an email.') })
+
 /** Turns a reminder on or off for one event, or for all events if there is no `id`. */
-export const reminderSwitch = reminderBody
-  .extend({ id: id.optional(), reminder: z.enum(siteSwitches, 'Choose an email.') })
-  .refine(({ id, reminder }) => !id || reminder !== 'without-limit', 'Change this in Site settings.')
-export type ReminderSwitch = z.output<typeof reminderSwitch>
+export type ReminderSwitch =
+  | z.output<typeof eventReminderSwitch>
+  | (z.output<typeof siteReminderSwitch> & { id?: never })

@@ -6,7 +6,7 @@ import {
   recentSeatMs,
   reminderTimes,
   resendAfterDelayMs,
-  type SiteSwitch,
+  type SiteReminderSetting,
 } from './rules.ts'
 
 const columns = {
@@ -16,9 +16,9 @@ const columns = {
 }
 export const sqlInterval = (time: number) => Prisma.sql`make_interval(secs => ${time / 1000})`
 
-/** SQL: whether event `e` has no limit on seats, on a site that has turned the switch `without-limit` off. */
+/** SQL: whether event `e` has no limit on seats, on a site that has turned the switch `all-without-seat-limit` off. */
 const hasFewerRemindersSql = Prisma.sql`(e."capacity" IS NULL AND (NOT e."separateSeats" OR e."onlineSeats" IS NULL)
-  AND EXISTS (SELECT 1 FROM "Site" s WHERE 'without-limit' = ANY(s."mutedReminders")))`
+  AND EXISTS (SELECT 1 FROM "Site" s WHERE 'all-without-seat-limit' = ANY(s."mutedReminders")))`
 
 /** Whether an event skips the reminder a week before, and the question “Still coming?”. */
 export async function hasFewerReminders(eventId: string): Promise<boolean> {
@@ -80,7 +80,7 @@ export async function markReminderUnsent(rsvpId: string, reminder: Reminder): Pr
 export async function setReminderMutedForEvent(
   tx: Tx,
   id: string,
-  reminder: SiteSwitch,
+  reminder: SiteReminderSetting,
   muted: boolean,
 ): Promise<boolean> {
   const count = await tx.$executeRaw`
@@ -90,7 +90,7 @@ export async function setReminderMutedForEvent(
 }
 
 /** Switches a reminder off or on for all events. Returns false if the site has no settings yet. */
-export async function setReminderMutedForSite(tx: Tx, reminder: SiteSwitch, muted: boolean): Promise<boolean> {
+export async function setReminderMutedForSite(tx: Tx, reminder: SiteReminderSetting, muted: boolean): Promise<boolean> {
   const count = await tx.$executeRaw`
     UPDATE "Site" SET "mutedReminders" = array_remove("mutedReminders", ${reminder})
       || CASE WHEN ${muted} THEN ARRAY[${reminder}] ELSE '{}' END`

@@ -6,7 +6,7 @@ import { applyChanges, longTransaction } from '#lib/events/changes/commands'
 import type { Choices } from '#lib/events/changes/schema'
 import { saveCoverAndVenue } from '#lib/events/form/cover-venue'
 import type { CoverAndVenue } from '#lib/events/form/schema'
-import { claimSeries } from '#lib/events/organizers/store'
+import { setSeriesOwnerIfNone } from '#lib/events/organizers/store'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
@@ -39,7 +39,7 @@ export async function createSeries(
     const series = await store.createSeries(tx, { ...row.value, ...cover, id: newId() })
     const made = await createMissingSeriesEvents(tx, series, await readDatabaseTime(tx), copyOf)
     if (made.length === 0) return allDatesPassed()
-    await claimSeries(tx, series.id, actor)
+    await setSeriesOwnerIfNone(tx, series.id, actor)
     await startDueAnnouncements(tx, { seriesId: series.id })
     await recordAuditEntry(tx, actor, { act: 'series-created', subject: 'series', subjectId: series.id })
     const saved = await saveCoverAndVenue(tx, { of: 'series', id: series.id }, input, extras)
@@ -74,7 +74,7 @@ export async function editSeries(
     await store.setSeriesDateOfEvents(tx, events)
     await applyChanges(tx, actor, changes, choices)
     await createMissingSeriesEvents(tx, await store.updateSeries(tx, id, { ...next.value, skipped }, now), now)
-    await claimSeries(tx, id, actor)
+    await setSeriesOwnerIfNone(tx, id, actor)
     await startDueAnnouncements(tx, { seriesId: id })
     await recordAuditEntry(tx, actor, { act: 'series-edited', subject: 'series', subjectId: id })
     return saveCoverAndVenue(tx, { of: 'series', id }, input, extras)

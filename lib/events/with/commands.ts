@@ -1,6 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
-import { runTransactionOrRollBack } from '#lib/db/client'
+import { runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { mayEditEvents } from '#lib/events/policy'
 import { markSettingsOverridden } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
@@ -10,6 +10,7 @@ import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
 import { lockOrCreatePersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { withLimits, withRowsOf } from './rules.ts'
+import { listEventIdsShowingOffers, removeOfferRows } from './store.ts'
 
 /** Adds the speaker and title of a planned talk to its event's "With" rows, and emails no one. Idempotent. */
 export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Promise<Result<null>> {
@@ -43,4 +44,11 @@ export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Pr
     await recordAuditEntry(tx, actor, { act: 'event-edited', subject: 'event', subjectId: eventId, detail })
     return ok(null)
   })
+}
+
+/** Removes the rows that were made from a person's talks, because their name is now hidden. The caller must lock the person. */
+export async function removeWithRowsOfSpeaker(tx: Tx, { withOfferIds }: { withOfferIds: string[] }): Promise<void> {
+  await removeOfferRows(tx, withOfferIds, 'all-series')
+  for (const eventId of (await listEventIdsShowingOffers(tx, withOfferIds)).sort())
+    await removeOfferRows(tx, withOfferIds, { eventId })
 }

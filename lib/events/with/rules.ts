@@ -13,7 +13,7 @@ export type WithRow = {
 export const withLimits = { rows: 6, name: 120, line: 160 }
 
 /** The numbers of the rows in the form. */
-export const withSlots = Array.from({ length: withLimits.rows }, (_, at) => at + 1)
+export const withRowNumbers = Array.from({ length: withLimits.rows }, (_, at) => at + 1)
 
 /** The rows of a stored event or series. The cast is needed because Prisma doesn't know the type of a JSON column. */
 export const withRowsOf = (saved: { with?: unknown }): WithRow[] => (saved.with ?? []) as WithRow[]
@@ -26,7 +26,7 @@ export const serializeWithRows = (saved: { with?: unknown }): string =>
 export function withRowsToFormValues(serialized = '[]'): Record<string, string> {
   const rows: WithRow[] = JSON.parse(serialized)
   return Object.fromEntries(
-    withSlots.flatMap((slot) => {
+    withRowNumbers.flatMap((slot) => {
       const { name = '', line = '', url = '', picture = '', offerId = '' } = rows[slot - 1] ?? {}
       const pictureId = picture.split('/').at(-1) ?? ''
       const values = { name, nameWas: name, line, url, pictureId, pictureRemoved: '', offerId, removed: '' }

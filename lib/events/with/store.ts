@@ -5,7 +5,7 @@ const hasRowOf = (offerIds: readonly string[]) =>
   Prisma.sql`EXISTS (SELECT FROM jsonb_array_elements("with") r WHERE r ->> 'offerId' = ANY(${offerIds}::text[]))`
 
 /** The ids of the events that have a "With" row made from one of these offers. */
-export async function listEventsWithOfferRows(tx: Tx, offerIds: readonly string[]): Promise<string[]> {
+export async function listEventIdsShowingOffers(tx: Tx, offerIds: readonly string[]): Promise<string[]> {
   if (offerIds.length === 0) return []
   const rows = await tx.$queryRaw<{ id: string }[]>`SELECT "id" FROM "Event" WHERE ${hasRowOf(offerIds)}`
   return rows.map(({ id }) => id)

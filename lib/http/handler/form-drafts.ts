@@ -47,8 +47,8 @@ export async function saveFormDraft(browser: string, form: string, draft: Draft,
   return id
 }
 
-/** The error shown when someone reopens a successfully submitted form through the “Wrong address?” link. */
-export const wrongAddress: Failure = {
+/** The error that a form shows when it was accepted, and its sender then opens it again with “Wrong address?”. */
+export const correctAddressPrompt: Failure = {
   kind: 'invalid',
   code: 'wrong-address',
   message: 'Let’s try that again.',
@@ -62,7 +62,7 @@ export type SentForm = { email: string; draftId: string }
 export async function readSentForm(browser: string, form: string): Promise<SentForm | null> {
   const where = { browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
   const row = await db().formDraft.findFirst({ where, orderBy: { expiresAt: 'desc' } })
-  if (!row || parseStoredFailure(row.failure).code !== wrongAddress.code) return null
+  if (!row || parseStoredFailure(row.failure).code !== correctAddressPrompt.code) return null
   const { email } = row.values as Draft['values']
   return email ? { email, draftId: row.id } : null
 }

@@ -7,7 +7,7 @@ import { requireRequestContext } from '#lib/http/request-context'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/error-and-redirect-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
 import type { Handler, Operation } from './api-operation.ts'
-import { saveFormDraft, wrongAddress } from './form-drafts.ts'
+import { correctAddressPrompt, saveFormDraft } from './form-drafts.ts'
 import { fieldNames } from './form-field-names.ts'
 import {
   checkOrigin,
@@ -30,7 +30,7 @@ export type FormSpec<P extends Schema> = {
   /** The fields with long text, for which drafts have a higher length limit. */
   long?: readonly string[]
   /** Keeps a draft of an accepted form too, so that “Check your email” can show the address and let people correct it. */
-  sendsEmail?: true
+  keepsDraftOnSuccess?: true
 }
 
 // The length limits of a rejected form's values, in characters. `address` applies to values in the Location header, the
@@ -149,8 +149,8 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const { to, status = 200, json, cookies: own = [] } = done.value
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
     if (kind === 'json') return redirectOrJsonResponse(status, cookies, null, json)
-    if (spec.sendsEmail)
-      await saveFormDraft(browser.hash, spec.name, { values: draftValuesOf(spec, data), failure: wrongAddress })
+    if (spec.keepsDraftOnSuccess)
+      await saveFormDraft(browser.hash, spec.name, { values: draftValuesOf(spec, data), failure: correctAddressPrompt })
     return to.startsWith('/') ? redirectOrJsonResponse(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 

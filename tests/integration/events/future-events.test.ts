@@ -47,6 +47,14 @@ it('offers nothing to someone who unsubscribed', async () => {
   expect(await choicesAfterRsvp(first)).toEqual([])
 })
 
+it('doesn’t undo an unsubscribe with a button from before', async () => {
+  const { first, ana, optionsAt, choicesAfterRsvp } = await aGuestOfASeries()
+  await choicesAfterRsvp(first)
+  const token = (await optionsAt(first))[0]?.token ?? ''
+  valued(await setOwnSubscription(ana, 'off'))
+  expect(codeOf(await acceptFutureEventsOption({ choice: 'invitations', token }))).toBe('bad-link')
+})
+
 it('accepts a token only for its own choice and address, and offers none after a day', async () => {
   const { first, ana, optionsAt, choicesAfterRsvp } = await aGuestOfASeries()
   await choicesAfterRsvp(first)

@@ -242,7 +242,9 @@ it.each([
 ])('on a new site, an event with %j and the switch %s sends %j', async (seats, state, subjects) => {
   await createSite(db(), { name: 'Tea Club', stage: 'ready' })
   if (state === 'turned on')
-    valued(await setReminderEnabled(await aMember('Olga', 'organizer'), { reminder: 'without-limit', to: 'on' }))
+    valued(
+      await setReminderEnabled(await aMember('Olga', 'organizer'), { reminder: 'all-without-seat-limit', to: 'on' }),
+    )
   const event = await anEvent({ ...startingIn(8 * day), ...seats })
   const ana = await aSeat('Ana', event)
   for (const left of [6 * day, 20 * hour, hour / 2]) {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Actor, visitor } from '#lib/auth/actor'
+import { setNameHiddenOnAllBoards } from '#lib/board/commands-hide-name'
 import { db } from '#lib/db/client'
 import { announcementMail } from '#lib/events/announcements/mail'
 import { createEvent, editEvent, publishEvent } from '#lib/events/commands'
@@ -128,4 +129,11 @@ it('has the recording once the notes are published', async () => {
   expect(await getHighlights(visitor, eventId)).toBeNull()
   await db().notes.updateMany({ data: { status: 'published', publishedAt: new Date() } })
   expect(await getHighlights(visitor, eventId)).toMatchObject({ recordingUrl })
+})
+
+it('removes a talk’s row when its speaker’s name is hidden', async () => {
+  const { olga, sam, event, id } = await aPlannedTalk()
+  valued(await addWithRowOfTalk(olga, { id }))
+  valued(await setNameHiddenOnAllBoards(olga, { personId: sam.id, hidden: true }))
+  expect((await read(event.id)).with).toEqual([acme])
 })

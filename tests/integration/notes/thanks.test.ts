@@ -9,6 +9,7 @@ import { newId } from '#lib/ids'
 import { publishNotes, startNotes, unpublishNotes } from '#lib/notes/commands'
 import { emailNotesToGuests } from '#lib/notes/commands-thank-you-emails'
 import { getEventRatings, getFeedbackComments, getFeedbackPageData, submitFeedback } from '#lib/notes/feedback'
+import { optOutOfEmails } from '#lib/people/subscriptions/store'
 import { aMember, anEvent, codeOf, day, fromNow, hour, valued } from '#tests/support/factories'
 import { deliver, jobs, mailbox, queued, tokenIn } from '#tests/support/mails'
 
@@ -131,7 +132,8 @@ it('takes a rating and a subscription from the buttons behind its link', async (
 })
 
 it('names the next published date, with a button that saves a seat for those who have none', async () => {
-  const { olga, event } = await aPastEvent(['Ana', 'Bo'])
+  const { olga, event } = await aPastEvent(['Ana', 'Bo', 'Cy'])
+  await optOutOfEmails(db(), 'cy@example.org', new Date())
   for (const status of ['draft', 'cancelled'] as const) await anEvent({ status })
   const next = await anEvent({ startsAt: new Date('2099-07-10T01:00Z'), endsAt: new Date('2099-07-10T02:00Z') })
   const { id: personId } = await db().person.findUniqueOrThrow({ where: { email: 'ana@example.org' } })
@@ -147,7 +149,11 @@ it('names the next published date, with a button that saves a seat for those who
   const [, token = ''] =
     /Save my seat:\n.*\/invitation\/(.+)/.exec((await mailbox('bo@example.org'))[0]?.text ?? '') ?? []
   expect(valued(await acceptInvitation(token, {}))).toEqual({ created: true })
-  expect([await db().rsvp.count({ where: { eventId: next.id } }), await db().subscription.count()]).toEqual([2, 0])
+  expect([
+    await db().rsvp.count({ where: { eventId: next.id } }),
+    await db().subscription.count({ where: { endedAt: null } }),
+  ]).toEqual([2, 0])
+  expect((await mailbox('cy@example.org'))[0]?.text).not.toContain('/invitation/')
 })
 
 it('shows a comment to organizers only, until the guest takes it back', async () => {

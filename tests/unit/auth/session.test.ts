@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { sessionCookie, sessionIdFromCookie } from '#lib/auth/session'
-import { sessionSeconds } from '#lib/auth/session-length'
+import { sessionCookieSeconds } from '#lib/auth/session-length'
 import { newId } from '#lib/ids'
 import { useEnv } from '#tests/support/env'
 
@@ -13,7 +13,7 @@ it('reads a session from its cookie each time, until it ends', async () => {
   const [cookie = ''] = (await sessionCookie(id)).split(';')
   expect([await sessionIdFromCookie(cookie), await sessionIdFromCookie(cookie)]).toEqual([id, id])
   expect(await sessionIdFromCookie(cookie.slice(0, -4))).toBeNull()
-  vi.setSystemTime(Date.now() + (sessionSeconds + 60) * 1000)
+  vi.setSystemTime(Date.now() + (sessionCookieSeconds + 60) * 1000)
   expect(await sessionIdFromCookie(cookie)).toBeNull()
 })
 

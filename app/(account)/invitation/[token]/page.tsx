@@ -81,9 +81,10 @@ export default async function InvitationPage({
             board={board}
             join={join}
             draft={draft}
-            offer={
+            futureEvents={
               state === 'going' && !over ? (
                 <FutureEventsOffer
+                  seriesOnly
                   eventId={event.id}
                   email={email}
                   path={paths.invitation(token)}

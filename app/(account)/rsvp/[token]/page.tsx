@@ -56,7 +56,9 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
   const confirmed = state !== 'unconfirmed'
   const soon = reminderTime('hour', new Date(event.startsAt)) <= new Date()
   const join =
-    state === 'going' ? await getJoinOption(actor, event, { email: link.value.email, by: 'rsvp-link' }) : null
+    state === 'going' || state === 'waitlisted'
+      ? await getJoinOption(actor, event, { email: link.value.email, by: 'rsvp-link' })
+      : null
   return (
     <Page width="narrow">
       <RsvpHeader kicker="Your RSVP" event={event}>
@@ -81,8 +83,8 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
             ? env().siteUrl + paths.organizeDoor(event.id, personId)
             : null
         }
-        offer={
-          done === 'confirm' || chose ? (
+        futureEvents={
+          mayActForGuest && (done === 'confirm' || chose) ? (
             <FutureEventsOffer eventId={event.id} email={link.value.email} path={paths.rsvp(token)} chose={chose} />
           ) : null
         }

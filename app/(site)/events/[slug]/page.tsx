@@ -256,7 +256,10 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         {highlights?.recordingUrl ? <RecordingLink url={highlights.recordingUrl} /> : null}
         {facts.length > 0 ? <LabeledDetailsList items={facts} /> : null}
         {isNew || over ? summary : null}
-        <div inert={inert} className={cx('grid gap-3', shortcut && 'poster-last', (live || join) && 'second-choice')}>
+        <div
+          inert={inert}
+          className={cx('grid gap-3', shortcut && !join && 'poster-last', (live || join) && 'second-choice')}
+        >
           <RsvpCard {...card} />
           {actor.kind === 'member' && (said === 'yes' || chose) ? (
             <FutureEventsOffer eventId={event.id} email={actor.email} path={paths.event(event.slug)} chose={chose} />

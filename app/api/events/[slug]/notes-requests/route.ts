@@ -11,7 +11,7 @@ import { ok } from '#lib/result'
  */
 export const POST = handleForm(
   askForNotes,
-  { name: 'notes-request', sendsEmail: true, back: ({ slug }) => paths.askForNotes(slug) },
+  { name: 'notes-request', keepsDraftOnSuccess: true, back: ({ slug }) => paths.askForNotes(slug) },
   async ({ params, body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited

@@ -12,7 +12,12 @@ import { ok } from '#lib/result'
  */
 export const POST = handleForm(
   askForSeat,
-  { name: 'rsvp', sendsEmail: true, back: ({ slug }) => paths.event(slug), long: ['topic', ...Object.keys(answers)] },
+  {
+    name: 'rsvp',
+    keepsDraftOnSuccess: true,
+    back: ({ slug }) => paths.event(slug),
+    long: ['topic', ...Object.keys(answers)],
+  },
   async ({ actor, params, body, address }) => {
     const limited = await limitEmailRequests(address)
     if (!limited.ok) return limited

@@ -47,6 +47,9 @@ export default async function AnnouncePage({
           <SubmitButton variant="secondary">
             {announcement.held ? 'Resume the schedule' : 'Hold the invitation'}
           </SubmitButton>
+          {announcement.held ? (
+            <p className="mt-2 text-fine text-muted">If its day has passed, it goes out within minutes.</p>
+          ) : null}
         </SingleButtonForm>
       ) : null}
       <MailPreview mail={mail} />
