@@ -7,7 +7,10 @@ export type Disk = { folder: string; free: number; total: number }
 /** Measures a folder's disk. Null if the folder is missing, or its file system reports no size. */
 export async function measureDiskSpace(folder: string): Promise<Disk | null> {
   const stats = await statfs(folder).catch(() => null)
-  return stats?.blocks ? { folder, free: stats.bavail * stats.bsize, total: stats.blocks * stats.bsize } : null
+  if (!stats?.blocks) return null
+  // Blocks are counted in `frsize`, which older releases of Node don't report. On some file systems, `bsize` is far larger.
+  const unit = (stats as { frsize?: number }).frsize || stats.bsize
+  return { folder, free: stats.bavail * unit, total: stats.blocks * unit }
 }
 
 export function isDiskFull(error: unknown): boolean {

@@ -1,4 +1,4 @@
-import { link, readFile, readlink, rename, rm, symlink, writeFile } from 'node:fs/promises'
+import { link, readFile, readlink, rename, rm, stat, symlink, writeFile } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDiskFull } from '#lib/db/disk-space'
 import { EmbeddedError } from './error.ts'
@@ -30,7 +30,7 @@ async function tryAcquireLock(file: string): Promise<boolean> {
   const owner = processSignature(process.pid)
   try {
     await writeFile(draft, owner).then(
-      () => link(draft, file),
+      () => linkOrCopy(draft, file),
       // On a full disk, lock with a symbolic link, which still fits. That lets a backup to another disk run.
       (error) => (isDiskFull(error) ? symlink(owner, file) : Promise.reject(error)),
     )
@@ -44,6 +44,14 @@ async function tryAcquireLock(file: string): Promise<boolean> {
   }
 }
 
+/** Creates `to`, or fails if it exists. FAT, exFAT and some network drives have no hard links, and get a copy. */
+async function linkOrCopy(from: string, to: string): Promise<void> {
+  await link(from, to).catch(async (error: NodeJS.ErrnoException) => {
+    if (!['EPERM', 'ENOTSUP', 'ENOSYS'].includes(error.code ?? '')) throw error
+    await writeFile(to, await readFile(from), { flag: 'wx' })
+  })
+}
+
 const lockOwnerOf = (file: string) => readlink(file).catch(() => readFile(file, 'utf8'))
 
 /**
@@ -54,8 +62,10 @@ async function removeStaleLock(file: string, aside: string): Promise<void> {
   try {
     const holder = await lockOwnerOf(file)
     if (isProcessWithSignatureAlive(holder)) return
+    // A lock that `linkOrCopy` is copying is empty for a moment.
+    if (holder === '' && Math.abs(Date.now() - (await stat(file)).mtimeMs) < 5_000) return
     await rename(file, aside)
-    if ((await lockOwnerOf(aside)) !== holder) await link(aside, file)
+    if ((await lockOwnerOf(aside)) !== holder) await linkOrCopy(aside, file)
   } catch {
     // Another process removed the stale lock first. The caller tries again to take the lock.
   }
