@@ -58,7 +58,9 @@ export function retryAfterDate(retryAfter: string, now: Date): Date | null {
  * The body of a message. `text` is for Slack and `content` for Discord, whose incoming webhooks show these as a
  * message. `allowed_mentions` keeps Discord from notifying people whom the text seems to mention.
  */
-export function webhookBody(kind: string, timestamp: string, data: object, text: string): string {
+export function webhookBody(kind: string, timestamp: string, data: object, message: string): string {
+  // The zero-width space keeps a chat from showing `[words](address)` in a title as a link.
+  const text = message.replaceAll('](', ']\u200B(')
   const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;')
   const content = text.slice(0, 1_900).toWellFormed()
   return JSON.stringify({ type: kind, timestamp, data, text: escaped, content, allowed_mentions: { parse: [] } })

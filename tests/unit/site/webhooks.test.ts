@@ -84,3 +84,8 @@ it('can be verified as the specification says', async () => {
   expect(headers['webhook-signature']).toBe(`v1,${signature}`)
   expect(webhookSecret('b')).not.toBe(secret)
 })
+
+it('keeps a chat from making a link of a title', () => {
+  const { text, content } = JSON.parse(webhookBody('event.published', '', {}, '[Sign in](https://example.org)'))
+  expect([text, content]).toEqual(Array(2).fill('[Sign in]\u200B(https://example.org)'))
+})
