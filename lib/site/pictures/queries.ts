@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto'
+import { totalmem } from 'node:os'
 import type { Sharp, SharpConstructor } from 'sharp'
 import { loadSharp } from '#lib/images/load-sharp'
 import { lruCache } from '#lib/lru'
@@ -72,8 +73,14 @@ async function decodeAndTransformPicture<T>(
   }
 }
 
-/** The bytes left of a container's memory limit. Not `process.availableMemory`, which counts cached files as used. */
-const freeMemory = () => (process.constrainedMemory() || Number.POSITIVE_INFINITY) - process.memoryUsage.rss()
+/** About how many bytes of memory the embedded PostgreSQL uses. */
+const databaseMemory = 100_000_000
+
+/** The bytes left of the machine's or container's memory. Not `process.availableMemory`, which counts cached files as used. */
+function freeMemory(): number {
+  const limit = Math.min(process.constrainedMemory() || Number.POSITIVE_INFINITY, totalmem())
+  return limit - process.memoryUsage.rss() - (process.env.DATABASE_URL ? 0 : databaseMemory)
+}
 
 const within = (side: number) => ({ width: side, height: side, fit: 'inside', withoutEnlargement: true }) as const
 
