@@ -9,6 +9,8 @@ export type DeliveryError = {
   command?: string | undefined
   responseCode?: number | undefined
   response?: string | undefined
+  /** The recipients that were refused. */
+  rejected?: string[] | undefined
 }
 
 /** Why an email was not accepted. Only the first three causes are known to concern this email alone. */
@@ -47,6 +49,9 @@ const fullMailbox = /mailbox (?:is )?(?:full|over ?quota|quota|size)/i
 const aboutMessage = /\bsize\b|too (?:large|big|long)|virus/i
 const aboutSender = /relay|sender|send ?as|not (?:owned|verified|authorized)|permissions? to send/i
 
+/** Whether nodemailer itself refused an address, without asking the server. */
+const isMalformedAddress = ({ code, responseCode }: DeliveryError) => code === 'EENVELOPE' && !responseCode
+
 /** Finds the cause from the failed SMTP command and the server’s response (RFC 5321, RFC 3463). */
 export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   const { code = '', originalCode = '', command = '', responseCode = 0 } = error
@@ -56,6 +61,7 @@ export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
   if (certificate.test(originalCode)) return 'certificate'
   if (code === 'ETLS' || code === 'EREQUIRETLS' || /^(?:EPROTO|ERR_SSL)/.test(originalCode)) return 'encryption'
   if (code === 'ENOAUTH' || (code === 'EAUTH' && !responseCode)) return 'login'
+  if (isMalformedAddress(error)) return error.rejected ? 'recipient' : 'sender'
   if (!responseCode) return 'unreachable'
   if ((responseCode === 530 || responseCode === 538) && /TLS|encrypt/i.test(response)) return 'encryption'
   if (noPasswords.test(response)) return 'no-passwords'
@@ -82,7 +88,8 @@ export function deliveryFailureCauseOf(error: DeliveryError): DeliveryCause {
  */
 export function isPermanentFailure(error: DeliveryError): boolean {
   return (
-    (error.responseCode ?? 0) >= 500 && ['dead-address', 'recipient', 'message'].includes(deliveryFailureCauseOf(error))
+    ((error.responseCode ?? 0) >= 500 || isMalformedAddress(error)) &&
+    ['dead-address', 'recipient', 'message'].includes(deliveryFailureCauseOf(error))
   )
 }
 
@@ -113,4 +120,20 @@ export const adviceByCause: Readonly<Record<DeliveryCause, string | null>> = {
     'We can’t reach the mail server. Check the host and port in MAIL_URL, and whether this machine can connect to them.',
   busy: 'The mail server can’t take mail right now. We’ll keep trying.',
   unknown: null,
+}
+
+/** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
+export function toMailFailure(error: unknown, setting: MailSetting): MailFailure {
+  const { code, originalCode, command, responseCode, response } = error as DeliveryError
+  if (!code && !responseCode)
+    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }
+  const failure = { errorCause: deliveryFailureCauseOf(error as DeliveryError), errorSetting: setting }
+  const advice = adviceByCause[failure.errorCause]?.replaceAll('MAIL_URL', setting)
+  if (!responseCode)
+    return { ...failure, lastError: `${advice ?? 'That isn’t a valid email address.'} (${originalCode ?? code})` }
+  const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
+  const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
+  const errorResponse = response ? redactSmtpResponse(response) : null
+  const lastError = [advice, refused, errorResponse && `It said: ${errorResponse}`].filter(Boolean).join(' ')
+  return { ...failure, lastError, errorCommand: command ?? null, errorResponse }
 }

@@ -13,14 +13,7 @@ import {
 } from './payload-and-template-types.ts'
 import { sampleGuestDomain } from './rules.ts'
 import { redactSmtpResponse } from './rules-bounce.ts'
-import {
-  adviceByCause,
-  type DeliveryError,
-  deliveryFailureCauseOf,
-  isPermanentFailure,
-  type MailFailure,
-  type MailSetting,
-} from './rules-delivery-failures.ts'
+import { type DeliveryError, isPermanentFailure, type MailSetting, toMailFailure } from './rules-delivery-failures.ts'
 import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isUserRequestedMail, suppressRecipient } from './store-suppressed-addresses.ts'
 import { deliverMail, mailServerFor } from './transport.ts'
@@ -88,19 +81,4 @@ function recordFinalMailStatus(
   end: Parameters<typeof recordAttemptResult>[1],
 ): Promise<void> {
   return kindsAfterDeletion.includes(kind) ? deleteMail(id) : recordAttemptResult(id, end)
-}
-
-/** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
-function toMailFailure(error: unknown, setting: MailSetting): MailFailure {
-  const { code, originalCode, command, responseCode, response } = error as DeliveryError
-  if (!code && !responseCode)
-    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }
-  const failure = { errorCause: deliveryFailureCauseOf(error as DeliveryError), errorSetting: setting }
-  const advice = adviceByCause[failure.errorCause]?.replaceAll('MAIL_URL', setting)
-  if (!responseCode) return { ...failure, lastError: `${advice} (${originalCode ?? code})` }
-  const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
-  const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
-  const errorResponse = response ? redactSmtpResponse(response) : null
-  const lastError = [advice, refused, errorResponse && `It said: ${errorResponse}`].filter(Boolean).join(' ')
-  return { ...failure, lastError, errorCommand: command ?? null, errorResponse }
 }

@@ -1,28 +1,13 @@
 import { createTransport, type Transporter } from 'nodemailer'
+import { encodeWord } from 'nodemailer/lib/mime-funcs'
 import { env } from '#lib/env'
 import type { RenderedMail } from './payload-and-template-types.ts'
 import { parseNameAndAddress } from './rules.ts'
 import type { MailSetting } from './rules-delivery-failures.ts'
+import { transportOptions } from './rules-smtp-options.ts'
 import { addToLocalMailbox, type LocalAttachment } from './store.ts'
 
 const shared = globalThis as { __quorumMail?: Transporter; __quorumBroadcast?: Transporter }
-
-/** Timeouts in ms, so that an unresponsive mail server holds up a job only briefly. */
-const timeouts = { connectionTimeout: 10_000, greetingTimeout: 10_000, socketTimeout: 30_000 }
-
-/** Reuse SMTP connections, as opening one costs more than sending an email. Microsoft 365 allows three at once. */
-const pooling = { pool: true as const, maxConnections: 3, idleTimeout: 5_000 }
-
-/** Requires TLS if a password would cross a network. If TLS were optional, an attacker could strip STARTTLS. */
-function needsTls(url: URL): boolean {
-  const loopback = /^(?:localhost|127\.\d+\.\d+\.\d+|\[::1\])$/.test(url.hostname)
-  return url.protocol === 'smtp:' && url.password !== '' && !loopback && !url.searchParams.has('ignoreTLS')
-}
-
-/** The transport's options for MAIL_URL. Its query string, such as `?requireTLS=false`, takes precedence. */
-export function transportOptions(mailUrl: string) {
-  return { url: mailUrl, ...timeouts, ...pooling, ...(needsTls(new URL(mailUrl)) && { requireTLS: true }) }
-}
 
 type Pool = keyof typeof shared
 
@@ -90,7 +75,8 @@ export async function deliverMail(mailId: string, to: string, mail: RenderedMail
     from,
     to: { name: '', address: to },
     ...(mail.replyTo && { replyTo: parseNameAndAddress(mail.replyTo) }),
-    subject: mail.subject,
+    // Email programs would decode a title that looks like an encoded word (RFC 2047), unless it is encoded itself.
+    subject: mail.subject.includes('=?') ? encodeWord(mail.subject, 'B', 52) : mail.subject,
     text: mail.text,
     html: mail.html,
     headers: Object.fromEntries(

@@ -1,6 +1,6 @@
 import { createTransport } from 'nodemailer'
 import { expect, it } from 'vitest'
-import { transportOptions } from '#lib/mail/transport'
+import { transportOptions } from '#lib/mail/rules-smtp-options'
 
 const optionsOf = (url: string) => createTransport(transportOptions(url)).options as Record<string, unknown>
 
