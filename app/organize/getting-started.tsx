@@ -1,7 +1,12 @@
 import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
+import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SetupChecklist } from '#components/sample/setup-checklist.tsx'
+import { Notice } from '#components/ui/notice.tsx'
+import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
+import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { getSetupChecklist } from '#lib/sample/setup-checklist'
 import { currentSite } from '#lib/site/cached-settings'
@@ -11,6 +16,17 @@ import { hideChecklist } from './actions.ts'
 export async function GettingStarted(): Promise<ReactNode> {
   const { stage } = await currentSite()
   if (stage === 'empty') redirect(paths.welcome())
+  if (stage === 'sample' && env().mode === 'production')
+    return (
+      <Notice silent title="This site has the sample community." className="mb-5">
+        <SingleButtonForm action={hideChecklist} fields={{}} className="flex flex-wrap items-center gap-x-4">
+          <TextLink href={paths.welcome()}>Replace it with your own</TextLink>
+          <SubmitButton variant="quiet" size="small">
+            Keep this community
+          </SubmitButton>
+        </SingleButtonForm>
+      </Notice>
+    )
   if (stage !== 'starting') return null
   const done = await getSetupChecklist(await currentActor())
   return done && <SetupChecklist done={done} hide={hideChecklist} />

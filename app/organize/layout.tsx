@@ -2,7 +2,10 @@ import type { ReactNode } from 'react'
 import { SampleNotice } from '#app/sample-notice.tsx'
 import { EditorActionsProvider } from '#components/editor/editor-actions.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
+import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current-request'
+import { env } from '#lib/env'
+import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { autosave, findLinks, preview, upload } from './editor-actions.ts'
 
@@ -10,6 +13,12 @@ export default async function Layout({ children }: { children: ReactNode }): Pro
   return (
     <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
       <SampleNotice />
+      {env().mailUrl ? null : (
+        <aside aria-label="Local mode" className="bg-surface/60 px-3 py-1.5 text-center text-fine">
+          No one gets emails from this site until it’s online. They go to the{' '}
+          <TextLink href={paths.localMail()}>local mailbox</TextLink>.
+        </aside>
+      )}
       <EditorActionsProvider actions={{ autosave, findLinks, preview, upload }}>{children}</EditorActionsProvider>
     </SiteShell>
   )

@@ -7,12 +7,13 @@ const statusNotices = {
   waiting: { tone: 'info', title: 'Your email is on its way.' },
   retrying: { tone: 'warning', title: 'The mail server didn’t take it yet. We’ll keep trying.' },
   sent: { tone: 'success', title: 'The mail server accepted it.' },
+  local: { tone: 'info', title: 'It went to the local mailbox, so no one got it.' },
   failed: { tone: 'error', title: 'We couldn’t deliver it.' },
   dropped: { tone: 'warning', title: 'We didn’t send it, because it was out of date.' },
 } as const
 
 export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
-  const { tone, title } = statusNotices[mail.status]
+  const { tone, title } = statusNotices[mail.status === 'sent' && mailbox ? 'local' : mail.status]
   return (
     <Notice tone={tone} title={title}>
       {mail.status === 'waiting' ? <p>This takes a few seconds.</p> : null}

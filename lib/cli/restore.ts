@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { restoreBackup } from '#lib/db/backup/restore'
+import { describeLinksToLocalSite } from '#lib/db/links-to-local-site'
 import { formatCount } from '#lib/wording'
 import { formatCliCommand, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
@@ -23,5 +24,7 @@ await runCommand(async (lifecycle) => {
     console.log('\nThese access tokens work now. If one was revoked after the backup, revoke it again in Organize:')
     for (const { name, owner } of tokens) console.log(`  - ${name} (${owner})`)
   }
+  const links = env.mode === 'production' ? await describeLinksToLocalSite(env) : null
+  if (links) console.log(`\n${links}`)
   console.log('\nAnyone who replaced their personal calendar address after the backup has to replace it again.')
 })

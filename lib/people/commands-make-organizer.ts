@@ -26,11 +26,16 @@ export async function makeOrganizer(address: string): Promise<Result<{ email: st
   })
 }
 
-/** Makes the person with this email address (ORGANIZER_EMAIL) an organizer, if the site has no organizer. */
+/** Makes the person with this email address (ORGANIZER_EMAIL) an organizer, if the site has none but the sample's. */
 export async function ensureFirstOrganizer(email: string): Promise<void> {
   await transaction(async (tx) => {
     await store.lockFirstOrganizerCreation(tx)
-    if ((await store.lockOrganizers(tx)).length === 0) await promoteToOrganizer(tx, email)
+    const organizers = await tx.person.findMany({ where: { id: { in: await store.lockOrganizers(tx) } } })
+    // On a public site, no one can sign in as the sample's made-up organizer.
+    const isPublicSample = env().mode === 'production' && (await tx.site.count({ where: { stage: 'sample' } })) > 0
+    const isSampleOrganizer = (one: { email: string }) =>
+      isPublicSample && one.email !== email && one.email.endsWith('@example.org')
+    if (organizers.every(isSampleOrganizer)) await promoteToOrganizer(tx, email)
   })
 }
 

@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { processBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { env } from '#lib/env'
 import { log } from '#lib/log'
 import {
   createSession,
@@ -37,6 +38,10 @@ export type Welcome = {
 export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db()): Promise<Result<Welcome>> {
   const { stage = 'empty', name = '' } = (await readSite(tx)) ?? {}
   if (stage === 'sample' && local) return ok({ organizer: null, backupFolder: processBackupSaver().folder, name: '' })
+  if (stage === 'sample' && env().mode === 'production')
+    return isOrganizer(actor)
+      ? ok({ organizer: actor, backupFolder: processBackupSaver().folder, name: '' })
+      : organizersOnly('replace the sample')
   if (stage !== 'empty')
     return fail('conflict', 'already-started', 'This community is already set up. You can change it in Site settings.')
   const organizer = isOrganizer(actor) ? actor : null
@@ -71,10 +76,13 @@ export async function setUpCommunity(
     // The new site's `logoVersion` and `revision` must exceed the sample's, so read those before deleting it. Otherwise
     // browsers could show the sample's cached logo, and a form opened earlier could overwrite the new settings.
     const { logoVersion = 0, revision = 0 } = (await tx.site.findFirst()) ?? {}
+    const sessions = organizer && backupFolder ? await tx.session.findMany({ where: { personId: organizer.id } }) : []
     if (backupFolder) await deleteAllSiteData(tx)
 
     const { id } = (await lockOrCreatePersonByEmail(tx, email, ownName)).person
     await reinstateOrganizer(tx, id)
+    // The organizer stays signed in, although their account was deleted with the sample.
+    await tx.session.createMany({ data: sessions.map((session) => ({ ...session, personId: id })) })
     await savePersonNameAndTimeZone(tx, id, { name: ownName, timeZone })
     await markSignedIn(tx, id)
 
@@ -116,9 +124,10 @@ async function backUpSample(): Promise<Result<null>> {
 }
 
 async function deleteAllSiteData(tx: Tx): Promise<void> {
-  // Keep `BackupState`. Without the time of the last backup, the health check would warn until the next backup.
+  // Without the time of the last backup, the health check would warn until the next one is made. The installation's id
+  // is part of the names of cookies.
   const tables = Object.values(Prisma.ModelName)
-    .filter((name) => name !== 'BackupState')
+    .filter((name) => name !== 'BackupState' && name !== 'Installation')
     .map((name) => Prisma.raw(`"${name}"`))
   await tx.$executeRaw`TRUNCATE ${Prisma.join(tables)}`
   await tx.backupState.updateMany({ data: { dueAt: await readDatabaseTime(tx) } })

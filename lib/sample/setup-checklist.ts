@@ -1,5 +1,6 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
+import { env } from '#lib/env'
 import { ok, organizersOnly, type Result } from '#lib/result'
 
 /** Which steps of a new community’s setup checklist are done. Adding a past event doesn’t complete `event`. */
@@ -16,9 +17,12 @@ export async function getSetupChecklist(actor: Actor): Promise<FirstSteps | null
   return steps
 }
 
-/** Hides the setup checklist for all organizers. Idempotent. */
+/** Hides the setup checklist for all organizers, or a public site's offer to replace the sample. Idempotent. */
 export async function hideSetupChecklist(actor: Actor): Promise<Result<null>> {
   if (!isOrganizer(actor)) return organizersOnly('hide the checklist')
-  await db().site.updateMany({ where: { stage: 'starting' }, data: { stage: 'ready' } })
+  await db().site.updateMany({
+    where: { stage: { in: env().mode === 'production' ? ['starting', 'sample'] : ['starting'] } },
+    data: { stage: 'ready' },
+  })
   return ok(null)
 }

@@ -3,6 +3,7 @@ import { printStep } from '#lib/cli/steps'
 import { setBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import type { Env } from '#lib/env'
+import { formatCount } from '#lib/wording'
 
 /**
  * Prepares the data at startup. Creates the first organizer, if one is configured, and stores each event's calendar
@@ -10,10 +11,10 @@ import type { Env } from '#lib/env'
  * In local mode, also loads the sample community into an empty database, and adds a next event if none is planned.
  */
 export async function ensureInitialData(env: Env): Promise<void> {
+  // Lets “Start your own community” make a backup before it replaces the sample.
+  const folder = backupFolder(env.mode)
+  setBackupSaver({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
   if (env.mode === 'local') {
-    // Lets “Start your own community” make a backup before it replaces the sample.
-    const folder = backupFolder(env.mode)
-    setBackupSaver({ folder, save: (before) => saveBackup(folder, env.directUrl, before) })
     // These imports are dynamic, because on a fresh clone the Prisma client does not exist when this file is loaded.
     const { scheduleUpcomingSampleEvents } = await import('#lib/sample/schedule-upcoming-events')
     const { hasNoCommunity } = await import('#lib/sample/queries')
@@ -24,6 +25,10 @@ export async function ensureInitialData(env: Env): Promise<void> {
       printStep('loaded the sample community')
     }
     await scheduleUpcomingSampleEvents()
+  } else {
+    const { markLocalMailUnsent } = await import('#lib/sample/leave-local-mode')
+    const count = await markLocalMailUnsent()
+    if (count > 0) printStep(`emptied the local mailbox: ${formatCount(count, 'email')} never reached anyone`)
   }
   const { storeAllEventUids } = await import('#lib/events/calendar-uids')
   await storeAllEventUids()

@@ -1,6 +1,7 @@
 import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { locallyInvitedSql } from '#lib/db/local-invitations-sql'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { type ListName, type RecordOf, recordSchemas, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
 import { queryInBatches } from './store.ts'
@@ -43,6 +44,9 @@ const libraryKeysSql = (rank: number) =>
 // Use the account's name if there is one, as the list of subscribers does; otherwise the subscription's name.
 const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WHERE p."email" = t."email"), t."name")`
 
+// An invitation that only reached the local mailbox doesn't count, so the site that imports this can still send it.
+const reallyInvitedTo = `ARRAY(SELECT e FROM unnest(t."invitedTo") e WHERE e <> ALL(coalesce(unsent."eventIds", '{}')))`
+
 const listQueries: Record<ListName, ListQuery> = {
   texts: {
     order: '"key"',
@@ -51,7 +55,11 @@ const listQueries: Record<ListName, ListQuery> = {
     tree: ['markdown', 'tree'],
   },
   people: { order: byEmail },
-  subscribers: { order: byEmail, fields: { name: subscriberName } },
+  subscribers: {
+    order: byEmail,
+    fields: { name: subscriberName, invitedTo: reallyInvitedTo },
+    rest: `LEFT JOIN (${locallyInvitedSql}) unsent USING ("email")`,
+  },
   'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
   'retired-emails': { order: 't."hash"', fields: { hash: `encode("hash", 'hex')` } },
   bounces: { order: byEmail },

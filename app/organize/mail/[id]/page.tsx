@@ -33,7 +33,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
           </>
         }
       />
-      <DeliveryStatusNotice mail={mail.value} mailbox={env().mode === 'local' ? paths.localMail() : null} />
+      <DeliveryStatusNotice mail={mail.value} mailbox={env().mailUrl ? null : paths.localMail()} />
       {open ? <DeliveryStatusPoller href={paths.organizeMailStatus(id)} /> : null}
       {kind === 'test' ? (
         <Section title="If it didn’t arrive">

@@ -1,0 +1,58 @@
+import { db, transaction } from '#lib/db/client'
+import { Prisma } from '#lib/db/generated/client'
+import { locallyInvitedSql } from '#lib/db/local-invitations-sql'
+import type { MailKind } from '#lib/mail/payload-and-template-types'
+
+/**
+ * For the start of a public site whose data comes from local mode: counts the emails in the local mailbox as not sent, and
+ * empties it. Events can be announced again. Other emails wait under Email delivery until an organizer sends them.
+ * @returns how many emails the mailbox had
+ */
+export function markLocalMailUnsent(): Promise<number> {
+  return transaction(
+    async (tx) => {
+      await tx.$executeRaw`LOCK TABLE "LocalMail" IN EXCLUSIVE MODE`
+      if ((await tx.localMail.count()) === 0) return 0
+      await tx.$executeRaw`
+      WITH unsent AS (${Prisma.raw(locallyInvitedSql)}), counted AS (
+        SELECT e.id, count(*) FROM unsent u JOIN "Subscription" s ON s."email" = u."email", unnest(u."eventIds") e(id)
+         WHERE e.id = ANY(s."invitedTo") GROUP BY 1
+      ), uninvited AS (
+        UPDATE "Subscription" s SET "invitedTo" = ARRAY(SELECT unnest(s."invitedTo") EXCEPT SELECT unnest(u."eventIds"))
+          FROM unsent u WHERE u."email" = s."email")
+      UPDATE "Announcement" a SET "mailed" = greatest(0, a."mailed" - c.count) FROM counted c WHERE a."eventId" = c.id`
+      await tx.announcement.deleteMany({
+        where: { mailed: 0, finishedAt: { not: null }, event: { overAt: { gt: new Date() } } },
+      })
+      // Organizers are told again before an automatic invitation, and get their calendar invites again.
+      await tx.event.updateMany({ where: { inviteNoticeAt: { not: null } }, data: { inviteNoticeAt: null } })
+      await tx.organizerInvite.updateMany({ where: { eventSequence: { not: null } }, data: { eventSequence: -1 } })
+      await tx.$executeRaw`
+      DELETE FROM "OutgoingMail" WHERE "id"::text IN (SELECT "id" FROM "LocalMail") AND "kind" = ANY(${kindsNotToResend})`
+      await tx.$executeRaw`
+      UPDATE "OutgoingMail" SET "sentAt" = NULL, "failedAt" = now(),
+             "lastError" = 'It only reached the local mailbox, before this site was online.'
+       WHERE "id"::text IN (SELECT "id" FROM "LocalMail")`
+      // Delivery records last 30 days. An older request to confirm can't be resent, so let the next import ask again.
+      await tx.$executeRaw`
+      DELETE FROM "SubscriptionRequest" r
+       WHERE r."id"::text IN (SELECT substring("text" FROM '/subscribe/([0-9a-f-]{36})') FROM "LocalMail"
+                               WHERE "id" NOT IN (SELECT "id"::text FROM "OutgoingMail"))`
+      return (await tx.localMail.deleteMany()).count
+    },
+    db(),
+    { timeout: 120_000 },
+  )
+}
+
+/** Kinds whose records are deleted instead of marked as failed: they are created again, or are out of date. */
+const kindsNotToResend: MailKind[] = [
+  'event-announced',
+  'invitation-changed',
+  'invitation-due',
+  'organizer-invited',
+  'organizer-uninvited',
+  'sign-in',
+  'site-problem',
+  'test',
+]

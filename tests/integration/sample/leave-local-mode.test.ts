@@ -1,0 +1,81 @@
+import { expect, it, onTestFinished } from 'vitest'
+import { setBackupSaver } from '#lib/db/backup/process-backup-saver'
+import { db } from '#lib/db/client'
+import { env, setEnv } from '#lib/env'
+import { announceEvent } from '#lib/events/announcements/commands'
+import { getAnnouncementState } from '#lib/events/announcements/queries'
+import { getToDos } from '#lib/events/organizer-to-dos'
+import { rsvpAsMember } from '#lib/events/rsvp/commands'
+import { resendFailedMails } from '#lib/mail/commands'
+import { ensureFirstOrganizer } from '#lib/people/commands-make-organizer'
+import { createSession } from '#lib/people/store'
+import { setOwnSubscription } from '#lib/people/subscriptions/commands'
+import { setUpCommunity } from '#lib/sample/community-setup'
+import { markLocalMailUnsent } from '#lib/sample/leave-local-mode'
+import { newCommunity } from '#lib/sample/schema'
+import { createSite } from '#lib/site/store'
+import { runDueJobs } from '#tests/support/due-jobs'
+import { aMember, anEvent, codeOf, valued } from '#tests/support/factories'
+import { mailbox } from '#tests/support/mails'
+
+it.each(['kept', 'expired'])(
+  'counts invitations in the local mailbox as not sent, with their records %s',
+  async (records) => {
+    const [olga, ana, event] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await anEvent()]
+    valued(await setOwnSubscription(ana, 'on'))
+    valued(await announceEvent(olga, event.id))
+    await runDueJobs()
+    if (records === 'expired') await db().outgoingMail.deleteMany()
+    expect([await markLocalMailUnsent(), await markLocalMailUnsent()]).toEqual([1, 0])
+    expect(await getAnnouncementState(olga, event)).toMatchObject({ state: 'open', recipients: 1 })
+  },
+)
+
+it('keeps an invitation that a mail server took', async () => {
+  const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
+  for (const name of ['Ana', 'Bo']) valued(await setOwnSubscription(await aMember(name), 'on'))
+  valued(await announceEvent(olga, event.id))
+  await runDueJobs()
+  await db().localMail.deleteMany({ where: { recipient: 'bo@example.org' } })
+  await markLocalMailUnsent()
+  expect(await getAnnouncementState(olga, event)).toMatchObject({ state: 'sent', mailed: 1, late: 1 })
+})
+
+it('sends other emails again only when an organizer says so', async () => {
+  const [olga, ana] = [await aMember('Olga', 'organizer'), await aMember('Ana')]
+  valued(await rsvpAsMember(ana, (await anEvent()).id))
+  await runDueJobs()
+  await markLocalMailUnsent()
+  await runDueJobs()
+  expect([await mailbox(ana.email), await getToDos(olga)]).toMatchObject([[], [{ kind: 'failed-mails', count: 1 }]])
+  valued(await resendFailedMails(olga))
+  await runDueJobs()
+  expect(await mailbox(ana.email)).toMatchObject([{ subject: 'Your seat is saved: Coffee Chat' }])
+})
+
+it('lets the organizer of a public site replace the sample, after a backup and without signing in again', async () => {
+  const local = env()
+  onTestFinished(() => setEnv(local))
+  setEnv({ ...local, mode: 'production' })
+  const backups: string[] = []
+  setBackupSaver({ folder: '/backups', save: async (before) => backups.push(before) })
+  await createSite(db(), { name: 'Sample', stage: 'sample' })
+  await aMember('Ines', 'organizer')
+  const olga = await aMember('Olga')
+  const input = {
+    ...newCommunity.parse({ name: 'Tea Chat', ownName: 'Olga', timeZone: 'UTC' }),
+    logo: new Uint8Array(),
+  }
+  const client = { local: false, userAgent: '' }
+  expect(codeOf(await setUpCommunity(olga, input, client))).toBe('organizers-only')
+  await ensureFirstOrganizer(olga.email)
+  const { role } = await db().person.findUniqueOrThrow({ where: { id: olga.id } })
+  const sessionId = await createSession(db(), olga.id, '', new Date())
+  valued(await setUpCommunity({ ...olga, role }, input, client))
+  expect([backups, await db().person.count()]).toEqual([['own-community'], 1])
+  expect(
+    await db()
+      .session.findUnique({ where: { id: sessionId } })
+      .person(),
+  ).toMatchObject({ email: olga.email, role: 'organizer' })
+})
