@@ -1,6 +1,8 @@
 // The rules for the site's settings. Plain JavaScript without packages, because the bootstrap checks them before it installs
 // any, under whatever Node version the machine has. lib/env.ts turns the checked settings into values.
+
 import { isIP } from 'node:net'
+import { isAbsolute } from 'node:path'
 
 /** @typedef {(text: string) => string | null} Rule */
 
@@ -45,6 +47,8 @@ const rules = {
   },
   DATABASE_URL: checkDatabaseSetting,
   DIRECT_URL: checkDatabaseSetting,
+  DATABASE_CONNECTIONS: (text) =>
+    /^\d+$/.test(text) && Number(text) >= 12 && Number(text) <= 25 ? null : 'must be a number from 12 to 25',
   NEXTAUTH_SECRET: (key) => {
     if (key.length < 32) return 'must have at least 32 characters; `openssl rand -base64 32` makes one'
     return isGuessableKey(key) ? 'must be a key of its own, no sample; `openssl rand -base64 32` makes one' : null
@@ -79,6 +83,10 @@ const rules = {
   OIDC_NAME: (text) => (/^(?=.*\S)[^\p{C}]{1,40}$/u.test(text) ? null : 'must be a name of up to 40 characters'),
   WORKER: (text) => (['inside', 'apart'].includes(text) ? null : 'must be inside or apart'),
   BACKUPS: (text) => (['daily', 'off'].includes(text) ? null : 'must be daily or off'),
+  BACKUP_COPY: (text) =>
+    isCopyCommand(text) || isAbsolute(text)
+      ? null
+      : 'must be a folder’s full path, or a command with {} for the file, such as rclone copy {} remote:quorum',
   LOG_LEVEL: (text) => (logLevels.includes(text) ? null : `must be one of ${logLevels.join(', ')}`),
   // QUORUM_DATA is not validated here: lib/cli/data-folder.ts reads it earlier, for the defaults of other settings.
   QUORUM_DATA: () => null,
@@ -97,6 +105,12 @@ export function settingProblemsOf(source) {
     return problem ? [`${name} ${problem}.`] : []
   })
   const missing = source.SITE_URL ? Object.entries(requiredInProduction).filter(([name]) => !source[name]) : []
+  // The systemd unit sets this variable, because local mode would put the sample on a real domain.
+  if (source.QUORUM_NEEDS_SITE_URL && !source.SITE_URL)
+    missing.push([
+      'SITE_URL',
+      'this service runs a public site. In the settings file, remove the # before each setting',
+    ])
   // With only DIRECT_URL, parts of the site would use that database, and the rest the embedded one.
   if (source.DIRECT_URL && !source.DATABASE_URL)
     missing.push(['DATABASE_URL', 'DIRECT_URL only names the same database past a pooler'])
@@ -109,6 +123,14 @@ export function settingProblemsOf(source) {
     for (const name of absent) missing.push([name, `sign-in with ${provider} needs it besides ${given.join(' and ')}`])
   }
   return [...wrong, ...missing.map(([name, what]) => `${name} is missing: ${what}.`)]
+}
+
+/**
+ * Whether the value of BACKUP_COPY is a command, rather than a folder.
+ * @type {(text: string) => boolean}
+ */
+export function isCopyCommand(text) {
+  return text.includes('{}')
 }
 
 /**

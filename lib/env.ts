@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { normalizeHost, settingProblemsOf } from './env-rules.mjs'
 
-export { environmentNames } from './env-rules.mjs'
+export { environmentNames, isCopyCommand } from './env-rules.mjs'
 
 /** A service that people can sign in with instead of email. */
 export type SignInProvider = { name: string; clientId: string; clientSecret: string } & (
@@ -24,6 +24,8 @@ export type Env = {
   databaseUrl: string
   /** A database URL that bypasses any pooler, for connections that need a session: LISTEN, the worker, rate limits. */
   directUrl: string
+  /** The most database connections that this process opens. */
+  databaseConnections: number
   /** The site key: signs links, sessions and guests' cookies. */
   secret: string
   /** The id in cookie names. It keeps two local sites apart in one browser, and is shared by one site's servers. */
@@ -45,6 +47,8 @@ export type Env = {
   webhookHosts: string[]
   worker: 'inside' | 'apart'
   backups: 'daily' | 'off'
+  /** The folder that gets a copy of each backup, or the command that makes one. */
+  backupCopy: string | null
   /** The data folder; null in tests that have none. */
   data: DataFolder | null
   signInProviders: SignInProvider[]
@@ -79,6 +83,7 @@ export function readEnv(
       port,
       databaseUrl,
       directUrl: given('DIRECT_URL') ?? databaseUrl,
+      databaseConnections: Number(given('DATABASE_CONNECTIONS') ?? 25),
       secret: given('NEXTAUTH_SECRET') ?? defaults?.secret ?? '',
       instance: defaults?.instance ?? '',
       mailUrl: given('MAIL_URL'),
@@ -95,6 +100,7 @@ export function readEnv(
       webhookHosts: (given('WEBHOOK_HOSTS') ?? '').split(',').flatMap((text) => normalizeHost(text) ?? []),
       worker: given('WORKER') === 'apart' ? 'apart' : 'inside',
       backups: given('BACKUPS') === 'off' ? 'off' : 'daily',
+      backupCopy: given('BACKUP_COPY'),
       data: defaults?.data ?? null,
       signInProviders: signInProvidersOf(source),
     },
@@ -125,7 +131,7 @@ function signInProvidersOf(source: Record<string, string | undefined>): SignInPr
 }
 
 /** The URL of a local site: the address that it listens on, or else 127.0.0.1. */
-function localUrl(host: string, port: number): string {
+export function localUrl(host: string, port: number): string {
   const anywhere = isIP(host) === 0 || host === '0.0.0.0' || host === '::'
   const name = anywhere ? '127.0.0.1' : isIP(host) === 6 ? `[${host}]` : host
   return `http://${name}:${port}`

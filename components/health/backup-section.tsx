@@ -4,7 +4,7 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
 
-export function BackupSection({ daily, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
+export function BackupSection({ daily, hasCopyTarget, madeAt, zone }: BackupStatus & { zone: string }): ReactNode {
   return (
     <CollapsibleFields
       title="Backups"
@@ -17,8 +17,11 @@ export function BackupSection({ daily, madeAt, zone }: BackupStatus & { zone: st
       ) : null}
       <p className="text-muted">
         {daily
-          ? 'The site makes one every day, on its own server. Ask the person who runs it to keep a copy somewhere else.'
+          ? `The site makes one every day, on its own server. ${hasCopyTarget ? 'It’s set to copy each one somewhere else.' : 'Ask the person who runs it to keep a copy somewhere else.'}`
           : 'The site isn’t making daily backups right now. Ask the person who runs it how your data is backed up.'}
+      </p>
+      <p className="text-muted">
+        There’s no download here, because a backup shows who wrote anonymous topics and who voted for what.
       </p>
     </CollapsibleFields>
   )

@@ -12,8 +12,9 @@ export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
         {keptBackups} of each kind.
       </p>
       <p>
-        A backup is deleted only when newer ones of its kind replace it. After you delete your account, your data stays
-        in a backup until then. Copies stored elsewhere follow their own rules.
+        A backup is deleted when newer ones of its kind replace it, and after a year at the latest, unless it’s the
+        newest one. After you delete your account, your data stays in a backup until then. Copies stored elsewhere
+        follow their own rules.
       </p>
       <p>
         Restoring a backup also brings back accounts that were deleted after it was made, and the subscriptions of

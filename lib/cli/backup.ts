@@ -6,6 +6,7 @@ import {
   otherSiteHint,
   requireExistingSite,
 } from '#lib/cli/serve/site'
+import { copyNewBackups } from '#lib/db/backup/copy-elsewhere'
 import { recordBackup } from '#lib/db/backup/record-last-backup'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { newClient } from '#lib/db/connection'
@@ -23,12 +24,17 @@ await runCommand(async (lifecycle) => {
   const folder = process.argv[2] ? resolve(home, process.argv[2]) : backupFolder(env.mode)
   const { file, rows, bytes } = await lifecycle.open(() => saveBackup(folder, env.directUrl))
   printStep(`${rows} rows are backed up (${Math.ceil(bytes / 1024)} KB): ${file}`)
+  const isOwnFolder = folder === backupFolder(env.mode)
   // Recording the backup can fail on a full disk or an unmigrated database. The backup itself is still good.
   await lifecycle.open(() =>
-    recordBackup(env.directUrl, 'command', new Date()).catch((error: Error) =>
+    recordBackup(env.directUrl, 'command', new Date(), isOwnFolder ? file : null).catch((error: Error) =>
       printStep(`the backup is complete, but the site could not record it: ${error.message}`),
     ),
   )
+  if (!isOwnFolder || !env.backupCopy) return
+  const failure = await copyNewBackups(folder, env.backupCopy, new Date())
+  if (failure) throw new Refusal(`The backup is complete, but it could not be copied. ${failure} Check BACKUP_COPY.`)
+  printStep('the backup is copied')
 })
 
 /** Refuses a database without people, which is probably the wrong one: every site has at least an organizer. */

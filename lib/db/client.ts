@@ -7,6 +7,7 @@ import type { Failure, Result } from '#lib/result'
 import { connectionOptions } from './connection.ts'
 import { sqlState } from './errors.ts'
 import { withOutageReporting } from './outage.ts'
+import { poolSizesOf } from './pool-sizes.ts'
 import { mayBeStalePreparedStatement, PreparingClient, PreparingPool } from './prepared-statements.ts'
 import { RetryingPool } from './retrying-pool.ts'
 import { SequentialClient } from './sequential-client.ts'
@@ -46,13 +47,13 @@ function createPrismaClient(max: number, name: string): PrismaClient {
 
 /** The shared client of this process, for pages and commands. */
 export function db(): PrismaClient {
-  shared.__quorumDb ??= createPrismaClient(10, 'quorum')
+  shared.__quorumDb ??= createPrismaClient(poolSizesOf(env().databaseConnections).main, 'quorum')
   return shared.__quorumDb
 }
 
 /** A small separate pool for batched board commands, so that a slow board cannot use up the site's connections. */
 export function boardDb(): PrismaClient {
-  shared.__quorumBoardDb ??= createPrismaClient(4, 'quorum-boards')
+  shared.__quorumBoardDb ??= createPrismaClient(poolSizesOf(env().databaseConnections).boards, 'quorum-boards')
   return shared.__quorumBoardDb
 }
 

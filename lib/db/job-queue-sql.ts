@@ -3,9 +3,11 @@ import type { Client, Pool } from 'pg'
 import type { Tx } from './client.ts'
 
 // All SQL on graphile-worker's private tables, which any of its releases may change. Check this file when you upgrade it.
-// It uses `_private_jobs`, `_private_tasks` and `_private_job_queues`, and relies on this behavior of version 0.18:
+// It uses `_private_jobs`, `_private_tasks`, `_private_job_queues` and `_private_known_crontabs`.
+// It relies on this behavior of version 0.18:
 // - Locking a job sets `locked_at` and `locked_by` (the id of a worker or pool), and adds one to `attempts`.
 // - A finished job is deleted. A job that has used up `max_attempts` stays.
+// - A schedule adds no job for a time before its `last_execution`.
 // - A failure sets `run_at` to the later of now and `run_at`, plus exp(least(attempts, 10)) seconds.
 
 /**
@@ -20,7 +22,9 @@ export const queueStatsSql = `
            AND priority <= 0)), 0)::int AS "oldest",
          coalesce(extract(epoch FROM now() - min(run_at) FILTER (WHERE run_at <= now() AND attempts < max_attempts
            AND locked_at IS NULL)), 0)::int AS "longestWait",
-         extract(epoch FROM now() - max(locked_at))::int AS "sinceLastLock"
+         extract(epoch FROM now() - max(locked_at))::int AS "sinceLastLock",
+         (SELECT max(abs(extract(epoch FROM now() - coalesce(last_execution, known_since))))::float8
+            FROM graphile_worker._private_known_crontabs WHERE identifier = 'remind-guests') AS "sinceSchedule"
     FROM graphile_worker._private_jobs`
 
 /** A subquery for the ids of emails whose job has been attempted and has not succeeded yet. */
@@ -61,6 +65,14 @@ export async function unlockJobsOfWorkers(pool: Pool, workerIds: readonly string
     [workerIds],
   )
   return rowCount ?? 0
+}
+
+/** Corrects the times that were stored while the clock was ahead. Schedules and jobs would otherwise wait for those times. */
+export async function resetFutureJobTimes(pool: Pool): Promise<void> {
+  await pool.query(`
+    UPDATE graphile_worker._private_known_crontabs SET last_execution = now() WHERE last_execution > now() + interval '1 minute';
+    UPDATE graphile_worker._private_jobs SET run_at = now(), created_at = now()
+     WHERE created_at > now() + interval '1 minute' AND run_at < created_at + interval '1 minute' AND locked_at IS NULL`)
 }
 
 /** Unlocks every job and named queue. Only safe while no worker runs, as during a restore. */

@@ -38,7 +38,20 @@ const outageMessages =
 
 /** PgBouncer's messages when its database is unavailable or it has no free connection. */
 const poolerOutageMessages =
-  /server login has been failing|cannot connect to server|server conn crashed|no more connections allowed|(?:query_wait|client_login)_timeout/
+  /server login has been failing|cannot connect to server|server conn crashed|(?:query_wait|client_login)_timeout/
+
+/** What PostgreSQL, PgBouncer and Supabase's pooler say when they allow no more connections. The poolers have no code for it. */
+const connectionLimitMessages =
+  /too many (?:clients|connections|database connections)|connection slots are reserved|no more connections allowed|EMAXCONN|max clients? (?:connections )?reached/i
+
+const shared = globalThis as { __quorumConnectionRefusedAt?: Date }
+
+/** When the database or its pooler last refused this process a connection because of its limit. */
+export const lastConnectionRefusal = (): Date | null => shared.__quorumConnectionRefusedAt ?? null
+
+function isConnectionLimit(error: unknown): boolean {
+  return error instanceof Error && (connectionLimitMessages.test(error.message) || isConnectionLimit(error.cause))
+}
 
 /** Whether an error means that the database is unavailable, full, read-only or overloaded, rather than a bug. */
 export function isOutage(error: unknown): boolean {
@@ -48,7 +61,7 @@ export function isOutage(error: unknown): boolean {
     if (outageMessages.test(current.message) || poolerOutageMessages.test(current.message)) return true
     if (isDriverAdapterError(current) && adapterOutageKinds.has(current.cause.kind)) return true
   }
-  return false
+  return isConnectionLimit(error)
 }
 
 export function outageMessage(error: unknown): string {
@@ -68,6 +81,7 @@ export async function withOutageReporting<T>(work: Promise<T>): Promise<T> {
   try {
     return await work
   } catch (error) {
+    if (isConnectionLimit(error)) shared.__quorumConnectionRefusedAt = new Date()
     if (isOutage(error)) outageChannel.publish(error)
     throw error
   }

@@ -17,7 +17,7 @@ const alertAfterMs = 5 * minute
 /** A problem is over once no server has seen it for this many ms. One server can't tell: it sees only its own disk. */
 const recoveryMs = 15 * minute
 
-/** Emails the organizers once about each lasting problem. If email itself is down, the alert waits. */
+/** Emails the organizers once a week about each lasting problem. If email itself is down, the alert waits. */
 export async function alertOrganizers(now: Date): Promise<void> {
   const { facts } = await readHealthMeasurements(longHealthTimeoutMs, now)
   if (facts.database !== 'up') return
@@ -48,7 +48,7 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
       [
         { text: `${problem.title}. ${problem.advice}` },
         { link: { label: 'Open Organize', url: env().siteUrl + paths.organize() } },
-        { small: 'If someone else runs your server, forward this to them. We won’t remind you while it lasts.' },
+        { small: 'If someone else runs your server, forward this to them. We’ll remind you each week while it lasts.' },
       ],
       organizerFooter,
     )

@@ -1,18 +1,18 @@
 import { isOutage } from '#lib/db/outage'
 import { log } from '#lib/log'
 import { alertOrganizers } from './alert-organizers.ts'
-import { backUpIfDue } from './daily-backup.ts'
+import { backUpIfDue, expireAndCopyBackups } from './daily-backup.ts'
 
 const intervalMs = 60_000
 
 /**
- * Runs the health checks every minute, and in a worker's process also the daily backup. Neither is a queued job: each
- * server must check its own disk, and a long backup must not look like a stuck job. `stop` aborts a running backup and
- * waits until its file is removed.
+ * Every minute, runs the health checks, copies new backups, and in a worker's process makes the daily one. These are not
+ * queued jobs: each server has its own disk, and a long backup must not look like a stuck job. `stop` aborts a running
+ * backup and waits until its file is removed.
  */
 export function startHealthMonitor({ hasWorker }: { hasWorker: boolean }): { stop(): Promise<void> } {
   const stopping = new AbortController()
-  const tasks = hasWorker ? [alertOrganizers, backUpIfDue] : [alertOrganizers]
+  const tasks = [alertOrganizers, expireAndCopyBackups, ...(hasWorker ? [backUpIfDue] : [])]
   const running = new Map<unknown, Promise<unknown>>()
   const timer = setInterval(() => {
     for (const task of tasks.filter((one) => !running.has(one))) {

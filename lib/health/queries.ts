@@ -1,7 +1,12 @@
+import { existsSync } from 'node:fs'
+import { hostname } from 'node:os'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Actor, isOrganizer } from '#lib/auth/actor'
+import { readCopyError } from '#lib/db/backup/copy-state'
+import { backupFolderOf } from '#lib/db/backup/process-backup-saver'
 import { checkWritable } from '#lib/db/check-writable'
 import { measureDiskSpace } from '#lib/db/disk-space'
+import { lastConnectionRefusal } from '#lib/db/outage'
 import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/shutdown-flag'
@@ -39,7 +44,7 @@ type Readings = { facts: HealthFacts; queue: QueueRow | undefined; backup: Backu
 
 /** Reads the state of the database, disk, queue and backups, without retries. A database slower than `timeoutMs` counts as down. */
 export async function readHealthMeasurements(timeoutMs: number, now: Date): Promise<Readings> {
-  const { data, backups } = env()
+  const { data, backups, backupCopy } = env()
   const uptime = Math.floor(process.uptime())
   const orNull = <T>(promise: Promise<T>) => withTimeout(promise, timeoutMs)
   const [rows, write, disk] = await Promise.all([
@@ -57,7 +62,11 @@ export async function readHealthMeasurements(timeoutMs: number, now: Date): Prom
     disk,
     embedded: data?.embedded ?? false,
     database: queue ? (write ?? 'read-only') : 'down',
-    jobs: queue ? { worker: isWorkerActive(queue) ? 'up' : 'down', oldest: queue.oldest } : null,
+    jobs: queue
+      ? { worker: isWorkerActive(queue) ? 'up' : 'down', oldest: queue.oldest, sinceSchedule: queue.sinceSchedule }
+      : null,
+    connectionRefusedAt: lastConnectionRefusal(),
+    copyError: data && backupCopy ? await readCopyError(backupFolderOf(data.folder), backupCopy, now) : null,
     mailFailures: refusals ?? [],
     backup: data && backups === 'daily' ? backup : null,
   }
@@ -85,20 +94,22 @@ export async function getHealthProblems(actor: Actor): Promise<Problem[]> {
   return isOrganizer(actor) ? (await runHealthChecks(longHealthTimeoutMs)).problems : []
 }
 
-/** Whether the site makes daily backups, and when the last successful one was made. Only organizers get the time. */
-export type BackupStatus = { daily: boolean; madeAt: Date | null }
+/** Whether the site makes daily backups. Organizers also learn if they are copied elsewhere, and when the last was made. */
+export type BackupStatus = { daily: boolean; hasCopyTarget: boolean; madeAt: Date | null }
 
 export async function getBackupStatus(actor: Actor, now = new Date()): Promise<BackupStatus> {
   const backup = await readBackupStatus()
   return {
     daily: env().backups === 'daily' && hasWorkingDailyBackups({ backup, now, uptime: process.uptime() }),
-    madeAt: isOrganizer(actor) ? backup.madeAt : null,
+    hasCopyTarget: isOrganizer(actor) && env().backupCopy !== null,
+    madeAt: isOrganizer(actor) && !backup.missingFile ? backup.madeAt : null,
   }
 }
 
-async function readBackupStatus(): Promise<BackupFacts> {
-  const { madeAt = null, byWorker = false, error = null } = (await readBackupState()) ?? {}
-  return { madeAt, byWorker, error, onVolume: env().data?.lasts ?? false }
+export async function readBackupStatus(): Promise<BackupFacts> {
+  const { madeAt = null, byWorker = false, error = null, file, host } = (await readBackupState()) ?? {}
+  const missingFile = file && host === hostname() && !existsSync(/* turbopackIgnore: true */ file) ? file : null
+  return { madeAt, byWorker, error, missingFile, onVolume: env().data?.lasts ?? false }
 }
 
 function isWorkerActive({ workers, longestWait, sinceLastLock }: QueueRow): boolean {

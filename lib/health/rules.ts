@@ -2,7 +2,7 @@ import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/
 import { formatCount } from '#lib/wording'
 
 /** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */
-export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup'] as const
+export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup', 'backup-copy'] as const
 export type CheckName = (typeof checkNames)[number]
 
 /** A failed health check, shown only to organizers and the operator. `advice` has the cause and the next step. */
@@ -24,7 +24,14 @@ export type MailFailureGroup = {
 }
 
 /** The state of backups. `onVolume` is false in a container without a persistent volume. */
-export type BackupFacts = { madeAt: Date | null; byWorker: boolean; error: string | null; onVolume: boolean }
+export type BackupFacts = {
+  madeAt: Date | null
+  byWorker: boolean
+  error: string | null
+  onVolume: boolean
+  /** The file of the last backup, if this machine made it and it is gone. */
+  missingFile: string | null
+}
 
 /** The input of the health checks. A field is null if it does not apply or could not be read. */
 export type HealthFacts = {
@@ -35,18 +42,22 @@ export type HealthFacts = {
   /** Whether the database is in the data folder. */
   embedded: boolean
   database: 'up' | 'disk-full' | 'read-only' | 'down'
-  /** `oldest` is the longest wait of a due job, in seconds. */
-  jobs: { worker: 'up' | 'down'; oldest: number } | null
+  /** When the database last refused a connection because of its limit. */
+  connectionRefusedAt: Date | null
+  /** In seconds: the longest wait of a due job, and the time since reminders were last scheduled. */
+  jobs: { worker: 'up' | 'down'; oldest: number; sinceSchedule?: number | null } | null
   mailFailures: readonly MailFailureGroup[]
   /** Null if the state of backups could not be read, or if they are turned off. */
   backup: BackupFacts | null
+  /** Why the last attempt to copy a backup to BACKUP_COPY failed. */
+  copyError: string | null
 }
 
 const minute = 60_000
 /** How long an email or job may wait before that counts as a problem, in ms. A normal wait is only moments. */
 const maxWaitMs = 5 * minute
 /** The age in ms at which a backup is overdue: a day, plus slack for backups that a nightly timer starts. */
-const maxBackupAgeMs = 27 * 60 * minute
+export const maxBackupAgeMs = 27 * 60 * minute
 /** Once this many recipients are refused, the mail server counts as faulty. One or two may be bad addresses. */
 const manyRecipients = 3
 
@@ -76,6 +87,13 @@ const checks: Record<CheckName, (facts: HealthFacts) => Finding> = {
   jobs: checkJobs,
   mail: checkMail,
   backup: checkBackup,
+  'backup-copy': ({ copyError }) =>
+    copyError === null
+      ? null
+      : {
+          title: 'A backup couldn’t be copied',
+          advice: `${copyError} Check BACKUP_COPY. We try again every five minutes.`,
+        },
 }
 
 function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
@@ -90,7 +108,13 @@ function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
   }
 }
 
-function checkDatabase({ database }: HealthFacts): Finding {
+function checkDatabase({ database, connectionRefusedAt, now }: HealthFacts): Finding {
+  if (connectionRefusedAt && Math.abs(+now - +connectionRefusedAt) < (database === 'up' ? 15 : 1) * minute)
+    return {
+      title: 'The database allows too few connections',
+      advice:
+        'It or its pooler refused some, so requests failed. Raise its limit (Pool Size at Supabase), or set DATABASE_CONNECTIONS a little below it.',
+    }
   if (database === 'down')
     return { title: 'We can’t reach our database', advice: 'Check that PostgreSQL runs, and read its log.' }
   if (database !== 'read-only') return null
@@ -100,11 +124,18 @@ function checkDatabase({ database }: HealthFacts): Finding {
   }
 }
 
-function checkJobs({ jobs }: HealthFacts): Finding {
+function checkJobs({ jobs, uptime }: HealthFacts): Finding {
   if (jobs?.worker === 'down')
     return {
       title: 'Emails and reminders have stopped',
       advice: 'No worker takes jobs. Restart the site, or with WORKER=apart, its worker.',
+    }
+  // After downtime, the schedule is overdue until its first run. So count only the time since the start.
+  if (Math.min(uptime, jobs?.sinceSchedule ?? 0) * 1000 > 15 * minute)
+    return {
+      title: 'Scheduled work has stopped',
+      advice:
+        'Reminders and automatic invitations haven’t run for 15 minutes. Check the server’s clock, and restart the site.',
     }
   if (!jobs || jobs.oldest * 1000 < maxWaitMs) return null
   return {
@@ -147,6 +178,11 @@ function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime'
   if (!backup) return null
   if (backup.error)
     return { title: 'The daily backup failed', advice: `${backup.error} We try again every five minutes.` }
+  if (backup.missingFile)
+    return {
+      title: 'The last backup is missing',
+      advice: `${backup.missingFile} is gone. We’ll make a new one. Find out what removed it.`,
+    }
   // No alert in the first minutes after a start, when the worker may still be making a backup that is due.
   if (uptime * 1000 < maxWaitMs || (backup.madeAt && now.getTime() - backup.madeAt.getTime() < maxBackupAgeMs))
     return null

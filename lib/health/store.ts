@@ -18,6 +18,8 @@ export type QueueRow = {
   oldest: number
   longestWait: number
   sinceLastLock: number | null
+  /** The time since the reminders were last scheduled, which happens every five minutes. */
+  sinceSchedule: number | null
 }
 
 export function readQueueStats(): Promise<QueueRow[]> {
@@ -85,10 +87,9 @@ export async function saveHealthProblems(
   await tx.siteProblem.deleteMany({ where: { seenAt: { lt: goneSince } } })
 }
 
-/**
- * Marks a problem as reported to organizers, unless it was found after the time `foundBy`. True only the first time.
- */
+/** Marks a problem as reported to organizers, unless it was found after the time `foundBy`. Does so once a week at most, and returns whether it did. */
 export async function markProblemReported(tx: Tx, name: string, now: Date, foundBy: Date): Promise<boolean> {
-  const where = { name, toldAt: null, foundAt: { lte: foundBy } }
+  const weekAgo = new Date(now.getTime() - 7 * 86_400_000)
+  const where = { name, OR: [{ toldAt: null }, { toldAt: { lte: weekAgo } }], foundAt: { lte: foundBy } }
   return (await tx.siteProblem.updateMany({ where, data: { toldAt: now } })).count === 1
 }

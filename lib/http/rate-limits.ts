@@ -2,6 +2,7 @@ import type pg from 'pg'
 import { RateLimiterPostgres, RateLimiterRes } from 'rate-limiter-flexible'
 import { signWithSiteKey } from '#lib/auth/site-key'
 import { newPool } from '#lib/db/connection'
+import { poolSizesOf } from '#lib/db/pool-sizes'
 import { env } from '#lib/env'
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
@@ -42,7 +43,7 @@ const windowSeconds: Partial<Record<Limit, number>> = { guests: 24 * hour, codes
 function limiters(): Limiters {
   if (!shared.__quorumLimits) {
     // Connect directly: the rate-limiter library's named prepared statements don't work through a transaction pooler.
-    const pool = newPool(env().directUrl, 'quorum-limits', 2)
+    const pool = newPool(env().directUrl, 'quorum-limits', poolSizesOf(env().databaseConnections).rateLimits)
     const make = (keyPrefix: Limit) =>
       new RateLimiterPostgres({
         storeClient: pool,

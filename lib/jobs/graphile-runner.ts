@@ -2,13 +2,13 @@ import { EventEmitter } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Logger, parseCronItems, run, type TaskList, type WorkerEvents } from 'graphile-worker'
 import type pg from 'pg'
-import { unlockJobsOfWorkers } from '#lib/db/job-queue-sql'
+import { resetFutureJobTimes, unlockJobsOfWorkers } from '#lib/db/job-queue-sql'
 import { log } from '#lib/log'
 import type { LivenessLocks } from './dead-worker-detection.ts'
 
 /** One run of graphile-worker. It ends when stopped, or when it loses the database. */
 export type WorkerRun = {
-  /** Resolves when this run has stopped taking jobs, or may have stopped because of a database error. */
+  /** Resolves when this run has stopped taking jobs, or may have stopped because of a database error or a changed clock. */
   broken: Promise<void>
   fetchesDone(): Promise<void>
   /** Stops taking jobs, and resolves when the running jobs are done. */
@@ -26,7 +26,8 @@ const schedule = [
   { task: 'clean-up', match: '17 * * * *' },
   { task: 'extend-series', match: '7 * * * *' },
   { task: 'remind-guests', match: '*/5 * * * *' },
-]
+  // When the clock jumps ahead, a job is added for each skipped time. With a key, each replaces the one before.
+].map((item) => ({ ...item, options: { jobKey: `schedule:${item.task}` } }))
 
 /**
  * How many ms a shutdown waits for graphile-worker to record finished jobs in the database. Without a limit, version
@@ -55,6 +56,7 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   events.on('pool:gracefulShutdown', () => markBroken())
   events.on('pool:listen:error', () => markBroken())
   events.on('worker:getJob:error', () => markBroken())
+  await resetFutureJobTimes(pool)
   const runner = await run({
     pgPool: pool,
     concurrency: 4,
@@ -68,6 +70,9 @@ export async function startGraphileRunner(pool: pg.Pool, locks: LivenessLocks, t
   })
   const ended = runner.promise.catch((error: unknown) => log().warn({ err: error }, 'the worker stopped with an error'))
   ended.then(markBroken)
+  // graphile-worker's timer would wait until the clock has caught up. A new run starts from the present.
+  const stopWatching = watchForClockSetBack(markBroken)
+  broken.then(stopWatching)
   // Wait for the liveness locks, so that other processes see this worker as alive before the start completes.
   await locks.held()
   return {
@@ -106,4 +111,17 @@ function trackJobFetches(events: WorkerEvents): () => Promise<void> {
   events.on('worker:getJob:empty', onFetchEnd)
   events.on('worker:getJob:error', onFetchEnd)
   return () => new Promise((resolve) => void (activeFetches === 0 ? resolve() : waiting.push(resolve)))
+}
+
+/** Calls `onSetBack` when the machine's clock goes back by more than a minute. Returns the function that stops watching. */
+function watchForClockSetBack(onSetBack: () => void): () => void {
+  let before = Date.now()
+  const timer = setInterval(() => {
+    if (Date.now() < before - 60_000) {
+      log().warn('the clock was set back')
+      onSetBack()
+    }
+    before = Date.now()
+  }, 1_000).unref()
+  return () => clearInterval(timer)
 }

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { JobHelpers, TaskList } from 'graphile-worker'
 import { newPool } from '#lib/db/connection'
 import { addRetryJitter } from '#lib/db/job-queue-sql'
+import { poolSizesOf } from '#lib/db/pool-sizes'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { LivenessLocks, unlockJobsOfDeadWorkers } from './dead-worker-detection.ts'
@@ -55,7 +56,7 @@ export async function startWorker(workers: Partial<Workers>): Promise<RunningWor
     )
   await sweep()
   const timers = [setTimeout(sweep, 6_000), setInterval(sweep, 30_000)]
-  const pool = newPool(directUrl, 'quorum-jobs', 5)
+  const pool = newPool(directUrl, 'quorum-jobs', poolSizesOf(env().databaseConnections).jobs)
   const tasks = toGraphileTaskList(workers)
   const supervisor = new Supervisor(() => startGraphileRunner(pool, locks, tasks))
   await supervisor.start()

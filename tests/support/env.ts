@@ -21,6 +21,8 @@ export function useEnv(change: Partial<Env> = {}): Env {
     trustProxy: [],
     webhookHosts: [],
     worker: 'inside',
+    databaseConnections: 25,
+    backupCopy: null,
     backups: 'daily',
     data: null,
     signInProviders: [],

@@ -55,13 +55,19 @@ export class BackupLines {
   }
 
   #foreign(): BackupError {
-    return new BackupError(`${this.#file} is not a backup of this site (npm run backup makes them).`)
+    return new BackupError(
+      `${this.#file} is not a backup of this site (npm run backup makes them). Name a file that ends in .backup.gz. For an export, use the command import.`,
+    )
   }
 
   #explained(error: unknown): unknown {
     const { code } = error as NodeJS.ErrnoException
-    if (code === 'ENOENT') return new BackupError(`There is no file ${this.#file}.`)
-    if (code === 'EACCES') return new BackupError(`This account may not read ${this.#file}.`)
+    if (code === 'ENOENT')
+      return new BackupError(`There is no file ${this.#file}. Copy the backup to this machine, and give its full path.`)
+    if (code === 'EACCES')
+      return new BackupError(
+        `This account may not read ${this.#file}. Copy it to a folder that this account can open, and give it to this account with chown.`,
+      )
     if (code === 'EISDIR') return new BackupError(`${this.#file} is a folder: name one of the files in it.`)
     if (code === 'Z_BUF_ERROR')
       return new BackupError(`${this.#file} is cut off: its end is missing. Nothing was changed. Take another backup.`)

@@ -1,3 +1,4 @@
+import { hostname } from 'node:os'
 import { newClient } from '#lib/db/connection'
 
 const hour = 3_600_000
@@ -9,14 +10,19 @@ const hour = 3_600_000
 export const backupInterval = { worker: 24 * hour, command: 26 * hour }
 
 /** Records a backup and when the next is due. Uses plain SQL, as `npm run backup` may have no Prisma client. */
-export async function recordBackup(databaseUrl: string, by: 'worker' | 'command', now: Date): Promise<void> {
+export async function recordBackup(
+  databaseUrl: string,
+  by: 'worker' | 'command',
+  now: Date,
+  file: string | null = null,
+): Promise<void> {
   const client = newClient(databaseUrl, 'quorum-backup')
   await client.connect()
   try {
     await client.query(
-      `INSERT INTO public."BackupState" ("madeAt", "byWorker", "dueAt") VALUES ($1, $2, $3)
-       ON CONFLICT ("id") DO UPDATE SET "madeAt" = $1, "byWorker" = $2, "dueAt" = $3, "error" = NULL`,
-      [now, by === 'worker', new Date(now.getTime() + backupInterval[by])],
+      `INSERT INTO public."BackupState" ("madeAt", "byWorker", "dueAt", "file", "host") VALUES ($1, $2, $3, $4, $5)
+       ON CONFLICT ("id") DO UPDATE SET "madeAt" = $1, "byWorker" = $2, "dueAt" = $3, "file" = $4, "host" = $5, "error" = NULL`,
+      [now, by === 'worker', new Date(now.getTime() + backupInterval[by]), file, hostname()],
     )
   } finally {
     await client.end()

@@ -33,7 +33,7 @@ export async function restoreBackup(databaseUrl: string, file: string): Promise<
   const unknown = head.migrations.filter((name) => !known.includes(name))
   if (unknown.length > 0)
     throw new BackupError(
-      `${file} was made by a newer version (${unknown.at(-1)}). Bring this clone up to that version and try again.`,
+      `${file} was made by a newer version (${unknown.at(-1)}). Upgrade Quorum here to that version and try again.`,
     )
   await withMigrationLock(databaseUrl, async (client) => {
     await assertPrivileges(client)
@@ -61,7 +61,7 @@ async function listRestoredAccessTokens(client: Client): Promise<RestoredToken[]
 }
 
 /** Reads the whole backup before anything is changed, to detect a file that is truncated or is not a Quorum backup. */
-async function verifyBackup(file: string): Promise<{ head: BackupHeader; end: BackupFooter }> {
+export async function verifyBackup(file: string): Promise<{ head: BackupHeader; end: BackupFooter }> {
   const lines = new BackupLines(file)
   try {
     const head = await lines.head()
@@ -78,6 +78,9 @@ async function verifyBackup(file: string): Promise<{ head: BackupHeader; end: Ba
   }
 }
 
+const howToEmpty =
+  'To replace its data, stop the site, move the folder `postgres` out of its data folder, and try again. With DATABASE_URL, name a new database instead.'
+
 async function assertEmptyDatabase(client: Client, head: BackupHeader): Promise<void> {
   const newer = (await appliedMigrations(client)).filter((name) => !head.migrations.includes(name))
   const { rows: tables } = await client.query<{ name: string }>(
@@ -92,8 +95,8 @@ async function assertEmptyDatabase(client: Client, head: BackupHeader): Promise<
   if (filled.length === 0 && newer.length === 0) return
   throw new BackupError(
     filled.length > 0
-      ? `The database is not empty (${filled.slice(0, 3).join(', ')}): a backup is restored into a new one only.`
-      : `The database has a newer schema than the backup (${newer.at(-1)}): a backup is restored into a new one only.`,
+      ? `The database is not empty (${filled.slice(0, 3).join(', ')}): a backup is restored into a new one only. ${howToEmpty}`
+      : `The database has a newer schema than the backup (${newer.at(-1)}): a backup is restored into a new one only. ${howToEmpty}`,
   )
 }
 
@@ -142,7 +145,9 @@ async function revokeSessionsAndAuthLinks(client: Client, known: TableHeader[]):
 function assertKnownTable({ table, columns }: TableHeader, known: TableHeader[], file: string): void {
   const own = known.find((other) => other.table === table)
   if (own && Array.isArray(columns) && columns.every((column) => own.columns.includes(column))) return
-  throw new BackupError(`${file} holds a table that its version of this site does not have. Nothing was restored.`)
+  throw new BackupError(
+    `${file} holds a table that its version of this site does not have. Nothing was restored. Take another backup.`,
+  )
 }
 
 async function setSequence(client: Client, name: string, value: string): Promise<void> {

@@ -1,4 +1,4 @@
-import { createWriteStream } from 'node:fs'
+import { createReadStream, createWriteStream, existsSync } from 'node:fs'
 import { mkdir, open, readdir, rename, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { PassThrough, type Writable } from 'node:stream'
@@ -13,6 +13,7 @@ export type SavedBackup = { file: string; rows: number; bytes: number }
 /** How many backups to keep of each kind: daily ones, those of `npm run backup`, and those made before migrations. */
 export const backupsToKeep = 14
 
+const namePrefixAt = (time: Date) => `quorum-${time.toISOString().replaceAll(':', '')}`
 const partialSuffix = '.partial'
 /** Matches the file names of our backups and captures their kind. Other files in the folder are never deleted. */
 const backupNamePattern = /^quorum-\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z(?:-(daily)|-(before)-[\w-]*)?\.backup\.gz$/
@@ -58,7 +59,7 @@ async function saveAndRotateBackups(
   fill: (out: Writable) => Promise<number>,
 ): Promise<SavedBackup> {
   let rows = 0
-  const nameNow = () => `quorum-${new Date().toISOString().replaceAll(':', '')}${suffix}.backup.gz`
+  const nameNow = () => `${namePrefixAt(new Date())}${suffix}.backup.gz`
   const file = await saveAtomically(folder, nameNow, async (out) => {
     rows = await fill(out)
   })
@@ -117,6 +118,33 @@ async function flushFolder(folder: string): Promise<void> {
 function backupKindOf(name: string): string | null {
   const match = backupNamePattern.exec(name)
   return match && (match[1] ?? match[2] ?? 'command')
+}
+
+/** The names of the complete backups in a folder, oldest first. */
+export async function listBackups(folder: string): Promise<string[]> {
+  return existsSync(folder) ? (await readdir(folder)).filter(backupKindOf).sort() : []
+}
+
+/** The name of the newest backup. One from the future, made while the clock was ahead, doesn't count. */
+export async function findNewestBackup(folder: string, now: Date): Promise<string | undefined> {
+  return (await listBackups(folder)).findLast((name) => name < namePrefixAt(new Date(now.getTime() + 3_600_000)))
+}
+
+/** The backups that will be a year old within a day, except the newest one. */
+export async function listExpiredBackups(folder: string, now: Date): Promise<string[]> {
+  const oldestToKeep = namePrefixAt(new Date(now.getTime() - 364 * 86_400_000))
+  const newest = await findNewestBackup(folder, now)
+  return (await listBackups(folder)).filter((name) => name < oldestToKeep && name !== newest)
+}
+
+/** Copies a backup into another folder, and deletes the oldest ones of its kind there. */
+export async function copyBackupInto(folder: string, file: string, signal?: AbortSignal): Promise<void> {
+  await saveAtomically(
+    folder,
+    () => basename(file),
+    (out) => pipeline(createReadStream(file), out, { signal }),
+  )
+  await deleteOldestBackups(folder, backupKindOf(basename(file)))
 }
 
 async function deleteOldestBackups(folder: string, kind: string | null): Promise<void> {

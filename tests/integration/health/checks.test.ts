@@ -12,14 +12,17 @@ import { visitor } from '#lib/auth/actor'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { saveDailyBackup } from '#lib/db/backup/save-and-rotate'
 import { db, transaction } from '#lib/db/client'
+import { isOutage, withOutageReporting } from '#lib/db/outage'
+import { poolSizesOf } from '#lib/db/pool-sizes'
 import { type Env, env, setEnv } from '#lib/env'
 import { subscriberFooter } from '#lib/events/mail-parts'
 import { alertOrganizers } from '#lib/health/alert-organizers'
-import { backUpIfDue } from '#lib/health/daily-backup'
+import { backUpIfDue, expireAndCopyBackups } from '#lib/health/daily-backup'
 import { startHealthMonitor } from '#lib/health/monitor'
 import { renderMetrics } from '#lib/health/prometheus-metrics'
 import { getBackupStatus, getHealthProblems, runHealthChecks } from '#lib/health/queries'
 import { livenessLockNamespace } from '#lib/jobs/dead-worker-detection'
+import { startWorker } from '#lib/jobs/worker'
 import { enqueueMail } from '#lib/mail/outbox'
 import { getRetryingMails } from '#lib/mail/queries'
 import { sendQueuedMail } from '#lib/mail/send'
@@ -98,7 +101,7 @@ describe('the daily backup', () => {
     const settings = { NODE_ENV: 'test', QUORUM_DATA: folder, DATABASE_URL: databaseUrl } as const
     expect(spawnSync(process.execPath, ['lib/cli/backup.ts'], { env: settings }).status).toBe(0)
     expect((await getBackupStatus(olga)).madeAt?.getTime()).toBeGreaterThan(start)
-    expect(await getBackupStatus(visitor)).toEqual({ daily: true, madeAt: null })
+    expect(await getBackupStatus(visitor)).toEqual({ daily: true, hasCopyTarget: false, madeAt: null })
     await backUp(25.5 * hour)
     expect(files()).toHaveLength(1)
     await backUp(26.5 * hour)
@@ -324,4 +327,94 @@ describe('the email to organizers', () => {
     await alert(13)
     expect(await alerts()).toHaveLength(1)
   })
+})
+
+describe('backups that outlive the server', () => {
+  const tidy = (minutes: number) => expireAndCopyBackups(after(minutes), new AbortController().signal)
+
+  it.each(['a folder', 'a command'])('reports a failed copy to %s, and retries it', async (kind) => {
+    const target = join(folder, 'other disk')
+    const data = { folder: join(folder, 'it’s $(here)'), lasts: true, embedded: true }
+    use({ data, backupCopy: kind === 'a folder' ? target : `cp "{}" '${target}/' 2>/dev/null` })
+    await backUp(0)
+    await tidy(0)
+    expect(await problemsAfter(0)).toMatchObject([{ check: 'backup-copy' }])
+    fs.mkdirSync(target)
+    await tidy(4)
+    expect(fs.readdirSync(target)).toEqual([])
+    await tidy(5)
+    expect(await problemsAfter(5)).toEqual([])
+    const [name = ''] = fs.readdirSync(target)
+    expect(fs.readFileSync(join(target, name))).toEqual(fs.readFileSync(join(data.folder, 'backups', name)))
+  })
+
+  it('reports a backup whose file is gone, and makes another', async () => {
+    await backUp(0)
+    fs.rmSync(backups(), { recursive: true })
+    expect(await problemsAfter(1)).toMatchObject([{ title: 'The last backup is missing' }])
+    for (const minutes of [2, 12]) await backUp(minutes)
+    expect([files().length, await problemsAfter(12)]).toEqual([1, []])
+  })
+
+  it('deletes backups of any kind after a year, if a newer one is good and the clock stays there', async () => {
+    const old = ['quorum-2020-01-01T000000.000Z-before-x.backup.gz', 'quorum-2020-01-02T000000.000Z.backup.gz']
+    fs.mkdirSync(backups())
+    for (const name of ['mine.gz', ...old]) fs.writeFileSync(join(backups(), name), '')
+    const realNow = performance.now.bind(performance)
+    const hoursLater = (hours: number) =>
+      vi.spyOn(performance, 'now').mockImplementation(() => realNow() + hours * 3_600_000)
+    await tidy(0)
+    hoursLater(13)
+    await expect(tidy(0)).rejects.toThrow('is cut off')
+    await backUp(0)
+    await backUp(25 * hour)
+    await tidy(400 * 24 * hour)
+    expect(files()).toHaveLength(5)
+    hoursLater(26)
+    await tidy(0)
+    expect(files()).toEqual(['mine.gz', expect.stringContaining('daily'), expect.stringContaining('daily')])
+  })
+})
+
+it('emails a lasting problem again each week', async () => {
+  await aMember('Olga', 'organizer')
+  const week = 7 * 24 * hour
+  const counts = []
+  for (const minutes of [0, 5, week, week + 5, week + 6]) {
+    await alertOrganizers(after(minutes))
+    counts.push((await queued()).length)
+  }
+  expect(counts).toEqual([0, 1, 1, 2, 2])
+})
+
+it('reports schedules and jobs that a wrong clock has stopped, and a worker’s start repairs them', async () => {
+  use({ backups: 'off' })
+  await worker.query(`
+    INSERT INTO graphile_worker._private_known_crontabs VALUES ('remind-guests', now(), now() + interval '10 days')
+      ON CONFLICT (identifier) DO UPDATE SET last_execution = excluded.last_execution;
+    SELECT graphile_worker.add_job('ask-approval', run_at => now() + interval '10 days');
+    UPDATE graphile_worker._private_jobs SET created_at = run_at`)
+  expect(await problemsAfter(0)).toMatchObject([{ title: 'Scheduled work has stopped' }])
+  const { promise: ran, resolve } = Promise.withResolvers<void>()
+  const running = await startWorker({ 'ask-approval': async () => resolve() })
+  await ran
+  await running.stop()
+  expect(await problemsAfter(0)).toEqual([])
+})
+
+it('counts a pooler’s limit as an outage, and names it for 15 minutes', async () => {
+  use({ backups: 'off' })
+  const refusal = new Error(
+    '(EMAXCONNSESSION) max clients reached in session mode - max clients are limited to pool_size: 15',
+  )
+  // Long ago, so that the tests after this one don't see the problem.
+  vi.useFakeTimers({ toFake: ['Date'], now: after(-1_000 * hour) })
+  expect(await withOutageReporting(Promise.reject(refusal)).catch(isOutage)).toBe(true)
+  vi.useRealTimers()
+  expect(await problemsAfter(-1_000 * hour + 14)).toMatchObject([
+    { advice: expect.stringContaining('DATABASE_CONNECTIONS') },
+  ])
+  expect(await problemsAfter(-1_000 * hour + 16)).toEqual([])
+  expect(poolSizesOf(25)).toEqual({ main: 10, boards: 4, jobs: 5, rateLimits: 2 })
+  expect(poolSizesOf(12)).toEqual({ main: 3, boards: 2, jobs: 2, rateLimits: 1 })
 })

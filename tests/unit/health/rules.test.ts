@@ -9,7 +9,7 @@ import {
 
 const now = new Date('2027-03-14T12:00:00Z')
 const hoursAgo = (hours: number) => new Date(now.getTime() - hours * 3_600_000)
-const backup: BackupFacts = { madeAt: hoursAgo(1), byWorker: true, error: null, onVolume: true }
+const backup: BackupFacts = { madeAt: hoursAgo(1), byWorker: true, error: null, onVolume: true, missingFile: null }
 const healthy: HealthFacts = {
   now,
   uptime: 3_600,
@@ -18,6 +18,8 @@ const healthy: HealthFacts = {
   database: 'up',
   jobs: { worker: 'up', oldest: 0 },
   mailFailures: [],
+  connectionRefusedAt: null,
+  copyError: null,
   backup,
 }
 const disk = (free: number, total: number) => ({ disk: { folder: '/data', free, total } })

@@ -1,0 +1,10 @@
+/** Connections outside the pools: for notifications, the worker's locks, its search for dead workers, and a backup. */
+const singleConnections = 4
+
+/** Divides DATABASE_CONNECTIONS among a process's pools. The job queue needs two, since one only listens for new jobs. */
+export function poolSizesOf(connections: number): Record<'main' | 'boards' | 'jobs' | 'rateLimits', number> {
+  const boards = Math.floor(connections / 6)
+  const jobs = Math.floor(connections / 5)
+  const rateLimits = Math.floor(connections / 12)
+  return { main: connections - singleConnections - boards - jobs - rateLimits, boards, jobs, rateLimits }
+}

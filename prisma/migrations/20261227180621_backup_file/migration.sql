@@ -1,0 +1,3 @@
+-- AlterTable
+ALTER TABLE "BackupState" ADD COLUMN     "file" TEXT,
+ADD COLUMN     "host" TEXT;
