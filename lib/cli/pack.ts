@@ -45,6 +45,7 @@ await runCommand(async (lifecycle) => {
     ...withImportedFiles(files, ['lib/cli/bin.mjs', 'lib/cli/run-packed.js']),
   ]
   const packages = packageFoldersOf([...importedPackages(files), ...Object.values(links).map(packageNameOf)])
+  addFolder(files, join(root, 'lib', 'cli', 'deploy'), 'lib/cli/deploy', () => true)
   addFolder(files, join(root, 'public'), 'public', () => true)
   addFolder(files, join(root, build), build, (path) => !excludedBuildFiles.test(path))
   for (const path of packages)

@@ -21,7 +21,7 @@ import { decodeFile, envFileWarningsOf, readEnvironmentText, trailingCommentWarn
 export class SettingsError extends Error {}
 
 /** Commands that work on an existing site. They search for the site if no setting identifies it. */
-const siteCommands = ['worker', 'seed', 'organizer', 'import', 'export', 'backup', 'restore']
+const siteCommands = ['worker', 'seed', 'organizer', 'import', 'export', 'backup', 'restore', 'doctor']
 /** Settings that identify a site; the others only affect the current process. */
 const identifyingSettings = ['SITE_URL', 'DATABASE_URL', 'QUORUM_DATA']
 
@@ -112,6 +112,8 @@ function readEnvFileOption(file, warn) {
   const settings = pickSettings(readEnvironmentText(text))
   if (warnings.length > 0 && Object.keys(settings).length === 0)
     throw new SettingsError(`No settings could be read from ${file}. Write one NAME=value on each line.`)
+  if (Object.keys(settings).length === 0)
+    warn(`Warning: ${file} has no settings. Remove the # before those that you want.`)
   return settings
 }
 
@@ -241,7 +243,7 @@ function settingsOfProcess(signature) {
  * The settings in the systemd unit that starts this folder's site; null if there is none.
  * @type {(home: string, folder: string) => Env | null}
  */
-function readSystemdUnit(home, folder) {
+export function readSystemdUnit(home, folder) {
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.service')) : []
   for (const name of names) {
     const text = readFileSync(join(folder, name), 'utf8')

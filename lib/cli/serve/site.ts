@@ -89,8 +89,11 @@ async function backUpBeforeMigration(env: Env, before: string): Promise<void> {
   printStep(`backup before migrations: ${file}`)
 }
 
-function readEnvOrThrow(defaults: EnvDefaults | null): Env {
-  const read = readEnv(process.env, defaults)
+export function readEnvOrThrow(
+  defaults: EnvDefaults | null,
+  source: Record<string, string | undefined> = process.env,
+): Env {
+  const read = readEnv(source, defaults)
   if (read.ok) return read.env
   const list = read.problems.map((problem) => `  - ${problem}`).join('\n')
   throw new Refusal(`Some settings are missing or invalid:\n${list}`)

@@ -1,0 +1,63 @@
+import { once } from 'node:events'
+import { isIP } from 'node:net'
+import { connect } from 'node:tls'
+import { createTransport, type SendMailOptions } from 'nodemailer'
+import { type Env, localUrl } from '#lib/env'
+import type { Health } from '#lib/health/queries'
+import { toMailFailure } from '#lib/mail/rules-delivery-failures'
+import { transportOptions } from '#lib/mail/rules-smtp-options'
+import { type Finding, fine, problem, unknown } from './finding.ts'
+
+const timeoutMs = 10_000
+
+export async function checkCertificate(siteUrl: string): Promise<Finding> {
+  const { protocol, hostname: host, port } = new URL(siteUrl)
+  if (protocol !== 'https:')
+    return problem('SITE_URL has no https, so others can read sign-in links. Put Caddy or nginx in front.')
+  // Nothing is sent over this connection. It accepts a bad certificate in order to say what is wrong with it.
+  const socket = connect({
+    host,
+    port: Number(port || 443),
+    ...(!isIP(host) && { servername: host }),
+    rejectUnauthorized: false,
+  })
+  const advice = 'Open ports 80 and 443, and read your proxy’s log, such as: journalctl -u caddy'
+  try {
+    await once(socket, 'secureConnect', { signal: AbortSignal.timeout(timeoutMs) })
+    if (!socket.authorized) return problem(`Browsers won’t trust it (${socket.authorizationError}). ${advice}`)
+    const { valid_from: from, valid_to: to } = socket.getPeerCertificate()
+    // Proxies renew when a third of the lifetime is left, so less than a tenth means that renewal fails.
+    const isEnding = Date.parse(to) - Date.now() < (Date.parse(to) - Date.parse(from)) / 10
+    return isEnding ? problem(`It ends on ${to}, and wasn’t renewed. ${advice}`) : fine(`It is valid until ${to}.`)
+  } catch (error) {
+    const { code = '' } = error as NodeJS.ErrnoException
+    return code === 'ECONNREFUSED' || code.startsWith('ERR_SSL')
+      ? problem(`${host} doesn’t answer with https (${code}). ${advice}`)
+      : unknown(`This server can’t reach ${host} (${code}). Open the site in a browser.`)
+  } finally {
+    socket.destroy()
+  }
+}
+
+/** Signs in to a mail server as the site does. With `mail`, also sends that. */
+export async function checkMailServer(url: string, mail?: SendMailOptions): Promise<Finding> {
+  const transport = createTransport(transportOptions(url))
+  const { hostname, username } = new URL(url)
+  try {
+    await (mail ? transport.sendMail(mail) : transport.verify())
+    return fine(
+      `${hostname} accepted ${mail ? `an email to ${mail.to}. Check that it isn’t in the spam folder` : username ? 'our sign-in' : 'our connection'}.`,
+    )
+  } catch (error) {
+    return problem(toMailFailure(error, 'MAIL_URL').lastError)
+  } finally {
+    transport.close()
+  }
+}
+
+/** The result of the running site's own health checks. Null if it doesn't answer. */
+export async function readSiteHealth({ host, port }: Pick<Env, 'host' | 'port'>): Promise<Partial<Health> | null> {
+  return fetch(`${localUrl(host, port)}/api/health`, { signal: AbortSignal.timeout(timeoutMs) })
+    .then((response) => response.json())
+    .catch(() => null)
+}

@@ -1,0 +1,39 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { totalmem } from 'node:os'
+import { runChildProgram } from '#lib/cli/run'
+import { measureDiskSpace } from '#lib/db/disk-space'
+import { type Finding, fine, problem, unknown } from './finding.ts'
+
+const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(1)} GB`
+
+export const hasSystemd = (): boolean => existsSync('/run/systemd/system')
+
+function measureMemory(): { memory: number; swap: number } {
+  const info = existsSync('/proc/meminfo') ? readFileSync('/proc/meminfo', 'utf8') : ''
+  const memory = Math.min(process.constrainedMemory() || Number.POSITIVE_INFINITY, totalmem())
+  return { memory, swap: Number(/^SwapTotal:\s*(\d+)/m.exec(info)?.[1] ?? 0) * 1024 }
+}
+
+/** A clone builds each upgrade while the site runs. The limits are just under 1 and 2 GB, as the kernel reserves some. */
+export function checkMemory(isClone: boolean, { memory, swap } = measureMemory()): Finding {
+  if (memory < 0.85e9) return problem(`${gigabytes(memory)} is too little. Use a server with 1 GB or more.`)
+  if (!isClone || memory + swap >= 1.9e9) return fine(`${gigabytes(memory)}, and ${gigabytes(swap)} of swap.`)
+  return problem(
+    `${gigabytes(memory)} is too little to build. Use the package, or add swap: fallocate -l 2G /swapfile && chmod 600 /swapfile && mkswap /swapfile && swapon /swapfile && echo '/swapfile none swap sw 0 0' >> /etc/fstab`,
+  )
+}
+
+export async function checkFreeSpace(folder: string, bytes: number): Promise<Finding> {
+  const disk = await measureDiskSpace(folder)
+  if (!disk) return unknown(`The disk with ${folder} reports no size.`)
+  const text = `${folder} has ${gigabytes(disk.free)} free.`
+  return disk.free < bytes ? problem(`${text} Make room for ${gigabytes(bytes)}.`) : fine(text)
+}
+
+export async function checkStartAtBoot(): Promise<Finding> {
+  const state = hasSystemd() ? (await runChildProgram('systemctl', ['is-enabled', 'quorum'])).output.trim() : ''
+  if (state === 'enabled') return fine('systemd starts the site.')
+  return state === 'disabled' || state === 'masked'
+    ? problem('The site won’t start after a reboot. Run: systemctl unmask quorum && systemctl enable quorum')
+    : unknown('There is no systemd unit named quorum. Make sure that something starts the site after a reboot.')
+}

@@ -1,0 +1,52 @@
+import { chmodSync, chownSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { root } from '#lib/cli/data-folder'
+import { readEnvironmentText } from '../bootstrap/env-file.mjs'
+import type { Settings } from './questions.ts'
+
+// The text of the files that `setup` writes, made from the examples in lib/cli/deploy.
+
+/** The first line of the files that belong to `setup`. It replaces no unit and no Caddy site without this line. */
+export const setupMarker = '# Written by Quorum’s setup, which replaces this file when it runs again.\n'
+
+export const readIfExists = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '')
+
+/** Writes a file atomically, so that a failure can't lose the site's secret. */
+export function replaceFile(file: string, text: string, { mode = 0o644, gid = 0 } = {}): void {
+  const draft = `${file}.new`
+  mkdirSync(dirname(file), { recursive: true })
+  rmSync(draft, { force: true })
+  writeFileSync(draft, text, { flag: 'wx', mode: 0o600, flush: true })
+  chownSync(draft, 0, gid)
+  chmodSync(draft, mode)
+  renameSync(draft, file)
+}
+
+/** An example without its first comment, which says how to install it by hand. */
+const exampleOf = (name: string) =>
+  readFileSync(join(root, 'lib', 'cli', 'deploy', name), 'utf8').replace(/^(?:#.*\n)+/, '')
+
+export function unitTextOf(folder: string, script: string): string {
+  return (
+    setupMarker +
+    exampleOf('quorum.service').replaceAll('/srv/quorum', folder).replaceAll('lib/cli/bootstrap.mjs', script)
+  )
+}
+
+export function proxyTextOf(example: 'Caddyfile' | 'nginx.conf', domain: string, port: number): string {
+  return exampleOf(example).replaceAll('meet.example.org', domain).replaceAll(':3000', `:${port}`)
+}
+
+/** A settings file with these values. Its comments and other lines stay. */
+export function withSettings(text: string, settings: Settings): string {
+  const saved = readEnvironmentText(text)
+  const changed = Object.entries(settings).filter(([name, value]) => value !== (saved[name] ?? ''))
+  const kept = text
+    .split(/(?<=\n)/)
+    .filter((line) => !changed.some(([name]) => line.split('=')[0]?.trim() === name))
+    .join('')
+  const added = changed
+    .filter(([, value]) => value)
+    .map(([name, value]) => `${name}="${value.replace(/["\\`$]/g, '\\$&')}"\n`)
+  return kept.replace(/[^\n]$/, '$&\n') + added.join('')
+}

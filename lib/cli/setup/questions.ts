@@ -1,0 +1,98 @@
+import { randomBytes } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { createInterface } from 'node:readline/promises'
+import { Writable } from 'node:stream'
+import { domainToASCII } from 'node:url'
+import { parseArgs } from 'node:util'
+import { home } from '#lib/cli/data-folder'
+import { Refusal } from '#lib/cli/refusal'
+import { decodeFile } from '../bootstrap/env-file.mjs'
+
+export type Settings = Record<string, string>
+
+const text = { type: 'string' } as const
+const flag = { type: 'boolean' } as const
+const options = {
+  domain: text,
+  smtp: text,
+  'smtp-user': text,
+  'smtp-password-file': text,
+  from: text,
+  organizer: text,
+  backup: text,
+  'copy-to': text,
+  'own-proxy': flag,
+  'dry-run': flag,
+  yes: flag,
+}
+
+export const readFlags = (args: string[]) => parseArgs({ args, options }).values
+export type Flags = ReturnType<typeof readFlags>
+
+/** Asks a question. An empty answer gives `suggestion`. */
+export type Ask = (question: string, suggestion: string, options?: { secret?: true }) => Promise<string>
+
+export const askInTerminal: Ask = async (question, suggestion, { secret } = {}) => {
+  const prompt = `${question}${suggestion ? ` [${secret ? 'unchanged' : suggestion}]` : ''}: `
+  const output = secret ? new Writable({ write: (_part, _encoding, done) => done() }) : process.stdout
+  const terminal = createInterface({ input: process.stdin, output, terminal: true })
+  if (secret) process.stdout.write(prompt)
+  try {
+    const answer = await terminal.question(prompt)
+    return (secret ? answer : answer.trim()) || suggestion
+  } catch {
+    throw new Refusal('Nothing was changed.')
+  } finally {
+    terminal.close()
+    if (secret) process.stdout.write('\n')
+  }
+}
+
+/** Asks for each setting that no flag gives. The values in `known` are the defaults, and its secret is kept. */
+export async function askForSettings(flags: Flags, known: Settings, ask: Ask): Promise<Settings> {
+  const typed =
+    flags.domain ?? (await ask('Domain, such as meet.example.org', URL.parse(known.SITE_URL ?? '')?.host ?? ''))
+  const name = typed.replace(/^https?:\/\/|\/$/gi, '')
+  const domain = /[/:?#]/.test(name) ? '' : domainToASCII(name)
+  if (!/^(?:[a-z\d-]+\.)+[a-z][a-z\d-]+$/.test(domain))
+    throw new Refusal('Name the domain, without a port or a path: --domain meet.example.org')
+  const MAIL_URL = await askForMailUrl(flags, URL.parse(known.MAIL_URL ?? ''), ask)
+  const user = decodeURIComponent(new URL(MAIL_URL).username)
+  const MAIL_FROM = flags.from ?? (await ask('Send email from', known.MAIL_FROM ?? (user.includes('@') ? user : '')))
+  if (!MAIL_FROM) throw new Refusal('Name the sender of emails: --from hello@example.org')
+  const ORGANIZER_EMAIL = flags.organizer ?? (await ask('The organizer’s email address', known.ORGANIZER_EMAIL ?? ''))
+  if (!ORGANIZER_EMAIL) throw new Refusal('Name the organizer: --organizer you@example.org')
+  return {
+    ...known,
+    SITE_URL: `https://${domain}`,
+    NEXTAUTH_SECRET: known.NEXTAUTH_SECRET || randomBytes(32).toString('hex'),
+    MAIL_URL,
+    MAIL_FROM,
+    ORGANIZER_EMAIL,
+    TRUST_PROXY: known.TRUST_PROXY || '127.0.0.1,::1',
+    BACKUP_COPY:
+      flags['copy-to'] ??
+      (await ask('Copy backups to a folder, or by a command with {} for the file (optional)', known.BACKUP_COPY ?? '')),
+  }
+}
+
+async function askForMailUrl(flags: Flags, known: URL | null, ask: Ask): Promise<string> {
+  const server = flags.smtp ?? (await ask('SMTP server, such as mail.example.org:587', known?.host ?? ''))
+  // Ports 465 and 2465 start with TLS. The others switch to it with STARTTLS.
+  const url =
+    server === known?.host ? new URL(known) : URL.parse(`${/:2?465$/.test(server) ? 'smtps' : 'smtp'}://${server}`)
+  if (!url?.hostname || /[/@]/.test(server)) throw new Refusal('Name the mail server: --smtp mail.example.org:587')
+  // The saved password is never sent to another server.
+  const saved = url.hostname === known?.hostname ? known : url
+  const user = flags['smtp-user'] ?? (await ask('SMTP user', decodeURIComponent(saved.username)))
+  const file = flags['smtp-password-file']
+  const password = file
+    ? decodeFile(readFileSync(resolve(home, file))).replace(/[\r\n]/g, '')
+    : user && (await ask('SMTP password', decodeURIComponent(saved.password), { secret: true }))
+  if (user && !password)
+    throw new Refusal('Type the SMTP password when asked, or put it in a file: --smtp-password-file FILE')
+  url.username = encodeURIComponent(user)
+  url.password = encodeURIComponent(password)
+  return url.href
+}

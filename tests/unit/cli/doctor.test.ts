@@ -1,0 +1,71 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { checkCertificate, checkMailServer } from '#lib/cli/checks/connections'
+import { checkDkim, checkDmarc, checkDomainRecord, checkSpf, type Dns } from '#lib/cli/checks/dns'
+import { printFindings } from '#lib/cli/checks/finding'
+import { checkMemory } from '#lib/cli/checks/machine'
+import { freePort } from '#tests/support/ports'
+import { startSmtp } from '#tests/support/smtp'
+
+/** A resolver that has these records, and fails with `code` for all others. */
+function dnsWith(records: Record<string, string[]>, code = 'ENOTFOUND'): Dns {
+  const find = async (key: string) => records[key] ?? Promise.reject(Object.assign(new Error(code), { code }))
+  // A name server splits long texts.
+  const resolveTxt = async (name: string) => (await find(name)).map((text) => [text.slice(0, 3), text.slice(3)])
+  return { resolve4: () => find('A'), resolve6: () => find('AAAA'), resolveTxt }
+}
+
+/** The first letter of each line of the report: Fine, Problem, or Couldn’t check. */
+async function reportOf(dns: Dns, selector?: string): Promise<string> {
+  const print = vi.spyOn(console, 'log').mockImplementation(() => undefined)
+  onTestFinished(() => print.mockRestore())
+  const domain = 'meet.example.org'
+  const dkim = checkDkim(dns, domain, selector)
+  await printFindings({
+    domain: checkDomainRecord(dns, domain, ['192.0.2.1']),
+    spf: checkSpf(dns, domain, dkim),
+    dkim,
+    dmarc: checkDmarc(dns, domain),
+  })
+  return print.mock.calls.map(([line]) => line[0]).join('')
+}
+
+const good = {
+  A: ['192.0.2.1'],
+  'meet.example.org': ['verify=1', 'v=spf1 mx -all'],
+  's1._domainkey.meet.example.org': ['k=rsa; p=MIGf'],
+  '_dmarc.example.org': ['v=DMARC1; p=none'],
+}
+
+it.each([
+  ['all records', dnsWith(good), undefined, 'FFFF'],
+  ['no records', dnsWith({}), undefined, 'PPCP'],
+  ['no name server', dnsWith({}, 'ETIMEOUT'), undefined, 'CCCC'],
+  ['an IPv6 address elsewhere', dnsWith({ ...good, AAAA: ['2001:db8::1'] }), undefined, 'CFFF'],
+  ['two SPF records', dnsWith({ ...good, 'meet.example.org': ['v=spf1 mx', 'v=spf1 a'] }), undefined, 'FPFF'],
+  ['DKIM without SPF', dnsWith({ ...good, 'meet.example.org': [] }), undefined, 'FCFF'],
+  ['a revoked key', dnsWith({ ...good, 'old._domainkey.meet.example.org': ['v=DKIM1; p='] }), 'old', 'FFPF'],
+])('reports domain, SPF, DKIM and DMARC with %s', async (_name, dns, selector, expected) => {
+  expect(await reportOf(dns, selector)).toBe(expected)
+})
+
+it('signs in to the mail server, and says why that fails', async () => {
+  const smtp = await startSmtp()
+  onTestFinished(smtp.close)
+  expect(await checkMailServer(smtp.url)).toMatchObject({ status: 'fine' })
+  smtp.replies.login = '535 wrong password'
+  expect(await checkMailServer(smtp.url)).toEqual({ status: 'problem', text: expect.stringMatching(/MAIL_URL.*535/) })
+  expect(smtp.messages).toEqual([])
+})
+
+it('reports a site that doesn’t answer with https', async () => {
+  expect(await checkCertificate(`https://127.0.0.1:${await freePort()}`)).toMatchObject({ status: 'problem' })
+})
+
+it.each([
+  [false, 0.5, 2, 'problem'],
+  [false, 0.95, 0, 'fine'],
+  [true, 0.95, 0, 'problem'],
+  [true, 0.95, 2, 'fine'],
+])('memory for a clone (%s) with %s GB and %s GB of swap: %s', (isClone, memory, swap, status) => {
+  expect(checkMemory(isClone, { memory: memory * 1e9, swap: swap * 1e9 }).status).toBe(status)
+})

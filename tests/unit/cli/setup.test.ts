@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import { caddySiteOf } from '#lib/cli/setup/caddy'
+import { withSettings } from '#lib/cli/setup/files'
+import { type Ask, askForSettings, readFlags } from '#lib/cli/setup/questions'
+import { readEnvironmentText } from '../../../lib/cli/bootstrap/env-file.mjs'
+import { settingProblemsOf } from '../../../lib/env-rules.mjs'
+
+const pressEnter: Ask = async (_question, suggestion) => suggestion
+const saved = {
+  SITE_URL: 'https://meet.example.org',
+  NEXTAUTH_SECRET: 'the old one',
+  MAIL_URL: 'smtps://me:p%40ss@mail.example.org?name=x',
+  MAIL_FROM: 'Chat <hi@example.org>',
+  ORGANIZER_EMAIL: 'olga@example.org',
+  TRUST_PROXY: '10.0.0.1',
+  BACKUP_COPY: '/mnt/copies',
+}
+const changedBy = (...args: string[]) => askForSettings(readFlags(args), saved, pressEnter)
+
+describe('the questions', () => {
+  it('change nothing if each is answered with Enter', async () => expect(await changedBy()).toEqual(saved))
+
+  it.each([
+    ['587', 'smtp:'],
+    ['465', 'smtps:'],
+  ])('make valid settings from any password, on port %s', async (port, protocol) => {
+    const password = ' p@ss/w#rd?%41 é'
+    const flags = readFlags([
+      '--domain=https://Café.example.org/',
+      `--smtp=mail.example.org:${port}`,
+      '--smtp-user=hi@example.org',
+      '--organizer=olga@example.org',
+    ])
+    const settings = await askForSettings(flags, {}, async (_question, suggestion, options) =>
+      options?.secret ? password : suggestion,
+    )
+    expect(settingProblemsOf(settings)).toEqual([])
+    const url = new URL(settings.MAIL_URL ?? '')
+    expect([url.protocol, decodeURIComponent(url.password), settings.SITE_URL]).toEqual([
+      protocol,
+      password,
+      'https://xn--caf-dma.example.org',
+    ])
+  })
+
+  it('never send the saved password to another server', async () => {
+    await expect(changedBy('--smtp=other.example.org', '--smtp-user=me')).rejects.toThrow('--smtp-password-file')
+  })
+
+  it.each(['', 'localhost', '192.0.2.1', 'example.org/meet', 'example.org:8443', 'example.org {'])(
+    'refuse the domain %j',
+    async (domain) => {
+      await expect(changedBy('--domain', domain)).rejects.toThrow('Name the domain')
+    },
+  )
+})
+
+it('changes a settings file without losing its comments and other lines', () => {
+  const BACKUP_COPY = 'restic -r "$REPO" backup {} # `x` \\'
+  const text = withSettings('# Mine\r\nPORT = 3001\nMAIL_RATE=2\nREPO=/a', { PORT: '3002', MAIL_RATE: '', BACKUP_COPY })
+  expect(readEnvironmentText(text)).toEqual({ PORT: '3002', REPO: '/a', BACKUP_COPY })
+  expect(text).toMatch(/^# Mine/)
+})
+
+it('finds a domain’s site in a Caddyfile, but not in comments or longer names', () => {
+  const text =
+    '# meet.example.org\nwww.meet.example.org, https://b.example.org:443 {\n\tredir https://meet.example.org\n}\n'
+  expect(caddySiteOf(text, 'meet.example.org')).toBeNull()
+  expect(caddySiteOf(text, 'b.example.org')).toContain('redir')
+})
+
+it('the unit refuses local mode', () => {
+  const lines = readFileSync('lib/cli/deploy/quorum.service', 'utf8').match(/(?<=^Environment=).*/gm) ?? []
+  expect(settingProblemsOf(readEnvironmentText(lines.join('\n')))).toEqual([
+    expect.stringMatching(/^SITE_URL is missing/),
+  ])
+})
