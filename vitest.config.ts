@@ -117,6 +117,10 @@ export default defineConfig({
         // WebKit and Firefox, for `npm run test:browsers`.
         test: { name: 'browsers', include: ['tests/browsers/**/*.test.ts'], ...sites },
       },
+      {
+        // Whole Debian systems, for `npm run test:server`.
+        test: { name: 'server', include: ['tests/server/**/*.test.ts'], ...sites },
+      },
     ],
   },
 })

@@ -18,6 +18,7 @@ export type Project =
   | 'own-sites'
   | 'journey'
   | 'browsers'
+  | 'server'
 
 /** Additional environment variables for a suite. */
 type SuiteOptions = { env?: Record<string, string> }

@@ -1,0 +1,178 @@
+import { type ChildProcess, execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, resolve } from 'node:path'
+import { promisify } from 'node:util'
+import { expect } from 'vitest'
+import { shellEnv } from '#tests/bench/clone'
+import { minimumNodeVersion } from '../../lib/programs/install.mjs'
+
+export const onHost = (program: string, ...args: string[]) =>
+  promisify(execFile)(program, args, { env: shellEnv(), maxBuffer: 1e8 })
+
+/** A minimal Debian with the programs that a server would download. It is outside the clone, where no build looks at it. */
+const image = `/var/cache/quorum-test-server/bookworm-node-${minimumNodeVersion}`
+
+async function ensureImage(): Promise<void> {
+  if (existsSync(image)) return
+  const draft = `${image}.partial`
+  rmSync(draft, { recursive: true, force: true })
+  mkdirSync(draft, { recursive: true })
+  const packages = 'systemd,systemd-sysv,dbus,ca-certificates,curl,sudo,caddy,nodejs'
+  await onHost('unshare', '--mount', 'debootstrap', '--variant=minbase', `--include=${packages}`, 'bookworm', draft)
+  // debootstrap can't resolve the dependencies of npm.
+  await onHost(
+    'systemd-nspawn',
+    '--register=no',
+    '--keep-unit',
+    '--pipe',
+    '--bind-ro=/etc/hosts',
+    '-D',
+    draft,
+    'sh',
+    '-c',
+    'exec </dev/null; apt-get update && apt-get install -y --no-install-recommends npm && apt-get clean',
+  )
+  // PostgreSQL's binaries contain their path, so install them under the one that they have in the container.
+  const install = `import('${resolve('lib/programs/install.mjs')}').then(async (m) => { await m.ensureProgram('nodejs'); await m.ensureProgram('postgresql') })`
+  const script = 'mount --bind "$0/srv" /srv && QUORUM_PROGRAMS=/srv/quorum/.data/programs "$1" -e "$2"'
+  await onHost('unshare', '--mount', 'sh', '-c', script, draft, process.execPath, install)
+  renameSync(draft, image)
+}
+
+export const smtpPassword = 'p@ss/w#rd $1 "é"%'
+
+/** A Debian system in a container that has only loopback. It has a mail server on port 2525, and another site in Caddy. */
+export class Debian {
+  readonly root = join(mkdtempSync(join(tmpdir(), 'quorum-server-')), 'debian')
+  #container: ChildProcess | null = null
+
+  static async create(): Promise<Debian> {
+    await ensureImage()
+    const system = new Debian()
+    await onHost('cp', '-a', image, system.root)
+    system.write('/etc/hosts', '127.0.0.1 localhost debian meet.example.org other.example.org\n')
+    system.write('/etc/hostname', 'debian\n')
+    system.write('/etc/resolv.conf', 'nameserver 127.0.0.1\n')
+    system.write(
+      '/etc/caddy/Caddyfile',
+      `{\n\tlocal_certs\n\tskip_install_trust\n}\n${system.read('/etc/caddy/Caddyfile')}\nother.example.org {\n\trespond "Another site"\n}\n`,
+    )
+    system.write('/opt/smtp/smtp.mts', readFileSync('tests/support/smtp.ts', 'utf8'))
+    system.write(
+      '/opt/smtp/run.mjs',
+      `import { appendFileSync } from 'node:fs'
+      import { startSmtp } from './smtp.mts'
+      const { replies } = await startSmtp({ port: 2525 })
+      replies.message = (to, text) => (appendFileSync('/opt/smtp/inbox', JSON.stringify({ to, text }) + '\\n'), '250 taken')`,
+    )
+    system.write('/opt/smtp/inbox', '')
+    const node = `/srv/quorum/.data/programs/nodejs-${minimumNodeVersion}/bin/node`
+    system.write(
+      '/etc/systemd/system/smtp.service',
+      `[Service]\nExecStart=${node} /opt/smtp/run.mjs\n[Install]\nWantedBy=multi-user.target\n`,
+    )
+    await onHost('systemctl', `--root=${system.root}`, 'enable', 'smtp')
+    return system
+  }
+
+  read(file: string): string {
+    return readFileSync(this.root + file, 'utf8')
+  }
+
+  write(file: string, content: string | Buffer): void {
+    mkdirSync(dirname(this.root + file), { recursive: true })
+    writeFileSync(this.root + file, content)
+  }
+
+  /** The emails to an address, without the line breaks of quoted-printable. */
+  mailsTo(address: string): string[] {
+    const mails = this.read('/opt/smtp/inbox')
+      .split('\n')
+      .filter(Boolean)
+      .map((line) => JSON.parse(line))
+    return mails.filter(({ to }) => to.includes(address)).map(({ text }) => text.replaceAll('=\r\n', ''))
+  }
+
+  async boot(): Promise<void> {
+    const options = [
+      '--boot',
+      '--private-network',
+      '--register=no',
+      '--keep-unit',
+      '--resolv-conf=off',
+      '--link-journal=no',
+      '--tmpfs=/mnt',
+      '--quiet',
+    ]
+    this.#container = spawn('systemd-nspawn', [...options, '-D', this.root], { stdio: ['ignore', 'ignore', 'inherit'] })
+    await expect
+      .poll(() => this.must('systemctl is-system-running --wait || true'), { timeout: 120_000 })
+      .toMatch(/^(?:running|degraded)/)
+  }
+
+  /** The container's first process. It counts only once it has its own root, so that no command can run on the host. */
+  #initPid(): string {
+    const pid = this.#container?.pid
+    const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ')
+    const init = children.find((child) => child && readFileSync(`/proc/${child}/comm`, 'utf8') === 'systemd\n')
+    if (!init) throw new Error('The container has not booted.')
+    return init
+  }
+
+  /** Runs a shell command as root in /srv/quorum. `typed` has the answers to its prompts, which it gets in a terminal. */
+  async run(
+    command: string,
+    typed: [prompt: string, answer: string][] = [],
+  ): Promise<{ code: number; output: string }> {
+    const shell = typed.length > 0 ? ['script', '/dev/null', '-qec'] : ['sh', '-c']
+    const env = ['env', '-i', 'HOME=/root', 'PATH=/usr/sbin:/usr/bin', 'npm_config_update_notifier=false']
+    const child = spawn('nsenter', [
+      '--all',
+      '--target',
+      this.#initPid(),
+      ...env,
+      ...shell,
+      `cd /srv/quorum && ${command}`,
+    ])
+    const answers = [...typed]
+    let output = ''
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text) => {
+        output += text
+        if (answers[0] && output.includes(answers[0][0])) child.stdin.write(`${answers.shift()?.[1]}\r`)
+      })
+    const [code] = await once(child, 'close')
+    appendFileSync('tests/.results/server.log', `$ ${command}\n${output.slice(0, 6_000)}\n`)
+    return { code, output }
+  }
+
+  /** Like `run`, and expects success. */
+  async must(...given: Parameters<Debian['run']>): Promise<string> {
+    const { code, output } = await this.run(...given)
+    expect(code, output).toBe(0)
+    return output
+  }
+
+  async shutDown(): Promise<void> {
+    if (this.#container?.exitCode !== null) return
+    // systemd-nspawn turns this signal into an orderly shutdown.
+    this.#container.kill('SIGTERM')
+    await once(this.#container, 'exit')
+  }
+
+  async remove(): Promise<void> {
+    await this.shutDown()
+    rmSync(dirname(this.root), { recursive: true })
+  }
+}
