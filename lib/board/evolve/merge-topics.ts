@@ -27,8 +27,8 @@ export function mergeTopics(
 }
 
 /**
- * Separates a merged topic, and moves back those of its votes that are still on the target topic. With `whole`, it also
- * restores the votes that the merge returned to voters who are still on the board, up to their vote limit.
+ * Undoes a merge: transferred votes that are still on the target go back to this topic. With `whole`, votes that the
+ * merge refunded are cast again too, if the voter is still on the board and within their vote limit.
  */
 export function unmergeTopic(board: Board, topicId: Id, whole: boolean): Board {
   const intoId = board.topics.get(topicId)?.mergedInto ?? ''

@@ -120,7 +120,7 @@ function readEnvFileOption(file, warn) {
 /**
  * Warns that a `.env` file is not loaded. Next.js projects usually load it, but Quorum doesn't, so that a stray file
  * can't change which site starts.
- * @type {(command: string, settled: Env, place: Place, warn: Warn) => void}
+ * @type {(command: string, resolved: Env, place: Place, warn: Warn) => void}
  */
 function warnAboutDotEnv(command, resolved, { home, call }, warn) {
   const start = call
@@ -133,7 +133,7 @@ function warnAboutDotEnv(command, resolved, { home, call }, warn) {
 
 /**
  * Whether all settings in the file are already in effect, for example because systemd loaded it.
- * @type {(file: string, settled: Env) => boolean}
+ * @type {(file: string, resolved: Env) => boolean}
  */
 function isEnvFileApplied(file, resolved) {
   try {

@@ -42,7 +42,10 @@ function isRepeatedSendRequest(
   )
 }
 
-/** For the form: a message that differs from its preview is only saved, so that the organizer sees what goes to whom. */
+/**
+ * Like `saveOrSendMessage`, but sends only if the subject, text and audience match the last preview. Otherwise saves the
+ * message and returns `needsPreview`, so that the organizer can check it first.
+ */
 export async function saveOrSendPreviewedMessage(
   actor: Actor,
   input: MessageInput,

@@ -5,8 +5,8 @@ import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/pla
 export type ExportRow = ExportedItem & { detail: string }
 
 /**
- * An export to import. `verdicts` say which preview rows the organizer selected. `remarks` are preliminary warnings
- * about the export's people, used until the export has been compared with this site.
+ * The plan for importing a Quorum export. `verdicts` say which preview rows the organizer selected. `remarks` are preliminary warnings
+ * about the export's people, shown until the export has been compared with this site.
  */
 export type ExportPlan = { community: CommunityPlan; verdicts: Verdict<ExportRow>[]; file: string; remarks: Problem[] }
 
