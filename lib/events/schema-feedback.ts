@@ -15,7 +15,7 @@ export const feedbackBody = z.discriminatedUnion('action', [
     .object({ action: z.literal('subscribe') })
     .describe('Subscribes to future events. The link proves the email address, so no confirmation is needed.'),
 ])
-export type Feedback = z.output<typeof feedbackBody>
+export type FeedbackLinkAction = z.output<typeof feedbackBody>
 
 const dayMs = 86_400_000
 

@@ -6,7 +6,7 @@ import { formatEventTime } from '#lib/date-format'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { idArrayParameterSql, prepared } from '#lib/db/prepared-statements'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
-import { type Feedback, feedbackTokenScope } from '#lib/events/schema-feedback'
+import { type FeedbackLinkAction, feedbackTokenScope } from '#lib/events/schema-feedback'
 import {
   findGuestForFeedback,
   findNextPublishedEvent,
@@ -76,7 +76,7 @@ export async function getFeedbackComments(actor: Actor, eventId: string): Promis
  */
 export async function submitFeedback(
   text: string,
-  act: Feedback,
+  act: FeedbackLinkAction,
   cookies: string | null = null,
 ): Promise<Result<null>> {
   return transaction(async (tx) => {
