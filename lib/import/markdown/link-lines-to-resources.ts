@@ -13,7 +13,7 @@ import { externalUrlOf } from './to-site-markdown.ts'
 type TextSpan = { text: string; url?: string; target?: string }
 
 /** A list item, table row or line that may describe a resource. `under` has the texts of its parent list items. */
-export type Line = { line: number; runs: TextSpan[]; under: string[]; listed: boolean }
+export type ResourceCandidate = { line: number; runs: TextSpan[]; under: string[]; listed: boolean }
 
 function textSpansOf(node: Nodes, document: Document): TextSpan[] {
   const target = node.type === 'link' ? node.url : undefined
@@ -24,7 +24,7 @@ function textSpansOf(node: Nodes, document: Document): TextSpan[] {
   return 'children' in node ? node.children.flatMap((child) => textSpansOf(child, document)) : [{ text: textOf(node) }]
 }
 
-export function linesIn(node: RootContent, document: Document, under: string[] = []): Line[] {
+export function linesIn(node: RootContent, document: Document, under: string[] = []): ResourceCandidate[] {
   if (node.type === 'list')
     return node.children.flatMap((item) => {
       const own = item.children.filter(({ type }) => type === 'paragraph')
@@ -54,11 +54,11 @@ export function linesIn(node: RootContent, document: Document, under: string[] =
 }
 
 /** Whether a line begins with a link, or has a bare URL. */
-function isLinkEntry({ runs }: Pick<Line, 'runs'>): boolean {
+function isLinkEntry({ runs }: Pick<ResourceCandidate, 'runs'>): boolean {
   return runs.some(({ text, url }, at) => url && (isBareUrl(text) || trimmedTextOf(runs.slice(0, at)) === ''))
 }
 
-export const hasLink = ({ runs }: Pick<Line, 'runs'>): boolean => runs.some(({ url }) => url)
+export const hasLink = ({ runs }: Pick<ResourceCandidate, 'runs'>): boolean => runs.some(({ url }) => url)
 const isBareUrl = (text: string) => /^(?:https?:\/\/|www\.)\S+$/.test(text)
 
 export function trimmedTextOf(runs: readonly TextSpan[]): string {
@@ -71,7 +71,7 @@ export function trimmedTextOf(runs: readonly TextSpan[]): string {
 }
 
 /** Whether a line only links within its own file or to other files, as a table of contents does. */
-export function isInternalLinkLine({ runs }: Line): boolean {
+export function isInternalLinkLine({ runs }: ResourceCandidate): boolean {
   const links = runs.filter(({ target }) => target !== undefined)
   const isInner = ({ target = '' }: TextSpan) => target !== '' && !externalUrlOf(target)
   return links.length > 0 && links.every(isInner) && trimmedTextOf(runs.filter((run) => !links.includes(run))) === ''
@@ -85,7 +85,7 @@ type LineContext = {
 }
 
 export function resourceOfLine(
-  line: Line,
+  line: ResourceCandidate,
   { reading }: Document,
   { tags, type, inText }: LineContext,
 ): PlannedResource {
@@ -111,7 +111,7 @@ export function resourceOfLine(
 /** The parts of a line with a link. `isAround` means the link is mid-sentence, so the whole line is the description. */
 type Parts = { title: string; description: string; url?: string | undefined; isAround?: boolean }
 
-function splitLinkLine({ runs }: Line, type: ResourceKind | undefined): Parts {
+function splitLinkLine({ runs }: ResourceCandidate, type: ResourceKind | undefined): Parts {
   const at = runs.findIndex(({ url }) => url)
   const link = runs[at]
   if (!link) {
