@@ -11,7 +11,7 @@ const number = z.coerce.number().catch(0)
 const flag = z.boolean().catch(false)
 const arrayOrEmpty = <T extends z.ZodType>(item: T) => z.array(item).catch([])
 
-const board = z.object({
+const trelloBoardSchema = z.object({
   lists: z.array(z.object({ id: text, name: text, closed: flag, pos: number })),
   cards: z.array(
     z.object({
@@ -50,7 +50,7 @@ const linkTo = (words: string, url: string) =>
  */
 export async function readTrello(json: unknown, reading: ReaderContext): Promise<PlannedTopic[] | null> {
   const { file, warn } = reading
-  const { data } = board.safeParse(json)
+  const { data } = trelloBoardSchema.safeParse(json)
   if (!data) return null
   const lists = new Map(data.lists.map((list) => [list.id, list]))
   const checklists = Map.groupBy(data.checklists, ({ idCard }) => idCard)
