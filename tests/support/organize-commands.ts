@@ -12,7 +12,7 @@ import {
   unpublishEvent,
 } from '#lib/events/commands'
 import { blockPerson, unblockPerson } from '#lib/events/commands-block-person'
-import { cancelScheduledMessage, saveOrSendMessage } from '#lib/events/messages/commands'
+import { cancelScheduledMessage, saveOrSendMessage, saveOrSendPreviewedMessage } from '#lib/events/messages/commands'
 import { messageBody } from '#lib/events/messages/schema'
 import { assignModerator, unassignModerator, withdrawModeratorInvitation } from '#lib/events/moderators'
 import { setReminderEnabled } from '#lib/events/reminders/commands'
@@ -26,6 +26,7 @@ import {
   skipSeriesDate,
 } from '#lib/events/series/commands'
 import { deleteSeries, endSeries } from '#lib/events/series/commands-end'
+import { addWithRowOfTalk } from '#lib/events/with/commands'
 import { newId } from '#lib/ids'
 import { addPerson } from '#lib/import/people/commands-add-person'
 import {
@@ -151,6 +152,15 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const same = { eventId, revision: 0, subject: 'Hello', markdown: 'See you.', subscribers: true }
     const message = messageBody.parse({ ...same, id: newId(), intent: 'send' })
     return { run: (actor) => saveOrSendMessage(actor, message), act: 'message-sent', subjectId: eventId, again: 'ok' }
+  },
+  saveOrSendPreviewedMessage: async () => {
+    await aSubscriber()
+    const [{ id: eventId }, id] = [await anEvent(), newId()]
+    const message = messageBody.parse({ id, eventId, subject: 'Hello', markdown: 'See you.', subscribers: true })
+    valued(await saveOrSendMessage(await aMember('Omar', 'organizer'), message))
+    const { revision } = await db().guestMessage.findUniqueOrThrow({ where: { id } })
+    const run = (actor: Actor) => saveOrSendPreviewedMessage(actor, { ...message, revision, intent: 'send' })
+    return { run, act: 'message-sent', subjectId: eventId, again: 'ok' }
   },
   cancelScheduledMessage: async () => {
     const { id: eventId } = await anEvent()
@@ -290,6 +300,12 @@ export const organizeCommands: Record<string, () => Promise<Case>> = {
     const id = await anOffer({ kind: 'speaker', answers: { side: 'learn', topic: 'Clocks' } })
     const run = (actor: Actor) => publishTalkTopic(actor, { id, topic: 'Clocks' })
     return { run, act: 'topic-published', subjectId: id, again: 'ok' }
+  },
+  addWithRowOfTalk: async () => {
+    const id = await anOffer({ kind: 'speaker', answers: { side: 'explain', topic: 'Clocks' } })
+    const { id: eventId } = await anEvent()
+    valued(await markVolunteerOfferPlanned(await aMember('Omar', 'organizer'), { id, eventId }))
+    return { run: (actor) => addWithRowOfTalk(actor, { id }), act: 'event-edited', subjectId: eventId, again: 'ok' }
   },
   addOfferNote: async () => {
     const id = await anOffer()

@@ -27,5 +27,5 @@ it('lists all changes since the last mail if a second edit precedes delivery', a
   await save('Tea', 'Garden')
   await deliver()
   expect((await mailbox(ana.email))[0]?.text).toContain('The place changed.\n\nNew place: Garden\nIt was: Front room\n')
-  expect((await mailbox(ana.email))[0]?.html).toMatch(/<strong>New place: Garden<br>.*<h1/)
+  expect((await mailbox(ana.email))[0]?.html).toMatch(/<strong>New place: Garden<\/strong><br>It was.*<h1/)
 })

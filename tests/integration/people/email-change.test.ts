@@ -51,6 +51,7 @@ it('does not tell the old address to the new one', async () => {
   expect(wordsOf(mail)).not.toMatch(/ana@example|Ana/)
   expect(await getAddressChangePageData(visitor, to)).toEqual({
     side: 'new',
+    oldIsGone: false,
     state: 'open',
     newEmail: next,
     oldEmail: null,
