@@ -14,7 +14,7 @@ import {
 } from '#lib/import/find-dates-and-times'
 import { coverOf } from '#lib/import/markdown/cover-from-front-matter'
 import { formatUnusedFrontMatter, popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
+import { linesIn, type ResourceCandidate, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
 import {
   baseNameOf,
   blocksIn,
@@ -298,7 +298,12 @@ export function meetingOfSection(
 }
 
 /** Reads a list item or table row as an event; null if it has no date. `year` is the year mentioned above it. */
-export function meetingOfLine(item: Line, document: Document, community: string, year?: number): PlannedEvent | null {
+export function meetingOfLine(
+  item: ResourceCandidate,
+  document: Document,
+  community: string,
+  year?: number,
+): PlannedEvent | null {
   const text = trimmedTextOf(item.runs)
   const above = item.under.map(findYear).findLast(Boolean) ?? year
   const written = findDate(text) ?? (above ? findDateWithoutYear(text, above) : null)

@@ -1,6 +1,11 @@
 import { leadingSentences } from '#lib/import/leading-sentences'
 import { popFrontMatterField } from '#lib/import/markdown/front-matter'
-import { type Line, linesIn, resourceOfLine, trimmedTextOf } from '#lib/import/markdown/link-lines-to-resources'
+import {
+  linesIn,
+  type ResourceCandidate,
+  resourceOfLine,
+  trimmedTextOf,
+} from '#lib/import/markdown/link-lines-to-resources'
 import { baseNameOf, type Document, lineOf, textOf } from '#lib/import/markdown/parse-into-sections'
 import type { Item, PlannedResource } from '#lib/import/planned-item-types'
 import { escapeMarkdown } from '#lib/markdown/escape'
@@ -19,7 +24,7 @@ export function isTechnologyPage({ body }: Document): boolean {
 /** Returns a library page, a tag with its definition, and resources for the page's talks and interviews. */
 export function readTechnologyPage(document: Document): Item[] {
   const { file, warn } = document.reading
-  const lines = document.blocks.flatMap((block): Line[] =>
+  const lines = document.blocks.flatMap((block): ResourceCandidate[] =>
     block.type === 'heading'
       ? [{ line: lineOf(block), runs: [{ text: textOf(block) }], under: [], listed: false }]
       : linesIn(block, document),
