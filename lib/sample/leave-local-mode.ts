@@ -14,13 +14,12 @@ export function markLocalMailUnsent(): Promise<number> {
       await tx.$executeRaw`LOCK TABLE "LocalMail" IN EXCLUSIVE MODE`
       if ((await tx.localMail.count()) === 0) return 0
       await tx.$executeRaw`
-      WITH unsent AS (${Prisma.raw(locallyInvitedSql)}), counted AS (
-        SELECT e.id, count(*) FROM unsent u JOIN "Subscription" s ON s."email" = u."email", unnest(u."eventIds") e(id)
-         WHERE e.id = ANY(s."invitedTo") GROUP BY 1
-      ), uninvited AS (
-        UPDATE "Subscription" s SET "invitedTo" = ARRAY(SELECT unnest(s."invitedTo") EXCEPT SELECT unnest(u."eventIds"))
-          FROM unsent u WHERE u."email" = s."email")
-      UPDATE "Announcement" a SET "mailed" = greatest(0, a."mailed" - c.count) FROM counted c WHERE a."eventId" = c.id`
+      UPDATE "Subscription" s SET "invitedTo" = ARRAY(SELECT unnest(s."invitedTo") EXCEPT SELECT unnest(u."eventIds"))
+        FROM (${Prisma.raw(locallyInvitedSql)}) u WHERE u."email" = s."email"`
+      // Counted again rather than subtracted, since some of the invited people may have left.
+      await tx.$executeRaw`
+      UPDATE "Announcement" a SET "mailed" = (SELECT count(*) FROM "Subscription" WHERE a."eventId" = ANY("invitedTo"))
+       WHERE a."eventId" IN (SELECT unnest("eventIds") FROM (${Prisma.raw(locallyInvitedSql)}) u)`
       await tx.announcement.deleteMany({
         where: { mailed: 0, finishedAt: { not: null }, event: { overAt: { gt: new Date() } } },
       })
@@ -29,10 +28,18 @@ export function markLocalMailUnsent(): Promise<number> {
       await tx.organizerInvite.updateMany({ where: { eventSequence: { not: null } }, data: { eventSequence: -1 } })
       await tx.$executeRaw`
       DELETE FROM "OutgoingMail" WHERE "id"::text IN (SELECT "id" FROM "LocalMail") AND "kind" = ANY(${kindsNotToResend})`
+      // Someone who never heard of their seat needs no cancellation.
       await tx.$executeRaw`
-      UPDATE "OutgoingMail" SET "sentAt" = NULL, "failedAt" = now(),
-             "lastError" = 'It only reached the local mailbox, before this site was online.'
-       WHERE "id"::text IN (SELECT "id" FROM "LocalMail")`
+      WITH local AS (SELECT * FROM "OutgoingMail" WHERE "id"::text IN (SELECT "id" FROM "LocalMail"))
+      DELETE FROM "OutgoingMail" WHERE "id" IN (
+        SELECT c."id" FROM local c JOIN local seat ON seat."payload"->'rsvpId' = c."payload"->'rsvpId'
+         WHERE c."kind" IN ('event-cancelled', 'rsvp-cancelled') AND seat."kind" IN ('rsvp-confirmed', 'rsvp-waitlisted'))`
+      // The subject helps to tell experiments from real emails. Organizers' subjects can name people who are erased later.
+      await tx.$executeRaw`
+      UPDATE "OutgoingMail" m SET "sentAt" = NULL, "failedAt" = now(),
+             "lastError" = CASE WHEN p."role" = 'organizer' THEN 'It' ELSE '“' || l."subject" || '”' END
+                           || ' only reached the local mailbox, before this site was online.'
+        FROM "LocalMail" l LEFT JOIN "Person" p ON p."email" = l."recipient" WHERE l."id" = m."id"::text`
       // Delivery records last 30 days. An older request to confirm can't be resent, so let the next import ask again.
       await tx.$executeRaw`
       DELETE FROM "SubscriptionRequest" r

@@ -4,9 +4,11 @@ import { db } from '#lib/db/client'
 import { env, setEnv } from '#lib/env'
 import { announceEvent } from '#lib/events/announcements/commands'
 import { getAnnouncementState } from '#lib/events/announcements/queries'
+import { cancelEvent } from '#lib/events/commands'
 import { getToDos } from '#lib/events/organizer-to-dos'
 import { rsvpAsMember } from '#lib/events/rsvp/commands'
 import { resendFailedMails } from '#lib/mail/commands'
+import { getFailedMails } from '#lib/mail/queries'
 import { ensureFirstOrganizer } from '#lib/people/commands-make-organizer'
 import { createSession } from '#lib/people/store'
 import { setOwnSubscription } from '#lib/people/subscriptions/commands'
@@ -30,6 +32,29 @@ it.each(['kept', 'expired'])(
     expect(await getAnnouncementState(olga, event)).toMatchObject({ state: 'open', recipients: 1 })
   },
 )
+
+it('lets an event be announced again although someone who was invited has unsubscribed', async () => {
+  const [olga, bo, event] = [await aMember('Olga', 'organizer'), await aMember('Bo'), await anEvent()]
+  for (const person of [await aMember('Ana'), bo]) valued(await setOwnSubscription(person, 'on'))
+  valued(await announceEvent(olga, event.id))
+  await runDueJobs()
+  await db().subscription.deleteMany({ where: { email: bo.email } })
+  await markLocalMailUnsent()
+  expect(await getAnnouncementState(olga, event)).toMatchObject({ state: 'open', recipients: 1 })
+})
+
+it('lists unsent emails with their subjects, but not the cancellation of a seat that the guest never heard of', async () => {
+  const [olga, ana, event] = [await aMember('Olga', 'organizer'), await aMember('Ana'), await anEvent()]
+  valued(await rsvpAsMember(ana, event.id))
+  await runDueJobs()
+  valued(await cancelEvent(olga, event.id, 'No room.'))
+  await runDueJobs()
+  expect(await mailbox(ana.email)).toHaveLength(2)
+  await markLocalMailUnsent()
+  expect(valued(await getFailedMails(olga)).mails).toMatchObject([
+    { lastError: expect.stringContaining('“Your seat is saved: Coffee Chat” only reached') },
+  ])
+})
 
 it('keeps an invitation that a mail server took', async () => {
   const [olga, event] = [await aMember('Olga', 'organizer'), await anEvent()]
