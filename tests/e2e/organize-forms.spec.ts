@@ -61,7 +61,7 @@ test('an organizer answers an offer, sends a test mail, cancels an event, and se
   await expect(page.getByText('We’re trying the waiting emails now.')).toBeVisible()
   await awaitMail(request, recipient, /Your data is deleted/)
   await page.getByRole('button', { name: 'Send a test email' }).click()
-  await expect(page.getByText('The mail server accepted it.')).toBeVisible()
+  await expect(page.getByText('It went to the local mailbox, so no one got it.')).toBeVisible()
   await expect(page.getByText('_dmarc.', { exact: false }).first()).toBeVisible()
 
   const title = `Called off ${newId().slice(0, 6)}`

@@ -8,10 +8,11 @@ export function subscriberCountText(count: number, which?: 'new'): string {
 
 export function announcementStatusText(announcement: AnnouncementState, timeZone: string): string {
   if (announcement.state === 'closed') return announcement.reason
-  if (announcement.state === 'sent')
-    return announcement.finished
-      ? `This event was emailed to ${subscriberCountText(announcement.mailed)}.`
-      : 'We’re emailing subscribers about this event now.'
+  if (announcement.state === 'sent') {
+    if (!announcement.finished) return 'We’re emailing subscribers about this event now.'
+    if (announcement.mailed === 0) return 'This site hasn’t emailed anyone about this event.'
+    return `This event was emailed to ${subscriberCountText(announcement.mailed)}.`
+  }
   if (announcement.held) return 'The invitation is on hold. It won’t go out by itself.'
   if (announcement.recipients === 0) return 'There’s no one to email yet.'
   if (!announcement.sendsAt) return 'Not announced yet.'

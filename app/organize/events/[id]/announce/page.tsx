@@ -1,7 +1,7 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
-import { announcementStatusText } from '#components/events/messages/announcement-texts.ts'
+import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
 import { InviteSubscribersCard } from '#components/events/messages/invite-subscribers-card.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
@@ -34,7 +34,7 @@ export default async function AnnouncePage({
       <SuccessNotice done={(await searchParams).done} />
       <PageHeader kicker="Tell subscribers" title={event.title} />
       <p className="mb-6">
-        {announcementStatusText(announcement, event.timeZone)}{' '}
+        <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
         <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
       </p>
       {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (

@@ -1,7 +1,8 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
-import { announcementStatusText, subscriberCountText } from '#components/events/messages/announcement-texts.ts'
+import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
+import { subscriberCountText } from '#components/events/messages/announcement-texts.ts'
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
@@ -45,7 +46,7 @@ export default async function MessagesPage({
       {announcement ? (
         <Section title="Invitation">
           <p>
-            {announcementStatusText(announcement, event.timeZone)}{' '}
+            <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
             <TextLink href={paths.organizeAnnounce(id)}>
               {announcement.state === 'sent' && announcement.late > 0
                 ? `Invite ${subscriberCountText(announcement.late, 'new')}`
