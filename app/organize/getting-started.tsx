@@ -2,8 +2,8 @@ import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SetupChecklist } from '#components/sample/setup-checklist.tsx'
+import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { env } from '#lib/env'
@@ -19,11 +19,17 @@ export async function GettingStarted(): Promise<ReactNode> {
   if (stage === 'sample' && env().mode === 'production')
     return (
       <Notice silent title="This site has the sample community." className="mb-5">
-        <SingleButtonForm action={hideChecklist} fields={{}} className="flex flex-wrap items-center gap-x-4">
+        <SingleButtonForm action={hideChecklist} fields={{}} className="flex flex-wrap items-center gap-4">
           <TextLink href={paths.welcome()}>Replace it with your own</TextLink>
-          <SubmitButton variant="quiet" size="small">
+          <ConfirmButton
+            question="Keep this community?"
+            text="Its made-up organizer, subscribers and guests stay until you delete them under People. You can’t replace it later."
+            yes="Keep it"
+            variant="secondary"
+            size="small"
+          >
             Keep this community
-          </SubmitButton>
+          </ConfirmButton>
         </SingleButtonForm>
       </Notice>
     )
