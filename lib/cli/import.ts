@@ -121,13 +121,19 @@ async function runImportOnSite(
   } = await import('#lib/cli/serve/site')
   requireExistingSite(await checkEnvironment())
   await lifecycle.open((await import('#lib/cli/serve/build')).ensurePrismaClient)
-  await openDatabase(lifecycle)
+  const env = await openDatabase(lifecycle)
   const { findEventBySlug } = await import('#lib/events/store')
   const eventId = event === undefined || isId(event) ? event : (await findEventBySlug(event))?.id
   if (event !== undefined && !eventId)
     throw new Refusal(`There is no event “${event}”. Use its id, or the last part of its page's address.`)
   const { importOpenedFiles: importSource } = await import('#lib/import/commands')
-  return importSource(null, source, { ...options, eventId }, progressPrinter())
+  const report = await importSource(null, source, { ...options, eventId }, progressPrinter())
+  if (report.ok && !options.dryRun && env.mode === 'production') {
+    const links = await (await import('#lib/db/links-to-local-site')).describeLinksToLocalSite(env)
+    // Not on standard output, which may be JSON.
+    if (links) console.error(links)
+  }
+  return report
 }
 
 /** Makes a function that prints progress every two seconds. */

@@ -56,7 +56,7 @@ export class BackupLines {
 
   #foreign(): BackupError {
     return new BackupError(
-      `${this.#file} is not a backup of this site (npm run backup makes them). Name a file that ends in .backup.gz. For an export, use the command import.`,
+      `${this.#file} is damaged, or is not a backup of this site. Backups end in .backup.gz: copy one to this machine again. For an export, use the command import.`,
     )
   }
 
@@ -68,7 +68,8 @@ export class BackupLines {
       return new BackupError(
         `This account may not read ${this.#file}. Copy it to a folder that this account can open, and give it to this account with chown.`,
       )
-    if (code === 'EISDIR') return new BackupError(`${this.#file} is a folder: name one of the files in it.`)
+    if (code === 'EISDIR')
+      return new BackupError(`${this.#file} is a folder: name a backup in it. For an export, use the command import.`)
     if (code === 'Z_BUF_ERROR')
       return new BackupError(`${this.#file} is cut off: its end is missing. Nothing was changed. Take another backup.`)
     if (code?.startsWith('Z_')) return this.#foreign()

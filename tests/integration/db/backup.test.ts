@@ -157,6 +157,7 @@ it.each([
     /is cut off: its end is missing/,
   ],
   ['without some of its rows', (whole: Buffer) => gzipSync(lessOneRow(gunzipSync(whole))), /rows are missing/],
+  ['overwritten in the middle', (whole: Buffer) => Buffer.from(whole).fill(255, 900, 908), /is damaged/],
   ['another file', () => Buffer.from('a letter to somebody'), /is not a backup of this site/],
   ['another compressed file', () => gzipSync('a letter\n'), /is not a backup of this site/],
   ['an empty file', () => Buffer.alloc(0), /is cut off|is not a backup/],
