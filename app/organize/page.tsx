@@ -67,7 +67,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
         <>
           {next?.event.ok ? (
             <EventOverviewCard event={next.event.value} loadedView={next.view}>
-              <p className="eyebrow">{isMeetingNow ? 'Now' : 'Next event'}</p>
+              <p className="eyebrow">Next event</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
                 <TextLink href={paths.organizeEvent(next.view.id)}>
                   <bdi>{next.view.title}</bdi>

@@ -23,7 +23,7 @@ export function JoinNow({ event, option }: { event: EventView; option: JoinOptio
   return (
     <div className="grid w-full gap-2">
       <p className="heading text-lead">
-        <StartsIn ms={+startsAt - Date.now()} />
+        <StartsIn ms={Math.max(0, +startsAt - Date.now())} />
       </p>
       <JoinButton event={event} option={option} />
     </div>

@@ -40,7 +40,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
       <FormErrors failure={failure} />
       {now < new Date(overAt) ? (
         <p className="heading text-lead">
-          <StartsIn ms={Date.parse(link.startsAt) - +now} />
+          <StartsIn ms={Math.max(0, Date.parse(link.startsAt) - +now)} />
         </p>
       ) : null}
       <p>
