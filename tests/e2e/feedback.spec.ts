@@ -8,7 +8,7 @@ import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/sup
 const hoursAhead = (hours: number) => new Date(Date.now() + hours * 3_600_000)
 
 test('guests answer “Still coming?” the day before, and rate the event after it', async ({ page, request }) => {
-  const event = await aMeeting('A day to go', { startsAt: hoursAhead(10), endsAt: hoursAhead(11) })
+  const event = await aMeeting('A day to go', { startsAt: hoursAhead(10), endsAt: hoursAhead(11), capacity: 20 })
   const [ana, bo] = [freshAddress('ana'), freshAddress('bo')]
   for (const email of [ana, bo]) await saveSeat(request, event.slug, email)
   const database = await siteDatabase()

@@ -25,6 +25,9 @@ export const wordColumns: Readonly<Record<string, 'whole' | 'rows'>> = {
   'Event.title': 'whole',
   'Event.place': 'whole',
   'Event.links': 'whole',
+  'Event.with': 'whole',
+  'Series.with': 'whole',
+  'OrganizerInvite.title': 'whole',
   'Site.headline': 'whole',
   'Site.hosts': 'whole',
   'Event.cancelReason': 'whole',
@@ -93,7 +96,7 @@ export const wordColumns: Readonly<Record<string, 'whole' | 'rows'>> = {
  * sees.
  */
 export const otherColumns =
-  /^(?:(?:SiteText|Notes|Entry)[.](?:markdown|tree)|Board[.]otherTables|Entry[.]placeholderDay|TextVersion[.]markdown|Notes[.](?:recordingUrl|slidesUrl)|Event[.]summary(?:Tree)?|SiteText[.]key|GuestMessage[.](?:markdown|tree|audience|reached)|RsvpRequest[.](?:name|topic|email|mode|answers)|Rsvp[.](?:mode|wantedMode|timeZone|freedRoles|assignedRoles|seatedFrom)|Report[.]contact|Offer[.](?:kind|email)|OfferMessage[.]kind|Entry[.](?:kind|day|slug)|Resource[.](?:url|kind|slug)|DeclinedAddress[.]url|.*[.]tagKeys|Tag[.](?:key|source|stage)|Suggestion[.](?:url|kind)|LinkCheck[.].*|ImportedItem[.]key|Installation[.]instance|(?:BackupState|SiteProblem)[.].*|NotesRequest[.]email|Venue[.]place|SuppressedAddress[.]email|AccessToken[.]hash|Webhook[.](?:url|kinds)|WebhookDelivery[.](?:body|kind|messageId)|FormerSlug[.]slug|(?:SearchItem|Mention|LibraryKey|LinkBinding)[.].*|NotesTopic[.](?:slug|formerSlugs|text|subject|day)|Resource[.]urlKey|.*[.]lastMentionDay|ModeratorInvitation[.]email|EventRole[.]role|Subscription(?:Request)?[.](?:email|source|confirmedFrom)|Series[.](?:summary|mode|rule|firstDate|fromDate|startTime|endTime|timeZone|joinUrl|skipped)|Event[.](?:uid|slug|inviteTopics|questionList|monthKey|cancelledAs|seriesDate|ownFields|mutedReminders|mode|date|startTime|endTime|timeZone|joinUrl)|Person[.](?:email|timeZone)|Site[.](?:mutedReminders|timeZone|contactEmail|accent|logoType)|FormDraft[.].*|RateLimit[.].*|AuditEntry[.].*|BoardCommand[.].*|BoardAct[.].*|Board[.]joinCode|LocalMail[.].*|OutgoingMail[.](?:kind|limit|recipient|payload|response|error(?:Cause|Setting|Command|Response))|SignInRequest[.].*|AddressChange[.].*|.*[.](?:browser))$/
+  /^(?:(?:SiteText|Notes|Entry)[.](?:markdown|tree)|Board[.]otherTables|OrganizerInvite[.]uid|Entry[.]placeholderDay|TextVersion[.]markdown|Notes[.](?:recordingUrl|slidesUrl)|Event[.]summary(?:Tree)?|SiteText[.]key|GuestMessage[.](?:markdown|tree|audience|reached)|RsvpRequest[.](?:name|topic|email|mode|answers)|Rsvp[.](?:mode|wantedMode|timeZone|freedRoles|assignedRoles|seatedFrom)|Report[.]contact|Offer[.](?:kind|email)|OfferMessage[.]kind|Entry[.](?:kind|day|slug)|Resource[.](?:url|kind|slug)|DeclinedAddress[.]url|.*[.]tagKeys|Tag[.](?:key|source|stage)|Suggestion[.](?:url|kind)|LinkCheck[.].*|ImportedItem[.]key|Installation[.]instance|(?:BackupState|SiteProblem)[.].*|NotesRequest[.]email|Venue[.]place|SuppressedAddress[.]email|AccessToken[.]hash|Webhook[.](?:url|kinds)|WebhookDelivery[.](?:body|kind|messageId)|FormerSlug[.]slug|(?:SearchItem|Mention|LibraryKey|LinkBinding)[.].*|NotesTopic[.](?:slug|formerSlugs|text|subject|day)|Resource[.]urlKey|.*[.]lastMentionDay|ModeratorInvitation[.]email|EventRole[.]role|Subscription(?:Request)?[.](?:email|source|confirmedFrom)|Series[.](?:summary|mode|rule|firstDate|fromDate|startTime|endTime|timeZone|joinUrl|skipped)|Event[.](?:uid|slug|inviteTopics|questionList|monthKey|cancelledAs|seriesDate|ownFields|mutedReminders|mode|date|startTime|endTime|timeZone|joinUrl)|Person[.](?:email|timeZone)|Site[.](?:mutedReminders|timeZone|contactEmail|accent|logoType)|FormDraft[.].*|RateLimit[.].*|AuditEntry[.].*|BoardCommand[.].*|BoardAct[.].*|Board[.]joinCode|LocalMail[.].*|OutgoingMail[.](?:kind|limit|recipient|payload|response|error(?:Cause|Setting|Command|Response))|SignInRequest[.].*|AddressChange[.].*|.*[.](?:browser))$/
 
 /** All columns with text or JSON, as "Table.column". */
 export async function textColumns(client: Pool): Promise<string[]> {
@@ -113,6 +116,9 @@ export async function inject(site: Site, world: World): Promise<void> {
   for (const name of ['name', 'tagline', 'frequency', 'headline', 'hosts']) await set('Site', name, allAtOnce)
   await set('Site', 'topics', each)
   const links = JSON.stringify(each.map((label) => ({ label, url: 'https://example.org/' })))
+  const withRows = JSON.stringify([{ name: allAtOnce, line: allAtOnce, url: 'https://example.org/' }])
+  await set('Series', 'with', withRows, 'id = $1', [world.series])
+  await set('OrganizerInvite', 'title', allAtOnce)
   const pictureId = world.fresh()
   const webp = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64')
   await insert(site, 'Picture', { id: pictureId, large: webp, small: webp, width: 1, height: 1 })
@@ -125,6 +131,7 @@ export async function inject(site: Site, world: World): Promise<void> {
       await set('Event', name, allAtOnce, 'id = $1', [id])
     await set('Event', 'coverId', pictureId, 'id = $1', [id])
     await set('Event', 'links', links, 'id = $1', [id])
+    await set('Event', 'with', withRows, 'id = $1', [id])
     await set('Event', 'mode', 'hybrid', 'id = $1', [id])
   }
   for (const id of Object.values(world.personIds))
