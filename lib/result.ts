@@ -67,3 +67,6 @@ export function editConflict(
 ): { ok: false; failure: Failure } {
   return fail('conflict', 'edited-meanwhile', `Someone else just ${did}. ${advice}`)
 }
+
+export const wrongField = (field: string, message: string): { ok: false; failure: Failure } =>
+  fail('invalid', 'invalid', message, { fields: { [field]: [message] } })

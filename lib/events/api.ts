@@ -213,6 +213,7 @@ const seriesPlan = z.strictObject({
       timeZone: z.string(),
       keeps: z.array(z.enum(settingGroups)),
       ownSettings: z.array(z.enum(ownSettingNames)),
+      ownSettingsText: z.string(),
     }),
   ),
 })

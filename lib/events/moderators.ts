@@ -11,12 +11,11 @@ import { type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/notify-and-listen'
-import { ok, organizersOnly, type Result } from '#lib/result'
+import { ok, organizersOnly, type Result, wrongField } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { eventCard, eventMailSubjectOf, isOver } from './mail-parts.ts'
 import { mayEditEvents } from './policy.ts'
 import { meetingUrlOf, noSuchEvent } from './rules.ts'
-import { wrongField } from './rules-event-row.ts'
 import { addModerator, findEvent, lockSeats, removeModerator } from './store.ts'
 
 /** Deletes the invitation of a moderator who has not signed in yet. Idempotent. */

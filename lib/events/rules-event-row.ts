@@ -2,7 +2,7 @@ import { clockChangeError, dayAfter, localDateOf, localTimeToInstant } from '#li
 import type { Event } from '#lib/db/generated/client'
 import { withRowsOf } from '#lib/events/with/rules'
 import { renderMarkdown } from '#lib/markdown/render'
-import { type Failure, fail, ok, type Result } from '#lib/result'
+import { type Failure, ok, type Result, wrongField } from '#lib/result'
 import type { EventMode } from './schema.ts'
 import {
   type EventSettings,
@@ -13,9 +13,6 @@ import {
   settingNames,
 } from './schema-settings.ts'
 import type { EventRow } from './store.ts'
-
-export const wrongField = (field: string, message: string): { ok: false; failure: Failure } =>
-  fail('invalid', 'invalid', message, { fields: { [field]: [message] } })
 
 /** When an event starts and ends, in local time. An end before the start is on the next day. */
 export type LocalTimes = {

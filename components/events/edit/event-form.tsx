@@ -1,8 +1,8 @@
 'use client'
 
 import type { ReactNode } from 'react'
+import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/repeat-values.ts'
 import type { SeriesAction } from '#components/events/series/series-form-values.ts'
-import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/series-form-values.ts'
 import {
   describeInvitationTiming,
   SeriesOptions,

@@ -8,26 +8,15 @@ import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { dayAfter, localDateOf } from '#lib/dates'
 import type { ManagedEvent } from '#lib/events/queries'
 import type { ManagedSeries } from '#lib/events/series/queries'
-import type { Pattern } from '#lib/events/series/rules'
-import { monthlyPatternOf, patternOf, repeats } from '#lib/events/series/rules'
+import { monthlyPatternOf, patternOf } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
+import { seriesDefaults } from './repeat-values.ts'
 
 /** The state of the series form. `plan` previews what saving would do, for the organizer to confirm. */
 export type SeriesState = FormState & { plan?: SeriesPlan | null }
 
 export type SeriesAction = (before: SeriesState, form: FormData) => Promise<SeriesState>
-
-export const seriesDefaults: FormValues = { ahead: '3', publishes: 'true', inviteDays: '14' }
-
-/** Whether the new-event form is set to repeat, which creates a series. */
-export const isRepeating = ({ repeats: chosen = 'never' }: FormValues): boolean => chosen !== 'never'
-
-/** The repeat pattern chosen in the new-event form. Its date determines the weekday and the week of the month. */
-export function repeatPatternOfForm({ repeats: chosen, date = '' }: FormValues): Pick<Pattern, 'repeat' | 'weekday'> {
-  const monthly = monthlyPatternOf(date)
-  return { ...monthly, repeat: repeats.find((one) => one === chosen) ?? monthly.repeat }
-}
 
 export function seriesToFormValues(series: ManagedSeries): FormValues {
   const { repeat, weekday, until } = patternOf(series.rule)

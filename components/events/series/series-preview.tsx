@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { PreviewBeforeSave } from '#components/events/edit/confirm-event-change.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
-import { formatSettingNames } from '#lib/events/series/rules-inherited-settings'
-import { previewFingerprintOf, type SeriesPlan } from '#lib/events/series/view'
+import { previewFingerprintOf } from '#lib/events/series/rules-preview-fingerprint'
+import type { SeriesPlan } from '#lib/events/series/view'
 import { joinWithAnd } from '#lib/wording'
 
 type Props = {
@@ -36,9 +36,9 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
         {describeEffectsOnEvents(plan).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
-        {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettings }) => (
+        {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettingsText }) => (
           <p key={id}>
-            <bdi>{title}</bdi> on {formatDay(new Date(startsAt), zone)} keeps its own {formatSettingNames(ownSettings)}.
+            <bdi>{title}</bdi> on {formatDay(new Date(startsAt), zone)} keeps its own {ownSettingsText}.
           </p>
         ))}
       </div>

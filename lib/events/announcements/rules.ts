@@ -1,6 +1,5 @@
 import { checkRsvpDeadline } from '#lib/events/rules'
-import { wrongField } from '#lib/events/rules-event-row'
-import { fail, ok, type Result } from '#lib/result'
+import { fail, ok, type Result, wrongField } from '#lib/result'
 
 type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 

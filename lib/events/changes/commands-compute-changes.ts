@@ -6,7 +6,6 @@ import {
   checkHasTimeAndPlace,
   eventRowFromInput,
   mergeSettings,
-  wrongField,
 } from '#lib/events/rules-event-row'
 import { checkMayCancelOrRestore, checkReschedule } from '#lib/events/rules-reschedule-and-cancel'
 import type { AnyEventInput, EventInput } from '#lib/events/schema'
@@ -16,7 +15,7 @@ import { computeSeriesTitleNumbers, listTitlesWithSamePrefix } from '#lib/events
 import { applySeriesSettings } from '#lib/events/series/rules-inherited-settings'
 import { lockSeriesOfEvent } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
-import { editConflict, fail, ok, type Result } from '#lib/result'
+import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
 import type { Change } from './rules.ts'
 import { readDependentRecordKinds } from './store-dependent-records.ts'
 

@@ -100,8 +100,3 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
     place: place ? { from: place.from, to: place.to } : null,
   }
 }
-
-/** Whether a change has side effects or recipients. If not, it is saved without a confirmation step. */
-export function needsConfirmation({ effects, readers, invited, place }: Confirmation): boolean {
-  return effects.length > 0 || readers !== null || invited !== null || place !== null
-}

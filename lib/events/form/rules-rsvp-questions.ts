@@ -1,6 +1,5 @@
-import { wrongField } from '#lib/events/rules-event-row'
 import { formatQuestion, parseQuestions, questionSlots } from '#lib/events/rules-rsvp-questions'
-import { ok, type Result } from '#lib/result'
+import { ok, type Result, wrongField } from '#lib/result'
 
 type Values = Readonly<Record<string, string>>
 

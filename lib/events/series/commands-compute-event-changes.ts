@@ -4,12 +4,17 @@ import type { Tx } from '#lib/db/client'
 import type { Series } from '#lib/db/generated/client'
 import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
-import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings, wrongField } from '#lib/events/rules-event-row'
-import { ok, type Result } from '#lib/result'
+import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings } from '#lib/events/rules-event-row'
+import { ok, type Result, wrongField } from '#lib/result'
 import { computeSeriesTitleNumbers, listTitlesWithSamePrefix, missingSeriesDatesOf } from './commands-create-events.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-event-dates.ts'
-import { applySeriesSettings, findChangedSettings, settingGroupsOf } from './rules-inherited-settings.ts'
+import {
+  applySeriesSettings,
+  findChangedSettings,
+  formatSettingNames,
+  settingGroupsOf,
+} from './rules-inherited-settings.ts'
 import type { SeriesInput } from './schema.ts'
 import * as store from './store.ts'
 import type { SeriesPlan } from './view.ts'
@@ -116,6 +121,7 @@ export async function computeSeriesEventChanges(
         timeZone,
         keeps: settingGroupsOf(keeps),
         ownSettings: keeps,
+        ownSettingsText: formatSettingNames(keeps),
       })
     plan.events.push({ ...event, seriesDate, startsAt, endsAt })
   }

@@ -10,9 +10,8 @@ import { setSeriesOwnerIfNone } from '#lib/events/organizers/store'
 import { findCover } from '#lib/events/pictures/store'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
-import { wrongField } from '#lib/events/rules-event-row'
 import { newId } from '#lib/ids'
-import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
+import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
 import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
 import {
   computeSeriesTitleNumbers,

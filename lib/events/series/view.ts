@@ -29,19 +29,10 @@ export type SeriesPlan = {
     timeZone: string
     keeps: SettingGroup[]
     ownSettings: OwnSetting[]
+    /** Such as "title and place". */
+    ownSettingsText: string
   }[]
   confirmation: Confirmation
-}
-
-/** A fingerprint of a preview, to detect whether it has changed since the organizer saw it. */
-export function previewFingerprintOf({ dates, changed, removed, kept, confirmation }: SeriesPlan): string {
-  return [
-    ...dates.map(({ startsAt, endsAt }) => `${startsAt}/${endsAt}`),
-    changed,
-    removed,
-    kept,
-    JSON.stringify(confirmation),
-  ].join(' ')
 }
 
 export type SeriesView = Pattern & {

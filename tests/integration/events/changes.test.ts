@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { db } from '#lib/db/client'
 import { getOutdatedMails, previewEditOrStatusChange } from '#lib/events/changes/queries'
+import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
 import type { Choices } from '#lib/events/changes/schema'
-import { needsConfirmation } from '#lib/events/changes/view'
 import {
   cancelEvent,
   createEvent,

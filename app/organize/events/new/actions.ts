@@ -1,17 +1,17 @@
 'use server'
 
 import { redirect } from 'next/navigation'
+import { isRepeating, repeatPatternOfForm } from '#components/events/series/repeat-values.ts'
 import type { SeriesState } from '#components/events/series/series-form-values.ts'
-import { isRepeating, repeatPatternOfForm } from '#components/events/series/series-form-values.ts'
 import { type FormState, formValues } from '#components/organize/form-state.ts'
 import { createEvent } from '#lib/events/commands'
 import { previewOrCreateSeries, readEventForm } from '#lib/events/form/submit'
 import { copiedFrom } from '#lib/events/pictures/schema'
-import { wrongField } from '#lib/events/rules-event-row'
 import { anyEventBody } from '#lib/events/schema'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
+import { wrongField } from '#lib/result'
 
 /** Saves a new event as a draft and opens it. If the event repeats, a series is created. */
 export async function saveNewEvent(_before: FormState, form: FormData): Promise<SeriesState> {
