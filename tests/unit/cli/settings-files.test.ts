@@ -92,7 +92,7 @@ it('points out a .env that is not in use', () => {
 
 it('has a sample file with every setting, which only lacks the secret', () => {
   const sample = readFileSync('.env.example', 'utf8')
-  expect([startWith(sample), warnings]).toEqual([{}, []])
+  expect([startWith(sample), warnings]).toEqual([{}, [expect.stringContaining('has no settings. Remove the #')]])
   const all = readEnvironmentText(sample.replace(/^#(?=[A-Z])/gm, ''))
   expect(Object.keys(all).toSorted()).toEqual(environmentNames.toSorted())
   expect(settingProblemsOf(all)).toEqual([expect.stringMatching(/^NEXTAUTH_SECRET is missing/)])
