@@ -183,8 +183,12 @@ async function expectRecordsOf(release: string, count: number, organizer: { emai
 it.each([
   ['backup', () => open('0.3.0')],
   ['export', () => importExport('0.3.0')],
-])('keeps the records, links, privacy, series and invitation in the %s of 0.3.0', async (_, load) => {
+])('keeps the records, links, privacy, series and invitation in the %s of 0.3.0', async (kind, load) => {
   const { organizer } = await load()
+  // The backup is from local mode, and an export counts invitations in the local mailbox as not sent.
+  const [sue] = JSON.parse(String((await exported()).get('private/subscribers.json')))
+  expect(sue.invitedTo).toHaveLength(kind === 'backup' ? 0 : 1)
+  await db().localMail.deleteMany()
 
   await expectRecordsOf('0.3.0', 23, organizer)
 
