@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/support/browser'
-import { signInAs, signInByApi } from '#tests/support/site'
+import { freshAddress, signInAs, signInByApi, signInByMail } from '#tests/support/site'
 
 test('the account menu opens by keyboard, closes with Escape, and returns the focus', async ({ page }) => {
   await signInAs(page, 'member')
@@ -23,7 +23,8 @@ test('the account menu opens by keyboard, closes with Escape, and returns the fo
 test('the settings find a zone by city, confirm saving, and ask before signing out everywhere', async ({ page }) => {
   const complaints: string[] = []
   page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()))
-  await signInAs(page, 'member')
+  // Not the sample's member, whom other tests use at the same time.
+  await signInByMail(page.request, freshAddress('pat'), 'Pat')
   await page.goto('/settings')
   const zone = page.getByLabel('Time zone')
   await zone.fill('new york')
