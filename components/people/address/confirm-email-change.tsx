@@ -15,7 +15,7 @@ type Link = {
 /** The page that confirms a change of email address. Both the old and the new address get a link to it. */
 export function ConfirmEmailChange({ link, token }: { link: Link; token: string }): ReactNode {
   const { title, lead } = headerTextOf(link)
-  // Whoever reads a mailbox that is said to be gone most likely wants to object.
+  // The request said that the old mailbox is lost. If someone opens its link anyway, they probably want to cancel.
   const mayObject = link.oldIsGone && link.side === 'old'
   return (
     <>
