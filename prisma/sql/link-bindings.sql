@@ -30,7 +30,7 @@ END $$;
 
 -- Binds the links that were waiting for one of these keys to the target that now has it.
 CREATE FUNCTION links_adopt(target uuid, VARIADIC keys text[]) RETURNS void LANGUAGE plpgsql
-SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off AS $$
+SET search_path = pg_catalog, public SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
 DECLARE wanted text;
 BEGIN
   FOR wanted IN SELECT DISTINCT "key" FROM (
@@ -63,7 +63,9 @@ BEGIN
       PERFORM links_adopt(t."id", name_key(t."title"), name_key('/notes/' || e."slug" || '/' || t."slug"))
          FROM "NotesTopic" t JOIN "Event" e ON e."id" = t."eventId" WHERE t."id" = changed."id" AND t."slug" <> '';
     WHEN 'LibraryKey' THEN
-      PERFORM links_adopt(coalesce(changed."entryId", changed."resourceId"), changed."key");
+      IF EXISTS (SELECT FROM "LinkBinding" WHERE "key" = changed."key") THEN
+        PERFORM links_adopt(coalesce(changed."entryId", changed."resourceId"), changed."key");
+      END IF;
   END CASE;
   RETURN NULL;
 END $$;

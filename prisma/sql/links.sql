@@ -35,21 +35,24 @@ BEGIN
   ELSIF host = 'arxiv.org' THEN
     path := regexp_replace(regexp_replace(path, '^/pdf/', '/abs/'), '(?:v\d+)?(?:\.pdf)?$', '');
   END IF;
-  query := (SELECT string_agg(pair, '&' ORDER BY pair COLLATE "C") FROM unnest(string_to_array(query, '&')) pair
+  IF query = '' THEN query := NULL;
+  ELSE query := (SELECT string_agg(pair, '&' ORDER BY pair COLLATE "C") FROM unnest(string_to_array(query, '&')) pair
     WHERE pair <> '' AND split_part(pair, '=', 1) !~*
       '^(?:utm_.*|(?:fb|g|d|ms|tw|tt|y)cli?k?id|[gw]braid|mc_[ce]id|_hs(?:enc|mi)|_g[al]|igsh(?:id)?|si|mkt_tok|ref_src|trk|trackingid|li_fat_id)$');
+  END IF;
   key := host || path || coalesce('?' || query, '') || coalesce('#' || nullif(fragment, ''), '');
   -- An index entry has room for 2,700 bytes.
   RETURN CASE WHEN length(key) > 600 THEN left(key, 500) || md5(key) ELSE key END;
 END $$;
 
 -- The key of a name, such as `[[tail-latency]]`, whatever its case and punctuation; or of a path of this site.
-CREATE FUNCTION name_key(name text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
-  SELECT CASE WHEN name ~ '^/(?:resources|notes|events)/' THEN left(url_escapes(rtrim(substring(name FROM '^[^?#]*'), '/')), 600)
+CREATE FUNCTION name_key(name text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog, public AS $$
+BEGIN
+  RETURN CASE WHEN name ~ '^/(?:resources|notes|events)/' THEN left(url_escapes(rtrim(substring(name FROM '^[^?#]*'), '/')), 600)
     ELSE '[[' || coalesce(nullif(trim('-' FROM regexp_replace(
       regexp_replace(replace(lower(normalize(left(name, 200), NFC)), '#', 'sharp'), '[''\u2019]', '', 'g'),
-      '[\u0001-\u002a\u002c-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u3004]+', '-', 'g')), ''), md5(name)) || ']]' END
-$$;
+      '[\u0001-\u002a\u002c-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u3004]+', '-', 'g')), ''), md5(name)) || ']]' END;
+END $$;
 
 -- The keys of the [[names]] in a tree. Release 0.3.0 calls it while it hands over to this one.
 CREATE FUNCTION name_keys(tree jsonb) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE SET search_path = pg_catalog, public AS $$

@@ -108,10 +108,22 @@ BEGIN
     SELECT * FROM wanted EXCEPT SELECT "key", "rank" FROM "LibraryKey" WHERE "entryId" = page."id") added;
 END $$;
 
+CREATE FUNCTION resource_keys(address_key text, title text, slug text) RETURNS text[] LANGUAGE sql IMMUTABLE PARALLEL SAFE AS $$
+  SELECT array_remove(ARRAY[address_key, public.name_key(title), public.name_key(slug), public.name_key('/resources/item/' || slug)], NULL)
+$$;
+
+-- Runs once per statement, because an import adds thousands of resources.
+CREATE FUNCTION library_keys_of_new_resources() RETURNS trigger LANGUAGE plpgsql SET search_path = pg_catalog, public SET jit = off AS $$
+BEGIN
+  INSERT INTO "LibraryKey" ("key", "rank", "resourceId", "createdAt")
+  SELECT own."key", 3, r."id", r."createdAt" FROM added r, LATERAL (SELECT DISTINCT unnest(resource_keys(r."urlKey", r."title", r."slug"))) own("key");
+  RETURN NULL;
+END $$;
+CREATE TRIGGER mentions_new AFTER INSERT ON "Resource" REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION library_keys_of_new_resources();
+
 -- A resource keeps the keys that it had, so that a new title or a repaired address breaks no link.
 CREATE FUNCTION library_keys_of_resource(resource "Resource") RETURNS void LANGUAGE plpgsql SET search_path = pg_catalog, public AS $$
-DECLARE keys text[] := array_remove(ARRAY[
-  resource."urlKey", name_key(resource."title"), name_key(resource."slug"), name_key('/resources/item/' || resource."slug")], NULL);
+DECLARE keys text[] := resource_keys(resource."urlKey", resource."title", resource."slug");
 BEGIN
   WITH ranked AS (
     UPDATE "LibraryKey" SET "rank" = CASE WHEN "key" = ANY (keys) THEN 3 ELSE 4 END
@@ -132,7 +144,7 @@ BEGIN
   END CASE;
   RETURN NULL;
 END $$;
-CREATE TRIGGER mentions_rows AFTER INSERT OR UPDATE OF "url", "title", "slug" ON "Resource" FOR EACH ROW EXECUTE FUNCTION mentions_write();
+CREATE TRIGGER mentions_rows AFTER UPDATE OF "url", "title", "slug" ON "Resource" FOR EACH ROW EXECUTE FUNCTION mentions_write();
 CREATE TRIGGER mentions_rows AFTER INSERT OR UPDATE OF "tree", "sources", "status", "day", "title", "slug", "formerTitles" ON "Entry"
   FOR EACH ROW EXECUTE FUNCTION mentions_write();
 CREATE TRIGGER mentions_rows AFTER INSERT ON "Notes" FOR EACH ROW WHEN (NEW."status" = 'published') EXECUTE FUNCTION mentions_write();

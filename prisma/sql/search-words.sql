@@ -1,27 +1,33 @@
 -- Turns text into the lexemes of the search index. lib/search/rules-words.ts does the same to queries.
 
 -- Lower case, without accents and punctuation. It avoids the unaccent extension, which not every role may install.
-CREATE FUNCTION search_fold(given text) RETURNS text LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog AS $$
-  SELECT trim(regexp_replace(
+CREATE FUNCTION search_fold(given text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog AS $$
+BEGIN
+  RETURN trim(regexp_replace(
     replace(replace(replace(replace(replace(
       translate(lower(regexp_replace(normalize(given, NFKD), '[\u0300-\u036f]', '', 'g')), 'øłđı', 'oldi'),
       'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'c++', 'cplusplus '), 'c#', 'csharp '),
-    '[\u0001-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u303f]+', ' ', 'g'))
-$$;
+    '[\u0001-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u00bf\u2000-\u206f\u3000-\u303f]+', ' ', 'g'));
+END $$;
 
 -- Extra words for names that search_fold would lose: `fsharp`, `dotnet`, `golang` and `itcaps` for F#, .NET, Go and IT, and
 -- `wifi` for Wi-Fi.
 CREATE FUNCTION search_names(given text) RETURNS text LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path = pg_catalog AS $$
+DECLARE names text; word text;
 BEGIN
   -- Most texts have none, and one test is quicker than five.
-  IF given !~ '#|Go|IT|US|\.[Nn]|[[:alnum:]][./_-][[:alnum:]]' THEN RETURN NULL; END IF;
-  RETURN concat_ws(' ',
-    (SELECT string_agg(hit[1] || 'sharp', ' ') FROM regexp_matches(given, '\m([A-BD-Za-bd-z])#(?!\w)', 'g') hit),
-    (SELECT string_agg(hit[1] || 'caps', ' ') FROM regexp_matches(given, '\m(IT|US)\M', 'g') hit),
-    CASE WHEN given ~ '\.NET\M|(?:^|\W)\.[Nn]et\M' THEN 'dotnet' END,
-    CASE WHEN given ~ '\mGo\M' THEN 'golang' END,
-    (SELECT string_agg(translate(word, '-./_', ''), ' ')
-       FROM regexp_split_to_table(given, '[^[:alnum:]./_-]+') word WHERE length(word) <= 40 AND word ~ '[[:alnum:]][./_-][[:alnum:]]'));
+  IF given ~ '#|Go|IT|US|\.[Nn]' THEN
+    names := concat_ws(' ',
+      (SELECT string_agg(hit[1] || 'sharp', ' ') FROM regexp_matches(given, '\m([A-BD-Za-bd-z])#(?!\w)', 'g') hit),
+      (SELECT string_agg(hit[1] || 'caps', ' ') FROM regexp_matches(given, '\m(IT|US)\M', 'g') hit),
+      CASE WHEN given ~ '\.NET\M|(?:^|\W)\.[Nn]et\M' THEN 'dotnet' END,
+      CASE WHEN given ~ '\mGo\M' THEN 'golang' END);
+  END IF;
+  IF given !~ '[[:alnum:]][./_-][[:alnum:]]' THEN RETURN names; END IF;
+  FOREACH word IN ARRAY regexp_split_to_array(given, '[^[:alnum:]./_-]+') LOOP
+    IF length(word) <= 40 AND word ~ '[[:alnum:]][./_-][[:alnum:]]' THEN names := concat_ws(' ', names, translate(word, '-./_', '')); END IF;
+  END LOOP;
+  RETURN names;
 END $$;
 
 -- Indexes each word twice: as written, for phrases and half-typed words, and as its English stem. In scripts without spaces,
@@ -50,21 +56,32 @@ END $$;
 CREATE FUNCTION search_initials(given text, is_title boolean) RETURNS tsvector LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
 SET search_path = pg_catalog, public AS $$
 DECLARE
+  prefix CONSTANT text := CASE WHEN is_title THEN 'initials:' ELSE 'phrase:' END;
   -- One character for each word: a small word's is in upper case, and punctuation is a space.
-  letters text := (
-    SELECT string_agg(CASE WHEN word = 'fullstop' THEN ' ' WHEN word = 's' THEN '' WHEN word = 'two' THEN '2' WHEN word = 'three' THEN '3'
-      WHEN word = ANY ('{a,an,and,are,as,at,be,but,by,can,do,for,from,had,has,have,how,i,if,in,is,it,its,no,not,of,on,or,our,so,than,
-        that,the,their,then,they,this,to,was,we,were,what,when,who,why,with,you,your}') THEN upper(left(word, 1)) ELSE left(word, 1) END, '')
-      FROM string_to_table(search_fold(regexp_replace(left(given, 1000), '[,;:!?()]|\. | [-–—|] ', ' fullstop ', 'g')), ' ') word);
+  letters text COLLATE "C" := '';
+  part text COLLATE "C";
+  word text;
+  marks text[] := '{}';
 BEGIN
-  RETURN array_to_tsvector(ARRAY(
-    SELECT CASE WHEN is_title THEN 'initials:' ELSE 'phrase:' END || mark FROM (
-      SELECT substr(run, at, size) FROM regexp_split_to_table(letters COLLATE "C", '[^a-z0-9]+') run,
-        generate_series(3, least(5, length(run))) size, generate_series(1, length(run) - size + 1) at
-      UNION ALL
-      SELECT lower(form) FROM string_to_table(letters, ' ') part,
-        unnest(ARRAY[part, ltrim(part, 'AT'), regexp_replace(part COLLATE "C", '[A-Z]', '', 'g')]) form
-      WHERE is_title AND length(form) BETWEEN 3 AND 8) forms(mark)));
+  -- Loops, because starting a query costs more than these few words.
+  FOREACH word IN ARRAY string_to_array(search_fold(regexp_replace(left(coalesce(given, ''), 1000), '[,;:!?()]|\. | [-–—|] ', ' fullstop ', 'g')), ' ') LOOP
+    letters := letters || CASE WHEN word = 'fullstop' THEN ' ' WHEN word = 's' THEN '' WHEN word = 'two' THEN '2' WHEN word = 'three' THEN '3'
+      WHEN word = ANY ('{a,an,and,are,as,at,be,but,by,can,do,for,from,had,has,have,how,i,if,in,is,it,its,no,not,of,on,or,our,so,than,
+        that,the,their,then,they,this,to,was,we,were,what,when,who,why,with,you,your}') THEN upper(left(word, 1)) ELSE left(word, 1) END;
+  END LOOP;
+  FOREACH part IN ARRAY regexp_split_to_array(letters, '[^a-z0-9]+') LOOP
+    FOR size IN 3..least(5, length(part)) LOOP
+      FOR start IN 1..length(part) - size + 1 LOOP marks := marks || (prefix || substr(part, start, size)); END LOOP;
+    END LOOP;
+  END LOOP;
+  IF is_title THEN
+    FOREACH part IN ARRAY string_to_array(letters, ' ') LOOP
+      FOREACH word IN ARRAY ARRAY[part, ltrim(part, 'AT'), regexp_replace(part, '[A-Z]', '', 'g')] LOOP
+        IF length(word) BETWEEN 3 AND 8 THEN marks := marks || (prefix || lower(word)); END IF;
+      END LOOP;
+    END LOOP;
+  END IF;
+  RETURN array_to_tsvector(marks);
 END $$;
 
 -- The text of a sanitized Markdown tree.

@@ -128,15 +128,17 @@ DECLARE
   item "SearchItem";
   about text := concat_ws(' ', source."author", array_to_string(source."tags", ' '));
   titles text := array_to_string(source."title" || source."otherNames", '; ');
-  context text := (
-    SELECT string_agg(search_without(concat_ws(' ', t."title", m."said"), search_hidden(m."eventId")), ' ')
-      FROM (SELECT * FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY "day" DESC LIMIT 10) m
-      LEFT JOIN "NotesTopic" t ON t."id" = m."topicId");
+  context text;
 BEGIN
+  item."mentioned" := ARRAY(SELECT DISTINCT "day" FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY 1 DESC);
+  IF item."mentioned" <> '{}' THEN
+    SELECT string_agg(search_without(concat_ws(' ', t."title", m."said"), search_hidden(m."eventId")), ' ') INTO context
+      FROM (SELECT * FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY "day" DESC LIMIT 10) m
+      LEFT JOIN "NotesTopic" t ON t."id" = m."topicId";
+  END IF;
   item."kind" := 'resource'; item."ownerId" := source."id"; item."id" := source."id"; item."label" := source."kind";
   item."address" := source."slug"; item."title" := source."title"; item."body" := source."line"; item."public" := true;
   item."day" := lpad(source."year"::text, 4, '0') || '-01-01'; item."names" := search_fold(concat_ws(' ', titles, about));
-  item."mentioned" := ARRAY(SELECT DISTINCT "day" FROM "Mention" WHERE "resourceId" = source."id" AND "eventId" IS NOT NULL ORDER BY 1 DESC);
   item."words" := search_marks(ARRAY['resource', source."kind"], source."tags")
     || search_when(VARIADIC item."mentioned" || left(item."day", 4)) || search_words(titles, 'A') || search_words(about, 'B')
     || search_words(concat_ws(' ', source."line", source."kind", substring(source."url" FROM '^https?://([^/?#]+)')), 'C')

@@ -13,8 +13,9 @@ export function freshClone({ stops }: Bench): Promise<string> {
   return stops.open(copyFiles, remove, 60_000)
 }
 
-/** The yardstick of figures that are compared with an earlier version. */
-export const release = { name: '0.4.0', commit: '87e85e0c' }
+/** The earlier release that figures are compared with: the last one, unless BENCH_RELEASE=0.3.0. */
+export const release =
+  process.env.BENCH_RELEASE === '0.3.0' ? { name: '0.3.0', commit: 'dffa8319' } : { name: '0.4.0', commit: '87e85e0c' }
 
 /**
  * A folder with that release, in the user's cache: its first start installs and builds it, and later runs reuse that. Null if
