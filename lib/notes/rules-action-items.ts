@@ -11,6 +11,9 @@ type Action = { text: string; done: boolean; at: number; box: number | null }
 /** Matches a heading whose list items are action items. Such a heading is not a topic. */
 export const actionsHeading = /^(?:actions?|action items?|to[- ]?dos?|next steps?):?$/i
 
+/** Matches the label of a list in which an empty box means absent. */
+export const attendanceLabel = /^(?:attendees|attendance|participants|pr[eé]sents?) ?:?$/i
+
 function rawTextOfNode(node: Nodes): string {
   if ('value' in node) return node.value
   return 'children' in node ? node.children.map(rawTextOfNode).join('') : ' '
@@ -29,9 +32,11 @@ export function findActionItems(markdown: string): Action[] {
     }
   }
   let listed = false
+  let label = ''
   for (const node of parseStoredMarkdown(markdown).children) {
-    if (node.type === 'heading') listed = actionsHeading.test(plainTextOf(node))
-    visit(node, listed)
+    if (node.type !== 'list') label = plainTextOf(node)
+    if (node.type === 'heading' || node.type === 'thematicBreak') listed = actionsHeading.test(label)
+    if (!attendanceLabel.test(label)) visit(node, listed)
   }
   return found
 }

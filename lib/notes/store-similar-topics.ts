@@ -39,7 +39,7 @@ export type DiscussedTopicMatch = { title: string; date: string; slug: string }
  * with published notes, and no topics that a moderator has hidden or the author has deleted.
  */
 const discussedTopicsSql = (only: Prisma.Sql) => Prisma.sql`
-  SELECT t.title, e.id AS "eventId", e.slug, e.date, e."startsAt"
+  SELECT t.title, e.id AS "eventId", e.slug, e.date, e."startsAt", n."publishedAt" < n."createdAt" - interval '1 minute' AS "isBackdated"
   FROM (
     SELECT "eventId", title FROM "NotesTopic" WHERE ${only}
     UNION
@@ -70,10 +70,12 @@ export async function findSimilarPastTopics(
     ORDER BY likeness DESC, "startsAt" DESC, slug LIMIT ${limit}`
 }
 
-/** Topics from earlier events, latest event first. */
+/** Topics from earlier events, latest event first. Imported notes are backdated, and have no topics on a board. */
 export async function listPastTopicTitles(tx: Tx, exceptEventId: string, limit: number): Promise<DiscussedTitle[]> {
   return tx.$queryRaw<DiscussedTitle[]>`
-    SELECT title, "eventId" AS "meetingId" FROM (${discussedTopicsSql(Prisma.sql`true`)}) found
+    SELECT title, "eventId" AS "meetingId",
+      "isBackdated" AND NOT EXISTS (SELECT FROM "Topic" WHERE "boardId" = "eventId") AS "isImported"
+    FROM (${discussedTopicsSql(Prisma.sql`true`)}) found
     WHERE "eventId" <> ${exceptEventId}::uuid
     ORDER BY "startsAt" DESC, "eventId", title LIMIT ${limit}`
 }

@@ -59,7 +59,7 @@ function significantTitleWordsOf(title: string): string[] {
 }
 
 /** The title of a discussed topic, and the id of its event. Lists of these are sorted latest event first. */
-export type DiscussedTitle = { title: string; meetingId: string }
+export type DiscussedTitle = { title: string; meetingId: string; isImported?: boolean }
 
 type Group = { title: string; trigrams: ReadonlySet<string>; meetings: Set<string> }
 
@@ -87,8 +87,10 @@ export function findRecurringTopics(discussed: readonly DiscussedTitle[], most: 
       groups.push({ title, trigrams, meetings: new Set([meetingId]) })
     }
   }
+  // Imported minutes repeat headings such as "Questions" or "Any other business", which no one proposed.
+  const heldHere = new Set(discussed.flatMap(({ meetingId, isImported }) => (isImported ? [] : meetingId)))
   return groups
-    .filter(({ meetings }) => meetings.size > 1)
+    .filter(({ meetings }) => meetings.size > 1 && [...meetings].some((id) => heldHere.has(id)))
     .toSorted((a, b) => b.meetings.size - a.meetings.size)
     .slice(0, most)
     .map(({ title }) => title)

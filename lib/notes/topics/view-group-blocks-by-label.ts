@@ -2,7 +2,7 @@ import type { Element, ElementContent, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
 import { notReachedHeading } from '#lib/notes/rules'
-import { actionsHeading } from '#lib/notes/rules-action-items'
+import { actionsHeading, attendanceLabel } from '#lib/notes/rules-action-items'
 
 /** A run of blocks of one kind. If `isTitled` is set, the first block is its title, such as "Decisions". */
 export type NotesPart = {
@@ -45,7 +45,9 @@ export function groupBlocksByLabel(nodes: readonly RootContent[]): NotesPart[] {
     if (kind) {
       end = endOfPart(blocks, at)
       parts.push({ kind, blocks: blocks.slice(at, end), isTitled: true })
-    } else
+    } else if (isList(block) && attendanceLabel.test(blockTextOf(blocks[at - 1] ?? block)))
+      parts.push({ kind: 'text', blocks: [block] })
+    else
       for (const [marked, run] of groupLinesBy(block, partKindOfLinePrefix)) {
         const [kind, last] = [marked ?? 'text', parts.at(-1)]
         if (last?.kind === kind && !last.isTitled) last.blocks.push(run)
