@@ -88,7 +88,7 @@ export const paths = {
   suggest: (url?: string) => `/suggest${queryString({ url })}`,
   entry: (slug: string) => `/resources/${encodePart(slug)}`,
   organizeLibrary: (list: LibraryListQuery = {}) => `/organize/library${libraryQuery(list)}`,
-  organizeSuggestions: () => '/organize/library/suggestions',
+  organizeSuggestions: (folder?: string) => `/organize/library/suggestions${queryString({ folder })}`,
   organizeDeadLinks: (page = 1) => `/organize/library/dead-links${queryString({ page })}`,
   organizeTag: (name: string) => `/organize/library/tags/${tagPathSegment(name)}`,
   organizeEntry: (id: string) => `/organize/library/entries/${encodePart(id)}`,

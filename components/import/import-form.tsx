@@ -6,7 +6,13 @@ import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
-import { DetectedValueOverrideFields, ImportOptionCheckboxes, ImportQuestionFields } from './import-option-fields.tsx'
+import { FileSetFields, isSetOf } from './file-set-fields.tsx'
+import {
+  DetectedValueOverrideFields,
+  ImportOptionCheckboxes,
+  ImportQuestionFields,
+  PublicLinkFields,
+} from './import-option-fields.tsx'
 import { ImportSummary } from './import-summary.tsx'
 import {
   countSelectedItemsByKind,
@@ -49,7 +55,8 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
     setOptions(next)
     setBusy(step)
     setProgress(null)
-    const preview = step === 'preview' && { dryRun: true, source: undefined, message: undefined, skip: undefined }
+    const skip = next.skip?.filter((name) => isSetOf(shown?.report, name))
+    const preview = step === 'preview' && { dryRun: true, source: undefined, message: undefined, skip }
     const answer = await sendImport(upload, { ...next, ...preview }, setProgress, signal)
     if (signal.aborted) return
     setBusy(null)
@@ -62,7 +69,9 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
   }
 
   async function previewFiles(files: File[]) {
+    setBusy('preview')
     const upload = await encodeFiles(files)
+    setBusy(null)
     const { source, message } = options
     if (upload.ok) await requestImport(upload.value, { eventId, source, message }, 'preview')
     else setFailure(upload.failure)
@@ -106,7 +115,9 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
             <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={updateOptions} />
           ) : (
             <>
+              <FileSetFields {...fields} />
               <ImportQuestionFields {...fields} asked={asked} zones={zones} />
+              <PublicLinkFields {...fields} />
               <div className="grid gap-2">
                 <ItemsToImportChecklist
                   report={report}
@@ -140,7 +151,7 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
     <div className="grid max-w-[44rem] gap-6">
       <ErrorSummary failure={failure} scope="field" />
       <div hidden={shown !== null}>
-        <UploadFields onlyPeople={eventId !== undefined} onFiles={previewFiles} />
+        <UploadFields onlyPeople={eventId !== undefined} isBusy={busy !== null} onFiles={previewFiles} />
       </div>
       {shown ? renderPreview(shown) : null}
       {busy ? (

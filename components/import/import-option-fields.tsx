@@ -169,3 +169,44 @@ export function ImportOptionCheckboxes({ report, options, onChange }: Props): Re
     </>
   )
 }
+
+/** Asks whether links that the import holds back are public: bookmarks, and links that may be the standing room. */
+export function PublicLinkFields({
+  report: { rooms, unconfirmedLinks },
+  options: { publicLinks = false, publicUrls = [] },
+  onChange,
+}: Props): ReactNode {
+  return (
+    <>
+      {unconfirmedLinks > 0 ? (
+        <Checkbox
+          name="publicLinks"
+          label="These links are public"
+          hint="Bookmarks and tables of links can be personal. Otherwise they wait under Suggestions, where you can approve them by folder."
+          checked={publicLinks}
+          onChange={({ target }) => onChange({ publicLinks: target.checked })}
+        />
+      ) : null}
+      {rooms.length > 0 ? (
+        <CollapsibleList title="Links that may lead to your call" count={rooms.length} open={rooms.length <= 2}>
+          <li>Only guests will see them. Check those that everyone may see.</li>
+          {rooms.map(({ url, count }, at) => (
+            <li key={url}>
+              <Checkbox
+                name={`room-${at}`}
+                label={url}
+                hint={`It’s near the top of ${count} notes.`}
+                checked={publicUrls.includes(url)}
+                onChange={({ target }) =>
+                  onChange({
+                    publicUrls: target.checked ? [...publicUrls, url] : publicUrls.filter((one) => one !== url),
+                  })
+                }
+              />
+            </li>
+          ))}
+        </CollapsibleList>
+      ) : null}
+    </>
+  )
+}

@@ -9,7 +9,7 @@ import { SkippedItemsAndWarnings } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions }
 
-export function ImportSummary({ report, options: { consent, eventId } }: Props): ReactNode {
+export function ImportSummary({ report, options: { consent, eventId, publicLinks } }: Props): ReactNode {
   const { added, counts, items, boards } = report
   const isPeople = items.length === 0
   const asks = isPeople && consent === 'ask'
@@ -19,6 +19,9 @@ export function ImportSummary({ report, options: { consent, eventId } }: Props):
         ? { label: 'See guests', href: paths.organizeGuests(eventId) }
         : { label: 'See subscribers', href: paths.organizeSubscribers() }),
     added.event + added.series + boards.length > 0 && { label: 'See events', href: paths.organizeEvents() },
+    added.resource > 0 &&
+      report.unconfirmedLinks > 0 &&
+      !publicLinks && { label: 'Review suggestions', href: paths.organizeSuggestions() },
     added.entry + added.resource > 0 && { label: 'See library', href: paths.organizeLibrary() },
     added.text > 0 && { label: 'See About', href: paths.about() },
   ].filter((link) => link !== false)

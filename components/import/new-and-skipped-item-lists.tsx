@@ -104,7 +104,7 @@ export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsPr
       <CollapsibleList
         key={kind}
         title={(chosen[kind] < all ? `${chosen[kind]} of ` : '') + formatItemCount(all, kind)}
-        open={kinds.length === 1}
+        open={kinds.length === 1 && report.sets.length === 0}
       >
         {all > 1 ? (
           <ItemCheckbox
@@ -128,7 +128,7 @@ export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsPr
   })
 }
 
-export function SkippedItemsAndWarnings({ report: { items, counts, problems } }: { report: Report }): ReactNode {
+export function SkippedItemsAndWarnings({ report: { items, counts, problems, sets } }: { report: Report }): ReactNode {
   const [rows, remarks] = [items.map((item, at) => ({ item, at })), problems.map((problem, at) => ({ problem, at }))]
   return (
     <>
@@ -139,7 +139,7 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems } }:
             key={outcome}
             title={outcomeLabels[outcome]}
             count={counts[outcome]}
-            open={outcome === 'unusable'}
+            open={outcome === 'unusable' && sets.length === 0}
           >
             {rows
               .filter(({ item }) => item.outcome === outcome)
@@ -152,11 +152,20 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems } }:
           </CollapsibleList>
         ))}
       {problems.length > 0 ? (
-        <CollapsibleList title="Worth a look" count={problems.length} open>
+        <CollapsibleList title="Worth a look" count={problems.length} open={sets.length === 0 || problems.length <= 3}>
           {remarks.map(({ problem, at }) => (
             <li key={at}>
               {problem.message}
-              <span className="block text-muted">{formatFileAndLine(problem)}</span>
+              {problem.others && problem.others.length > 2 ? (
+                <details className="fold text-muted">
+                  <summary>{problem.count} times</summary>
+                  {[problem, ...problem.others].map(formatFileAndLine).join(' · ')}
+                </details>
+              ) : (
+                <span className="block text-muted">
+                  {[problem, ...(problem.others ?? [])].map(formatFileAndLine).join(' · ')}
+                </span>
+              )}
             </li>
           ))}
         </CollapsibleList>

@@ -15,7 +15,12 @@ const cannotOpen = fail('invalid', 'unreadable-file', 'We couldn’t open that f
 
 async function zipOf(files: readonly File[]): Promise<File> {
   const { zipSync } = await import('fflate')
-  const entries = await Promise.all(files.map(async (file) => [file.name, new Uint8Array(await file.arrayBuffer())]))
+  // Files of the same name each get a folder, so that none replaces another.
+  const pathOf = ({ name }: File, at: number) =>
+    files.findIndex((file) => file.name === name) < at ? `copy ${at}/${name}` : name
+  const entries = await Promise.all(
+    files.map(async (file, at) => [pathOf(file, at), new Uint8Array(await file.arrayBuffer())]),
+  )
   return new File([zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>], 'Your files')
 }
 

@@ -10,9 +10,9 @@ const peopleFiles = {
 }
 const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
 
-type Props = { onlyPeople: boolean; onFiles: (files: File[]) => Promise<void> }
+type Props = { onlyPeople: boolean; isBusy: boolean; onFiles: (files: File[]) => Promise<void> }
 
-export function UploadFields({ onlyPeople, onFiles }: Props): ReactNode {
+export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode {
   const pasted = useRef<HTMLTextAreaElement>(null)
   // The controls are disabled until hydration, since nothing would handle a file or a click before then.
   const [ready, setReady] = useState(false)
@@ -43,7 +43,7 @@ export function UploadFields({ onlyPeople, onFiles }: Props): ReactNode {
         className="max-h-80 min-h-36"
       />
       <Button
-        disabled={!ready}
+        disabled={!ready || isBusy}
         className="justify-self-start"
         onClick={() => onFiles([new File([pasted.current?.value ?? ''], '')])}
       >

@@ -81,6 +81,8 @@ const actionLabels: Record<Act, string> = {
   'entry-saved': 'saved the page',
   'entry-published': 'published the page',
   'entry-withdrawn': 'unpublished the page',
+  'suggestions-approved': 'approved imported links',
+  'suggestions-dismissed': 'dismissed imported links',
   'resource-added': 'added a resource',
   'resource-edited': 'edited a resource',
   'resource-removed': 'removed a resource',

@@ -66,6 +66,8 @@ const successMessages = {
   'resource-merged': 'Merged. Old links lead here now.',
   suggested: 'Thank you. An organizer will look at it.',
   'suggestion-approved': 'Approved. It’s in the library now.',
+  'folder-approved': 'Approved. The links are in the library now.',
+  'folder-dismissed': 'Dismissed. The links are gone.',
   'check-started': 'We’re checking the links.',
   'check-stopped': 'Stopped.',
   'set-aside': 'Dismissed. We won’t suggest it again.',

@@ -35,9 +35,17 @@ function SuggestedLinkRow({ title, url, buttons, children }: SuggestedLinkRowPro
   )
 }
 
-function DismissButton({ url, decline }: { url: string; decline: FormAction }): ReactNode {
+function DismissButton({
+  url,
+  decline,
+  folder = '',
+}: {
+  url: string
+  folder?: string
+  decline: FormAction
+}): ReactNode {
   return (
-    <SingleButtonForm action={decline} fields={{ url }}>
+    <SingleButtonForm action={decline} fields={{ url, folder }}>
       <SubmitButton size="small" variant="quiet">
         Dismiss<span className="sr-only">: {url}</span>
       </SubmitButton>
@@ -55,10 +63,15 @@ export function OwnSuggestions({ suggestions }: { suggestions: readonly Suggesti
   )
 }
 
-type SuggestionListProps = { suggestions: readonly Suggestion[]; approve: FormAction; decline: FormAction }
+type SuggestionListProps = {
+  suggestions: readonly Suggestion[]
+  folder?: string
+  approve: FormAction
+  decline: FormAction
+}
 
 /** Suggestions from members or imports, each showing everything that approving it would publish. */
-export function SuggestionList({ suggestions, approve, decline }: SuggestionListProps): ReactNode {
+export function SuggestionList({ suggestions, folder = '', approve, decline }: SuggestionListProps): ReactNode {
   return (
     <ul className={listClass}>
       {suggestions.map(({ id, title, url, kind, author, year, line, tags, by }) => (
@@ -68,7 +81,7 @@ export function SuggestionList({ suggestions, approve, decline }: SuggestionList
           url={url}
           buttons={
             <>
-              <SingleButtonForm action={approve} fields={{ id }}>
+              <SingleButtonForm action={approve} fields={{ id, folder }}>
                 <SubmitButton size="small" variant="secondary">
                   Approve<span className="sr-only">: {title}</span>
                 </SubmitButton>
@@ -76,7 +89,7 @@ export function SuggestionList({ suggestions, approve, decline }: SuggestionList
               <ButtonLink href={paths.organizeNewResource(url)} size="small" variant="quiet">
                 Edit first<span className="sr-only">: {title}</span>
               </ButtonLink>
-              <DismissButton url={url} decline={decline} />
+              <DismissButton url={url} folder={folder} decline={decline} />
             </>
           }
         >

@@ -86,6 +86,8 @@ export type AuditActions = {
   'entry-saved': { subject: 'library' }
   'entry-published': { subject: 'library' }
   'entry-withdrawn': { subject: 'library' }
+  'suggestions-approved': { subject: 'library' }
+  'suggestions-dismissed': { subject: 'library' }
   'resource-added': { subject: 'library' }
   'resource-edited': { subject: 'library' }
   'resource-removed': { subject: 'library' }

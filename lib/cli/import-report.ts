@@ -11,7 +11,9 @@ import {
   maxListedRows,
   outcomeLabels,
   type Report,
+  type SetRow,
 } from '#lib/import/view'
+import { truncateText } from '#lib/text'
 
 /** For each missing detail that an import can ask for, a hint that names the command-line option to add. */
 export const optionHints = {
@@ -21,6 +23,60 @@ export const optionHints = {
 
 export const meansOptionHint =
   'Say what a value means with --means COLUMN:VALUE=yes or =no. --means COLUMN=yes accepts all unknown values of a column.'
+
+/** Remarks on what the preview would ask, and the import decides by itself. `name` is that of the imported file or folder. */
+export function openChoicesOf(
+  { sets, rooms, unconfirmedLinks }: Report,
+  { publicLinks, publicUrls = [] }: ImportOptions,
+  name: string,
+): Report['problems'] {
+  const remark = (file: string, message: string) => ({ file, line: null, message })
+  return [
+    ...sets
+      .filter(({ isAsked }) => isAsked)
+      .map(({ path, kind }) =>
+        remark(
+          path,
+          `These files have dates, but may not be meetings. We read most as ${kind}. To decide, add --as '${path}=notes' or --as '${path}=page'.`,
+        ),
+      ),
+    ...rooms
+      .filter(({ url }) => !publicUrls.includes(url))
+      .map(({ url, count }) =>
+        remark(
+          name,
+          `${url} is near the top of ${count} notes, and may be your call. If everyone may see it, add it with --public-url.`,
+        ),
+      ),
+    ...(unconfirmedLinks > 0 && !publicLinks
+      ? [remark(name, 'Bookmarks and tables of links go to Suggestions. If they are public, add --public-links.')]
+      : []),
+  ]
+}
+
+/** A set's kind, and for meetings, the sources of each fact. A star marks the one that is used. */
+function formatSet({ path, count, kind, notesOf, facts, disagreements }: SetRow): string[] {
+  const head = `${path}, ${count} files: ${kind ?? 'left out'}${notesOf && kind ? ` of ${notesOf}` : ''}`
+  if (kind !== 'notes') return [head]
+  return [
+    head,
+    ...facts.flatMap(({ fact, source: used, options }) =>
+      options.map(
+        ({ source, count, examples }) =>
+          `  ${source === used ? '*' : ' '} ${fact}:${source} (${count}): ${examples.map((text) => truncateText(text, 30)).join(' · ')}`,
+      ),
+    ),
+    ...disagreements.map(
+      ({ file, source: used, options }) =>
+        `  ${file}: ${options.map(({ source, day }) => `${source === used ? '* ' : ''}day:${source} ${day}`).join(', ')}`,
+    ),
+  ]
+}
+
+function formatRemark({ message, count, others = [], ...origin }: Report['problems'][number]): string {
+  const more = others.slice(0, 3).map(formatFileAndLine).join('; ') + (others.length > 3 ? '; …' : '')
+  return `${formatFileAndLine(origin)}: ${message}${count ? ` (${count} times, also in ${more})` : ''}`
+}
 
 export function formatImportReport(report: Report, options: ImportOptions, usesSite: boolean): string {
   const isPeople = report.items.length === 0
@@ -61,7 +117,7 @@ function formatPeopleReport({ found, problems, headers, columns, statusColumns, 
 
 /** Lists the items that have a remark (`note`). A dry run also lists every new item. */
 function formatImportedItems(
-  { canReplaceLinks, items, added, problems, boards: [board] }: Report,
+  { sets, canReplaceLinks, items, added, problems, boards: [board] }: Report,
   { dryRun }: ImportOptions,
 ): string[] {
   const listed = itemKinds.flatMap((kind) => {
@@ -80,5 +136,9 @@ function formatImportedItems(
   })
   const offers = dryRun && canReplaceLinks
   const offer = offers ? ['Add --replace-links to link to this site’s own pages instead.'] : []
-  return [...listed, '', ...problems.map((problem) => `${formatFileAndLine(problem)}: ${problem.message}`), ...offer]
+  const setRows =
+    dryRun && sets[0]
+      ? [...sets.flatMap(formatSet), '* is the source that we use. Choose another with --from PATH=FACT:SOURCE.', '']
+      : []
+  return [...setRows, ...listed, '', ...problems.map(formatRemark), ...offer]
 }

@@ -10,7 +10,7 @@ import { type ImportOptions, importOptions } from '#lib/import/schema'
 import { columnKinds, type Progress, type Report } from '#lib/import/view'
 import { ok, type Result } from '#lib/result'
 import { formatCliCommand, home, root } from './data-folder.ts'
-import { formatImportReport, meansOptionHint, optionHints } from './import-report.ts'
+import { formatImportReport, meansOptionHint, openChoicesOf, optionHints } from './import-report.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import { Refusal } from './refusal.ts'
 import { printStep, runCommand } from './steps.ts'
@@ -21,7 +21,7 @@ const [flag, text, texts] = [{ type: 'boolean' }, { type: 'string' }, { type: 's
 const flags = {
   ...{ 'dry-run': flag, compare: flag, json: flag, event: text, mode: text },
   ...{ draft: flag, skip: texts, as: texts, dates: text, 'time-zone': text, 'replace-texts': flag },
-  'replace-links': flag,
+  ...{ 'replace-links': flag, from: texts, 'public-links': flag, 'public-url': texts },
   ...{ agreed: flag, ask: text, source: text, columns: text, means: texts },
 }
 const readArguments = () => parseArgs({ options: flags, allowPositionals: true })
@@ -50,13 +50,15 @@ await runCommand(async (lifecycle) => {
       ...origin,
       message: `${message} ${optionHints[name]}`,
     }))
-    const { found, counts, statusColumns, undecided } = report
-    const problems = [...questions, ...report.problems]
+    const { found, counts, statusColumns, undecided, sets, rooms } = report
+    const problems = [...questions, ...openChoicesOf(report, options, basename(path)), ...report.problems]
     await print(
       values.json
         ? JSON.stringify({
             found,
             problems,
+            ...(sets.length > 0 && { sets }),
+            ...(rooms.length > 0 && { rooms }),
             ...(usesSite && { counts }),
             ...(statusColumns.length > 0 && { statusColumns, undecided }),
           })
@@ -85,6 +87,9 @@ function importOptionsFromArguments(values: ReturnType<typeof readArguments>['va
     ...{ consent, source, message, mode, draft, skip, dates },
     ...{ dryRun: values['dry-run'], timeZone: values['time-zone'], replaceTexts: values['replace-texts'] },
     replaceLinks: values['replace-links'],
+    publicLinks: values['public-links'],
+    publicUrls: values['public-url'],
+    from: values.from?.map(parseFromOption),
     columns: Object.fromEntries(pairs.map(([kind, column]) => [kind, Number(column)])),
     meanings: values.means?.map(parseColumnMeaningOption),
     as: values.as?.map((pair) => ({
@@ -94,6 +99,12 @@ function importOptionsFromArguments(values: ReturnType<typeof readArguments>['va
   })
   if (!options.success) throw new Refusal(options.error.issues.map((issue) => issue.message).join(' '))
   return options.data
+}
+
+function parseFromOption(flag: string): object {
+  const [, path, fact, source] = /^(?:(.*)=)?(\w+):([^=]+)$/s.exec(flag) ?? []
+  if (!fact) throw new Refusal(`We can’t read --from ${flag}. Write it as in --from _posts=day:field:when.`)
+  return { path, fact, source }
 }
 
 function parseColumnMeaningOption(flag: string): object {

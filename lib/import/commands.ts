@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
+import { readFilesIntoItems } from '#lib/import/content/read-files-into-items'
 import { openUpload } from '#lib/import/files/open-upload-or-path'
 import { catchUnreadableError } from '#lib/import/files/unreadable-file-errors'
 import { importPeople } from '#lib/import/people/commands'
@@ -13,7 +14,7 @@ import type { Source } from './planned-item-types.ts'
 import { type Plan, readFilesIntoPlan } from './read-files-into-plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
-import { beginImport } from './store.ts'
+import { beginImport, hasImportsOfRelease4 } from './store.ts'
 import { formatFileAndLine, type Progress, type Report } from './view.ts'
 import { runAbortablePreview } from './yield-to-event-loop.ts'
 
@@ -52,11 +53,30 @@ export async function importOpenedFiles(
   const read = await readFilesIntoPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
+  const needsRelease4 =
+    plan.files.some(({ as }) => as !== 'links') &&
+    ((!options.dryRun && plan.questions.length > 0) || (await hasImportsOfRelease4(db())))
+  const release4 = needsRelease4 ? await readFilesIntoItems(source, options, site, onProgress, true) : null
+  // A call that worked in release 0.4.0 isn't refused because we now find times that it missed.
+  const zone = plan.questions.find(({ name }) => name === 'timeZone')
+  if (zone && !options.dryRun && release4?.questions.length === 0) {
+    plan.questions = plan.questions.filter((question) => question !== zone)
+    plan.problems.push({
+      file: zone.file,
+      line: zone.line,
+      message: `We took times without a zone for ${site.timeZone}.`,
+    })
+  }
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)
   if (!ready.ok) return ready
   const work = async (tx: Tx): Promise<Result<Report>> => {
     if (!options.dryRun) await beginImport(tx)
-    const compared = await applyImportPlan(tx, plan, { ...options, siteZone: site.timeZone }, onProgress)
+    const compared = await applyImportPlan(
+      tx,
+      plan,
+      { ...options, siteZone: site.timeZone, itemsOfRelease4: release4?.items ?? [] },
+      onProgress,
+    )
     if (!compared.ok) return compared
     const report = reportOf(plan, compared.value)
     if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
@@ -76,7 +96,7 @@ function checkNoOpenImportQuestions({ questions }: Plan): Result<null> {
 async function applyImportPlan(
   tx: Tx,
   plan: Plan,
-  options: ImportOptions & { siteZone: string },
+  options: Parameters<typeof importItems>[2],
   onProgress: OnProgress,
 ): Promise<Result<Comparison>> {
   if (plan.exported) return importCommunity(tx, plan.exported, options.dryRun ?? false, onProgress)

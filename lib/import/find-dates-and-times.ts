@@ -1,13 +1,7 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
 import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
-import type { PlannedEvent, ReaderContext } from './planned-item-types.ts'
-
-/**
- * A date found in a text. `dates` is empty if no such day exists, and has two entries if day and month can be swapped.
- * With `onlyMonth`, the text names no day, and the date is the first of the month.
- */
-export type FoundDate = { text: string; dates: string[]; onlyMonth?: true }
+import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
 export type EventTime = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
 
@@ -38,7 +32,7 @@ export function findDate(line: string): FoundDate | null {
         start.isCertain(part) ? Number(start.get(part)) : 0,
       )
       const date = toIsoDate(inYear, inMonth, onDay)
-      if (isValidDateString(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
+      if (inYear > 0 && isValidDateString(date) && words.includes(String(inYear))) return { text: words, dates: [date] }
     }
   return null
 }
@@ -87,6 +81,39 @@ export function findDateWithoutYear(line: string, year: number): FoundDate | nul
   if (numbers) return { text: numbers, dates: findDate(`${numbers}/${year}`)?.dates ?? [] }
   const found = matchDateParts(dayForms, line)
   return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isValidDateString) } : null
+}
+
+const otherLocales = 'bg ca cs da el fi hu id nb pl ro ru sk sv tr uk'.split(' ')
+/** English month names by those of further languages, in the form that follows a day. */
+const englishMonths = new Map(
+  otherLocales.flatMap((locale) => {
+    const format = new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', timeZone: 'UTC' })
+    return [...months]
+      .slice(0, 12)
+      .map(([name], at) => [/\p{L}{3,}/u.exec(format.format(Date.UTC(2000, at)))?.[0].toLowerCase(), name])
+  }),
+)
+
+const halfYear = 183 * 86_400_000
+
+/** Finds a day and month without a year, and gives it the year that puts it nearest to `date`. */
+export function findDateNear(text: string, date: string): FoundDate | null {
+  const isNear = (found: FoundDate | null) => Math.abs(Date.parse(found?.dates[0] ?? '') - Date.parse(date)) <= halfYear
+  return [0, -1, 1].map((step) => findDateWithoutYear(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
+}
+
+/** Finds a day in more languages than `findDate`. Its year can be elsewhere in the line, or come from the date `near`. */
+export function findDay(line: string, near?: string): FoundDate | null {
+  if (!/\d/.test(line)) return null
+  const text = line
+    .replace(/\p{L}{3,}/gu, (word) => englishMonths.get(word.toLowerCase()) ?? word)
+    .replace(/(?<=\d) ?[年년月월] ?(?=\d)/g, '-')
+  const year = findYear(text)
+  return (
+    findDate(line) ??
+    (text === line ? null : findDate(text)) ??
+    (year ? findDateWithoutYear(text, year) : near ? findDateNear(text, near) : null)
+  )
 }
 
 /** Finds "June 2018", "2018-06" and the like. With `year`, a line that is just "June" counts too. */

@@ -1,4 +1,5 @@
-const sentenceEnd = /[.!?]["”’»)]?(?= \P{Ll}|$)|[。！？]/gu
+// The period after an ordinal, as in "14. März", ends no sentence.
+const sentenceEnd = /(?!(?<=(?:^| )\d\d?)\. )[.!?]["”’»)]?(?= \P{Ll}|$)|[。！？]/gu
 const abbreviation = /(?:^|[\s(])(?:\p{L}\.\p{L}|\p{Lu}|Dr|Mrs?|Ms|Prof|St|No|vs|cf|approx|bzw|ca)\.$/u
 
 function hasBalancedBracketsAndQuotes(text: string): boolean {

@@ -16,6 +16,8 @@ export type Origin = { file: string; line: number | null }
 /** Something that was left out or changed, and why. */
 export type Problem = Origin & {
   message: string
+  /** The title of the item that it is about. */
+  about?: string
   /**
    * `old-link` marks a link that the import option `replaceLinks` would change. `guests-only` marks the notice that
    * only guests see an event's call details.
@@ -28,6 +30,10 @@ export type Remark = Omit<Problem, keyof Origin>
 /** The kinds that a Markdown or plain text file can be read as. */
 export const textKinds = ['community', 'notes', 'links', 'page', 'topic'] as const
 export type TextKind = (typeof textKinds)[number]
+
+/** The facts of a meeting whose source the organizer can choose. */
+export const facts = ['day', 'time', 'title', 'place'] as const
+export type Fact = (typeof facts)[number]
 
 export type Link = { label: string; url: string }
 
@@ -85,8 +91,10 @@ export type PlannedResource = Planned<'resource'> & {
   year?: number | undefined
   description: string
   tags: string[]
-  /** With a status, the resource becomes a non-public suggestion. `draft` means that its file marks it private. */
+  /** With a status, the resource becomes a non-public suggestion. `draft` means that it is private or a call's link. */
   status?: 'suggested' | 'draft' | undefined
+  /** Its folder of bookmarks, by which suggestions can be approved together. */
+  folder?: string | undefined
 }
 
 /** A page of the library. Without a `day`, it gets the day of the import. */
@@ -133,11 +141,37 @@ export type Source = { name: string | null; files: SourceFile[]; vaults: string[
 /** An ambiguity that the organizer must resolve, and where it first occurs. */
 export type Question = Problem & { name: 'dates' | 'timeZone' }
 
+/**
+ * A date found in a text. `dates` is empty if no such day exists, and has two entries if day and month can be swapped.
+ * With `onlyMonth`, the text names no day, and the date is the first of the month.
+ */
+export type FoundDate = { text: string; dates: string[]; onlyMonth?: true }
+
+/** A line that may give a fact of a meeting. `source` says where it is, such as `name` or `field:when`. */
+export type Candidate = { text: string; line: number | null; source: string; written: FoundDate | null; day: string }
+
+/** What was decided for a file before it is read. */
+export type FileDecision = { [F in Fact]?: Candidate | undefined } & {
+  /** The path of its set, such as `_posts/*.md`. */
+  set?: string
+  kind?: TextKind | undefined
+  leftOutBecause?: string
+  /** Another file about the same meeting. The two become one event. */
+  sameMeetingAs?: string
+  isAnnouncement?: boolean
+  /** The headings that the set's files share, and the texts of its attendance boxes, as keys of `labelKeyOf`. */
+  labels?: ReadonlySet<string>
+  attendees?: ReadonlySet<string>
+}
+
 export type ReaderContext = {
   file: string
   /** The name of the folder or archive that was imported. */
   root: string
   inVault: boolean
+  decided: FileDecision
+  /** Reads the file as release 0.4.0 did, to find the keys under which that release imported it. */
+  asInRelease4?: boolean
   now: Date
   /** Whether 02-03-2024 has the day first; null if unknown. */
   dayFirst: boolean | null

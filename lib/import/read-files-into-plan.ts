@@ -1,28 +1,29 @@
 import { planImportOfExport } from '#lib/import/community/plan-import-of-export'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
-import { readFilesIntoItems, type SiteContext } from '#lib/import/content/read-files-into-items'
+import { type Content, readFilesIntoItems, type SiteContext } from '#lib/import/content/read-files-into-items'
 import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
 import { decodeText } from '#lib/import/formats/decode-text'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect-file-format'
 import { isCsvOfLinks } from '#lib/import/formats/link-table'
+import { passwordsOrHistoryRefusalOf } from '#lib/import/formats/passwords-and-history'
 import { findExportRootFolder } from '#lib/import/formats/quorum-export'
 import type { PeopleList } from '#lib/import/people/people-from-table-or-text'
 import { readPeople } from '#lib/import/people/read-people-file'
 import { ok, type Result } from '#lib/result'
-import type { Problem, Question, Source, SourceFile, Verdict } from './planned-item-types.ts'
+import type { Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
-import { type Progress, type Report, unsupportedFormatMessage } from './view.ts'
+import { type Progress, unsupportedFormatMessage } from './view.ts'
 
 /** What the files contain: a list of people, a site's export, or items. It is built without the database. */
-export type Plan = {
+export type Plan = Pick<
+  Content,
+  'problems' | 'questions' | 'files' | 'sets' | 'rooms' | 'unconfirmedLinks' | 'hashes'
+> & {
   source: Source
   people: PeopleList | null
   exported?: ExportPlan
   verdicts: Verdict[]
-  problems: Problem[]
-  questions: Question[]
-  files: Report['files']
 }
 
 /** Reads files into a plan of what to import. Refuses them if they contain nothing to import. */
@@ -32,7 +33,15 @@ export function readFilesIntoPlan(
   site: SiteContext,
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
-  const blank: Plan = { source, people: null, verdicts: [], problems: [], questions: [], files: [] }
+  const blank: Plan = {
+    source,
+    people: null,
+    verdicts: [],
+    problems: [],
+    questions: [],
+    files: [],
+    ...{ sets: [], rooms: [], unconfirmedLinks: 0, hashes: new Map() },
+  }
   return catchUnreadableError<Plan>(async () => {
     const root = findExportRootFolder(source.files.map(({ path }) => path))
     if (root !== null) {
@@ -48,24 +57,21 @@ export function readFilesIntoPlan(
       const problems = read.value.warnings.map((message) => ({ file: only.path, line: null, message }))
       return ok({ ...blank, people: read.value.people, problems })
     }
-    const { items, problems, questions, files, pictures, privateFiles } = await readFilesIntoItems(
-      source,
-      options,
-      site,
-      onProgress,
-    )
+    const content = await readFilesIntoItems(source, options, site, onProgress)
+    const { items, problems, questions, pictures, leftOutFiles } = content
     if (items.length === 0)
       return refuseImportOfFile(
         problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
       )
     blank.source = { ...source, files: [...source.files, ...pictures.values()] }
-    const isSkipped = makeSkipOptionMatcher(options.skip)
+    const skip = [...(options.skip ?? []), ...leftOutFiles]
+    const isSkipped = makeSkipOptionMatcher(skip)
     const open = Map.groupBy(
       questions.filter(({ file }) => !isSkipped({ file, line: null })),
       ({ name }) => name,
     )
-    const verdicts = await decideItemsToImport(items, options, site.now, problems, privateFiles)
-    return ok({ ...blank, verdicts, problems, files, questions: [...open.values()].flatMap(([first]) => first ?? []) })
+    const verdicts = await decideItemsToImport(content, { ...options, skip }, site.now)
+    return ok({ ...blank, ...content, verdicts, questions: [...open.values()].flatMap(([first]) => first ?? []) })
   })
 }
 
@@ -83,7 +89,8 @@ async function isPeopleList(
 ): Promise<boolean> {
   const isTable = /\.(?:csv|tsv|xlsx?)$/i.test(path)
   if (!isTable && (source.name !== null || as?.length)) return false
-  const text = decodeText((await read()).subarray(0, 65_536)) ?? ''
+  const text = (await decodeText(await read()))?.slice(0, 65_536) ?? ''
+  if (passwordsOrHistoryRefusalOf(text)) return false
   if (/\.[ct]sv$/i.test(path) && !consent && (as?.at(-1)?.kind === 'links' || (await isCsvOfLinks(text)))) return false
   if (formatOf('', text)) return false
   const lines = text.split('\n').filter((line) => line.trim())

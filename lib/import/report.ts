@@ -32,7 +32,8 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const group = (kind: ItemKind, outcome: string) => groups.get(`${kind} ${outcome}`) ?? []
   const file = plan.source.files[0]?.path ?? ''
   const applicable = plan.problems.filter((problem) => !compared.withdrawn?.has(problem))
-  const problems = [...applicable, ...(compared.problems ?? plan.exported?.remarks ?? [])]
+  const all = [...applicable, ...(compared.problems ?? plan.exported?.remarks ?? [])]
+  const problems = joinEqualRemarks(all)
   const textsOf = createPreviewTextLister()
   const more = problems.length - maxProblems
   return {
@@ -46,13 +47,16 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
       topics: found('topic').length,
     },
     problems: [
-      ...problems.slice(0, maxProblems).map(({ code: _code, ...problem }) => problem),
+      ...problems.slice(0, maxProblems),
       ...(more > 0
         ? [{ file: plan.source.name ?? file, line: null, message: `We left ${more} more remarks out of this list.` }]
         : []),
       ...entriesWith('unusable').map(({ line, note }) => ({ file, line, message: note })),
     ],
     questions: plan.questions,
+    sets: plan.sets.slice(0, maxListedRows),
+    rooms: plan.rooms,
+    unconfirmedLinks: plan.unconfirmedLinks,
     items: itemKinds
       .flatMap((kind) => outcomes.flatMap((outcome) => group(kind, outcome).slice(0, maxListedRows)))
       .map((verdict) => reportItemOf(verdict, textsOf)),
@@ -61,7 +65,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     boards,
     isExport: plan.exported !== undefined,
     canReplaceTexts: verdicts.some(({ siteHasOwn }) => siteHasOwn),
-    canReplaceLinks: problems.some(({ code }) => code === 'old-link'),
+    canReplaceLinks: all.some(({ code }) => code === 'old-link'),
     headers: plan.people?.headers ?? [],
     columns: plan.people?.columns ?? { email: 0, name: 0, lastName: 0, status: 0 },
     statusColumns: plan.people?.statusColumns ?? [],
@@ -76,6 +80,20 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
       .flatMap((outcome) => entriesWith(outcome).slice(0, maxListedRows))
       .map(({ line, email, name, outcome, note }) => ({ line, email, name, outcome, note })),
   }
+}
+
+function joinEqualRemarks(problems: readonly Problem[]): Report['problems'] {
+  return [...Map.groupBy(problems, ({ message }) => message)].map(([message, same]) => {
+    const [first = { file: '', line: null }, ...others] = new Map(
+      same.map(({ file, line }) => [`${file}:${line}`, { file, line }]),
+    ).values()
+    const title = same.every(({ about }) => about === same[0]?.about) && same[0]?.about?.slice(0, 60).toWellFormed()
+    return {
+      ...first,
+      message: title ? `“${title}”: ${message}` : message,
+      ...(others[0] && { count: others.length + 1, others: others.slice(0, maxListedRows) }),
+    }
+  })
 }
 
 function reportItemOf(

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { meanings } from '#lib/import/people/view-status-meanings'
-import { outcomes, textKinds } from './planned-item-types.ts'
+import { facts, outcomes, textKinds } from './planned-item-types.ts'
 
 const count = z.int().min(0)
 const text = z.string()
@@ -42,6 +42,34 @@ const statusValue = z.strictObject({
   means: z.enum(meanings).nullable().describe('Null for an unknown value until `meanings` decides it.'),
 })
 
+const source = text.describe(
+  '`name`, `title`, `subtitle`, `text`, `field:NAME`, `label:NAME`, `heading:NAME` or `none`.',
+)
+const factRow = z.strictObject({
+  fact: z.enum(facts),
+  source: source.nullable(),
+  options: z.array(z.strictObject({ source, count, examples: z.array(text) })),
+})
+const disagreement = z.strictObject({ file: text, source, options: z.array(z.strictObject({ source, day: text })) })
+
+const set = z.strictObject({
+  path: text.describe('Names the set in `as`, `from` and `skip`.'),
+  count,
+  kind: z.enum(textKinds).nullable().describe('What most of its files were read as. Null if it is left out.'),
+  isAsked: z.boolean().describe('Whether the kind is only a guess. The import runs without an answer.'),
+  notesOf: text.nullable().describe('The set of meetings that these files are the notes of.'),
+  weekday: count.nullable().describe('The weekday of most files, from 0 for Sunday.'),
+  facts: z.array(factRow).describe('Where most files have each fact, and the other sources for `from`.'),
+  disagreements: z.array(disagreement).describe('The files whose sources name different days.'),
+})
+
+const remark = z.strictObject({
+  ...origin,
+  message: text,
+  count: count.optional().describe('How often it applies, if more than once.'),
+  others: z.array(z.strictObject(origin)).optional().describe('The other places, up to 500.'),
+})
+
 export const importReport = z
   .strictObject({
     found: z
@@ -49,7 +77,12 @@ export const importReport = z
       .describe(
         'What the files contain, without repeats, even if the site already has it. `entries` are library pages.',
       ),
-    problems: z.array(z.strictObject({ ...origin, message: text })).describe('What was left out or changed, and why.'),
+    sets: z.array(set).describe('The groups of three or more texts that share a folder or a name.'),
+    rooms: z
+      .array(z.strictObject({ url: text, count }))
+      .describe('Links near the top of many notes. Only guests see them, unless `publicUrls` has them.'),
+    unconfirmedLinks: count.describe('How many links go to Suggestions, unless `publicLinks` is set.'),
+    problems: z.array(remark).describe('What was left out or changed, and why.'),
     questions: z
       .array(z.strictObject({ ...origin, message: text, name: z.enum(['dates', 'timeZone']) }))
       .describe('What must be answered before the import, each with the option `name`.'),

@@ -4,7 +4,7 @@ import { seatModes } from '#lib/events/schema'
 import { longestValue, meanings } from '#lib/import/people/view-status-meanings'
 import { personName } from '#lib/people/schema'
 import { emailAddress, id, label, optional, prose } from '#lib/text'
-import { textKinds } from './planned-item-types.ts'
+import { facts, textKinds } from './planned-item-types.ts'
 
 const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
 
@@ -37,6 +37,18 @@ export const importOptions = z.object({
     )
     .max(1000)
     .optional(),
+  from: z
+    .array(
+      z.object({
+        path: z.string().max(1000).default(''),
+        fact: z.enum(facts, `Choose the source of one of: ${facts.join(', ')}.`),
+        source: z.string().toLowerCase().max(400),
+      }),
+    )
+    .max(1000)
+    .optional(),
+  publicLinks: z.boolean().optional(),
+  publicUrls: z.array(z.string().max(3000)).max(1000).optional(),
   dates: z.enum(['day-first', 'month-first'], 'Choose day-first or month-first.').optional(),
   timeZone: optional(timeZone),
   replaceTexts: z.boolean().optional(),

@@ -8,18 +8,21 @@ export async function beginImport(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('import', 0)), set_config('quorum.importing', 'on', true)`
 }
 
-export async function findImportedKeys(tx: Tx, keys: readonly string[]): Promise<Set<string>> {
+export async function findImportedKeys(tx: Tx, keys: readonly string[], onlyOfRelease4 = false): Promise<Set<string>> {
   const hashes = keys.map(hashOf)
   const rows = await tx.$queryRaw<
     { key: string }[]
-  >`SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${hashes}::text[])`
+  >`SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${hashes}::text[]) AND NOT ("bySets" AND ${onlyOfRelease4})`
   const known = new Set(rows.map(({ key }) => key))
   return new Set(keys.filter((_, at) => known.has(hashes[at] ?? '')))
 }
 
+export const hasImportsOfRelease4 = async (tx: Tx): Promise<boolean> =>
+  (await tx.importedItem.findFirst({ where: { bySets: false } })) !== null
+
 /** Records that these keys were imported. Keys that are already recorded are ignored. */
 export async function recordImportedKeys(tx: Tx, keys: readonly string[]): Promise<void> {
-  await tx.$executeRaw`INSERT INTO "ImportedItem" ("key") SELECT unnest(${keys.map(hashOf)}::text[]) ON CONFLICT DO NOTHING`
+  await tx.$executeRaw`INSERT INTO "ImportedItem" ("key", "bySets") SELECT unnest(${keys.map(hashOf)}::text[]), true ON CONFLICT DO NOTHING`
 }
 
 /** The fields needed to match an imported event with an existing one. */

@@ -96,6 +96,7 @@ export const maxListedRows = 500
 
 /** What an import did, or would do. */
 export type Report = z.infer<typeof importReport>
+export type SetRow = Report['sets'][number]
 export type ReportRow = Report['rows'][number]
 export type ReportItem = Report['items'][number]
 export type ReportText = NonNullable<ReportItem['texts']>[number]

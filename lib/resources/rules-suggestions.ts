@@ -5,6 +5,9 @@ import type { ManagedResource, ResourceKind } from './view.ts'
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
 export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & { url: string; by: string | null }
 
+/** A folder of bookmarks, or a file of links, with the number of its waiting suggestions. */
+export type SuggestionFolder = { name: string; count: number }
+
 /** The initial values of the form that adds or suggests a URL. */
 export type PrefilledResource = {
   url: string

@@ -91,3 +91,15 @@ export const urlBody = z.object({
 
 export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(urlBody.shape)
 export type SuggestionInput = z.output<typeof suggestionBody>
+
+/** A decision on the imported suggestions of one folder, or without `folder`, of all. */
+export const folderDecision = z.object({
+  folder: z
+    .string()
+    .max(200)
+    .regex(/^[^\0]*$/)
+    .optional(),
+  count: z.coerce.number().int().min(1).max(10_000_000),
+  decision: z.enum(['approve', 'dismiss']),
+})
+export type FolderDecision = z.output<typeof folderDecision>

@@ -1,5 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
-import { db, type Tx, transaction } from '#lib/db/client'
+import { recordAuditEntry } from '#lib/auth/audit-log'
+import { db, runTransactionOrRollBack, type Tx, transaction } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external-page'
 import { limitExternalFetches } from '#lib/http/rate-limits'
@@ -13,10 +14,17 @@ import { libraryEditRefusal } from './commands-library-pages.ts'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
 import { guessResourceKind } from './rules-guess-kind.ts'
-import { type PageMetadata, parsePageMetadata, type Suggestion, type UrlLookup } from './rules-suggestions.ts'
-import { type SuggestionInput, urlBody } from './schema.ts'
-import { deleteSuggestionsByUrl } from './store.ts'
+import {
+  type PageMetadata,
+  parsePageMetadata,
+  type Suggestion,
+  type SuggestionFolder,
+  type UrlLookup,
+} from './rules-suggestions.ts'
+import { type FolderDecision, type SuggestionInput, urlBody } from './schema.ts'
+import { deleteSuggestionsByUrl, lockLibrary } from './store.ts'
 import type { NewResource } from './store-bulk-add.ts'
+import { addManyResources } from './store-bulk-add.ts'
 import { resourceKindOf } from './view.ts'
 
 /** The most pending suggestions that one member can have. */
@@ -51,7 +59,36 @@ export async function approveSuggestion(actor: Actor, id: string): Promise<Resul
   return ok(null)
 }
 
+/** Selects the imported suggestions of one folder, or of all folders. */
+const inFolder = (folder?: string) => ({ folder: folder ?? { not: null } })
+
+/**
+ * Approves or dismisses the imported suggestions of one folder, or of all. `count` is how many the organizer saw, so
+ * that links from a later import aren't published unseen. Dismissed URLs are not kept, since they may be personal.
+ */
+export async function decideSuggestionFolder(
+  actor: Actor,
+  { folder, count, decision }: FolderDecision,
+): Promise<Result<null>> {
+  if (!mayEditLibrary(actor)) return libraryEditRefusal()
+  const work = async (tx: Tx): Promise<Result<null>> => {
+    await lockLibrary(tx)
+    const suggestions = await listSuggestions(tx, inFolder(folder), count + 1)
+    if (suggestions.length === 0)
+      return fail('not-found', 'no-such-suggestion', 'Someone already decided on these links.')
+    if (suggestions.length > count)
+      return fail('conflict', 'more-suggestions', 'More links have come in. Reload the page to see them.')
+    if (decision === 'approve') await addManyResources(tx, suggestions)
+    await tx.suggestion.deleteMany({ where: inFolder(folder) })
+    const act = decision === 'approve' ? 'suggestions-approved' : 'suggestions-dismissed'
+    await recordAuditEntry(tx, actor, { act, subject: 'library' })
+    return ok(null)
+  }
+  return runTransactionOrRollBack(work, { timeout: 10 * 60_000 })
+}
+
 const shown = 30
+const shownOfFolder = 300
 const byMembers = { personId: { not: null } }
 const byImports = { personId: null }
 
@@ -105,28 +142,34 @@ export async function countWaitingSuggestions(actor: Actor): Promise<number> {
 
 /**
  * Reads the oldest pending suggestions of members and imports, and the latest links in published notes that are not in
- * the library. Only for organizers.
+ * the library. With `folder`, `ofImports` are those of that folder. Only for organizers.
  */
-export async function getSuggestions(actor: Actor): Promise<
+export async function getSuggestions(
+  actor: Actor,
+  folder?: string,
+): Promise<
   Result<{
     waiting: number
     imported: number
+    folders: SuggestionFolder[]
     ofMembers: Suggestion[]
     ofImports: Suggestion[]
     ofNotes: LinkNotInLibrary[]
   }>
 > {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
-  const [waiting, imported, ofMembers, ofImports, links] = await Promise.all([
+  const [waiting, imported, ofMembers, ofImports, links, folders] = await Promise.all([
     countSuggestions(db(), byMembers),
     countSuggestions(db(), byImports),
     listSuggestions(db(), byMembers, shown),
-    listSuggestions(db(), byImports, shown),
+    folder ? listSuggestions(db(), { folder }, shownOfFolder) : listSuggestions(db(), byImports, shown),
     listLinksNotInLibrary(db(), shown),
+    db().suggestion.groupBy({ by: 'folder', where: inFolder(), _count: true, orderBy: { folder: 'asc' } }),
   ])
   return ok({
     waiting,
     imported,
+    folders: folders.map((row) => ({ name: row.folder ?? '', count: row._count })),
     ofMembers,
     ofImports,
     ofNotes: links.filter((link) => urlBody.safeParse(link).success),
@@ -137,7 +180,7 @@ export async function getSuggestions(actor: Actor): Promise<
 async function listSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput, limit: number): Promise<Suggestion[]> {
   const rows = await tx.suggestion.findMany({
     where,
-    omit: { personId: true, createdAt: true },
+    omit: { personId: true, createdAt: true, folder: true },
     include: { person: { select: { name: true } } },
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
     take: limit,
@@ -162,12 +205,15 @@ async function addSuggestion(tx: Tx, personId: string, fields: Omit<Suggestion, 
 }
 
 /** Adds the suggestions of an import, except URLs that are already suggested or were dismissed. */
-export async function addManySuggestions(tx: Tx, items: readonly NewResource[]): Promise<void> {
+export async function addManySuggestions(
+  tx: Tx,
+  items: readonly (NewResource & { folder: string | null })[],
+): Promise<void> {
   const rows = items.map((item) => ({ ...item, id: newId(), url: item.url && withoutTrackingParameters(item.url) }))
   await tx.$executeRaw`
-    INSERT INTO "Suggestion" ("id", "title", "url", "kind", "author", "year", "line", "tags")
+    INSERT INTO "Suggestion" ("id", "title", "url", "kind", "author", "year", "line", "tags", "folder")
     SELECT DISTINCT ON (url_key("url")) * FROM json_to_recordset(${JSON.stringify(rows)}::json)
-      AS item("id" uuid, "title" text, "url" text, "kind" text, "author" text, "year" int, "line" text, "tags" text[])
+      AS item("id" uuid, "title" text, "url" text, "kind" text, "author" text, "year" int, "line" text, "tags" text[], "folder" text)
      WHERE url_key("url") NOT IN (
        SELECT coalesce(url_key("url"), '') FROM (SELECT "url" FROM "DeclinedAddress" UNION SELECT "url" FROM "Suggestion") known)`
 }

@@ -99,3 +99,35 @@ test('an organizer uploads notes and links, answers a question, and leaves a lin
   await page.goto(`/notes/2014-03-02-coffee-${word}`)
   await expect(page.getByText('soft is best')).toBeVisible()
 })
+
+test('an organizer chooses the place for a set of posts, and approves a folder of bookmarks', async ({ page }) => {
+  const word = `tea${newId().slice(0, 6)}`
+  const links = [1, 2].map((at) => `<DT><A HREF="https://example.org/${word}/${at}">Cups ${word} ${at}</A>`)
+  const files = [
+    ...[1, 2, 3].map((at) => [
+      `${at}.md`,
+      `---\ntitle: ${word} ${at}\nkiedy: 2013-0${at}-14 18:30\nsala: Mill House\n---\nText.`,
+    ]),
+    ['b.html', `<!DOCTYPE NETSCAPE-Bookmark-file-1><DL><DT><H3>${word}</H3><DL>${links.join('')}</DL></DL>`],
+  ]
+  await signInAs(page, 'organizer')
+  await page.goto(paths.organizeImport())
+  await expect(page.getByLabel('Upload a file')).toBeEnabled()
+  await page
+    .getByLabel('Upload a file')
+    .setInputFiles(files.map(([name = '', text = '']) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })))
+  await page.getByLabel('*.md').selectOption('Leave out')
+  await expect(page.getByRole('heading', { name: 'We found 2 resources' })).toBeVisible()
+  await page.getByLabel('*.md').selectOption('Meetings')
+  await page.getByText('Day: Field “kiedy”').click()
+  await page.getByLabel('Place', { exact: true }).selectOption('field:sala')
+  await page.getByRole('button', { name: 'Import', exact: true }).click()
+  await page.getByRole('link', { name: 'Review suggestions' }).click()
+  await page.getByRole('link', { name: word, exact: true }).click()
+  await expect(page.getByRole('heading', { name: word })).toBeVisible()
+  await page.getByRole('button', { name: 'Approve 2 links' }).click()
+  await page.getByRole('button', { name: 'Approve', exact: true }).click()
+  await expect(page.getByText('The links are in the library now.')).toBeVisible()
+  await page.goto(`/events/2013-01-14-${word}-1`)
+  await expect(page.getByRole('main')).toContainText('Mill House')
+})

@@ -19,10 +19,10 @@ describe('real texts', options, () => {
     for (const file of globSync('**/*.{md,markdown,txt,html}', { cwd: folder })) {
       const remarks: string[] = []
       const reading: ReaderContext = {
-        ...{ file, root: '', inVault: false, now: new Date(0), dayFirst: null, timeZone: 'UTC' },
+        ...{ file, root: '', inVault: false, decided: {}, now: new Date(0), dayFirst: null, timeZone: 'UTC' },
         ...{ find: () => null, warn: (_line, message) => void remarks.push(message), ask() {}, markPrivate() {} },
       }
-      const text = decodeText(readFileSync(join(folder, file))) ?? ''
+      const text = (await decodeText(readFileSync(join(folder, file)))) ?? ''
       const document = await parseDocument(text, reading)
       const markdown = toSiteMarkdown(document.blocks, document, style)
       if (markdown.length > 40_000) continue

@@ -66,10 +66,11 @@ describe('the first set of real files', first.options, () => {
   })
 
   it('a list reports each entry without an address', async () => {
-    const { said, counts } = await read('links/awesome-community.md')
-    expect([said.filter((text) => text.includes('no web address')).length, counts.new + counts.repeated]).toEqual([
-      31, 353,
-    ])
+    const { problems, counts } = await read('links/awesome-community.md')
+    const places = problems
+      .filter(({ message }) => message.includes('no web address'))
+      .flatMap((first) => [first, ...(first.others ?? [])])
+    expect([places.length, counts.new + counts.repeated]).toEqual([31, 353])
   })
 
   it('a vault keeps its links and dates', async () => {

@@ -4,12 +4,15 @@ import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/email-requests'
 import { submitFeedback } from '#lib/notes/feedback'
 import { getNotesForEditor } from '#lib/notes/queries'
+import { decideSuggestionFolder } from '#lib/resources/suggestions'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
 import { actorOf } from '#tests/season/users'
 import { newWord, plant, showTopicsToOrganizer, wordsIn } from '#tests/season/words'
 import { guestNames, names } from '#tests/season/world'
+import { valued } from '#tests/support/factories'
+import { uploadOf } from '#tests/support/imports'
 
 /** Opens the editor, adds a line, and saves. */
 async function addLine({ world, user, event }: UserScene, save: typeof saveNotes) {
@@ -47,7 +50,7 @@ export const publish = userStep('PERSON publishes the notes of EVENT', ['organiz
 )
 
 export const importNotes = userStep(
-  'PERSON imports notes for EVENT that quote a guest',
+  'PERSON imports notes for EVENT that quote a guest, and approves one of two folders of bookmarks',
   ['organizer'],
   { guest: fc.constantFrom(...guestNames) },
   async ({ world, user, event }, { guest }) => {
@@ -56,12 +59,16 @@ export const importNotes = userStep(
       return null
     const word = newWord(world, 'notes', user.name, event.id)
     const bytes = Buffer.from(`# Meeting notes\n\n## Budgets\n\n- ${guest} said ${word.text}.\n`)
-    const done = await importFile(
-      world.organizer,
-      { name: `${event.date}-notes.md`, bytes },
-      { timeZone: event.timeZone },
-    )
+    // The oracles notice if the guest's address, in the folder that isn't approved, becomes public.
+    const links = {
+      Reading: [{ title: 'Budgets', url: `https://example.org/${event.id}` }],
+      Mine: [{ title: `${guest.toLowerCase()}@example.org`, url: `https://example.org/mine/${event.id}` }],
+    }
+    const upload = uploadOf({ [`${event.date}-notes.md`]: bytes, 'bookmarks.json': JSON.stringify(links) })
+    const done = await importFile(world.organizer, upload, { timeZone: event.timeZone })
     if (!done.ok) return done
+    valued(await decideSuggestionFolder(world.organizer, { folder: 'Reading', count: 1, decision: 'approve' }))
+    valued(await decideSuggestionFolder(world.organizer, { folder: 'Mine', count: 1, decision: 'dismiss' }))
     plant(world, word)
     const meeting = meetingOf(world, event)
     for (const text of [guest, word.text]) {

@@ -72,6 +72,7 @@ export const wordColumns: Readonly<Record<string, 'whole' | 'rows'>> = {
   'Suggestion.author': 'whole',
   'Suggestion.line': 'whole',
   'Suggestion.tags': 'whole',
+  'Suggestion.folder': 'whole',
   'Entry.title': 'whole',
   'Entry.description': 'whole',
   'Entry.author': 'whole',
@@ -157,6 +158,8 @@ export async function inject(site: Site, world: World): Promise<void> {
   const suggested = { url: 'https://example.org/suggested', kind: 'site', title: allAtOnce, author: allAtOnce }
   const by = { id: world.fresh(), personId: world.personIds.member }
   await insert(site, 'Suggestion', { ...suggested, ...by, line: allAtOnce })
+  for (const url of ['https://example.org/imported/1', 'https://example.org/imported/2'])
+    await insert(site, 'Suggestion', { ...suggested, url, id: world.fresh(), line: '', folder: allAtOnce })
   await set('Suggestion', 'tags', each)
   const sources = JSON.stringify(each.map((label) => ({ label })))
   await set('Entry', 'sources', sources, 'id = $1', [world.entry.id])

@@ -12,7 +12,12 @@ import {
 } from '#lib/resources/commands-resources'
 import { startLinkCheck, stopLinkCheck } from '#lib/resources/link-check'
 import { entryBody, resourceBody } from '#lib/resources/schema'
-import { approveSuggestion, suggestResource } from '#lib/resources/suggestions'
+import {
+  addManySuggestions,
+  approveSuggestion,
+  decideSuggestionFolder,
+  suggestResource,
+} from '#lib/resources/suggestions'
 import { saveTag } from '#lib/resources/tags'
 import { aMember, aPerson, valued } from './factories.ts'
 import type { Case } from './organize-commands.ts'
@@ -65,6 +70,13 @@ export const libraryCommands: Record<string, () => Promise<Case>> = {
     const { id } = await db().suggestion.findFirstOrThrow()
     const run = (actor: Actor) => approveSuggestion(actor, id)
     return { run, act: 'resource-added', subjectId: anyId(), again: 'no-such-suggestion' }
+  },
+  decideSuggestionFolder: async () => {
+    await addManySuggestions(db(), [
+      { title: 'Raft', url: 'https://example.org/raft', kind: 'paper', line: '', tags: [], folder: 'Papers' },
+    ])
+    const run = (actor: Actor) => decideSuggestionFolder(actor, { count: 1, decision: 'approve' })
+    return { run, act: 'suggestions-approved', subjectId: null, again: 'no-such-suggestion' }
   },
   saveTag: async () => {
     valued(await addResource(await aMember('Ole', 'organizer'), { ...aResource, tags: ['raft'] }))

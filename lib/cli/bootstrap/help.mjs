@@ -59,8 +59,11 @@ const helpByCommand = {
       ['--compare', 'with --dry-run: also say what the site has already'],
       ['--json', 'print the result as JSON'],
       ['--draft', 'import events, notes and pages as drafts'],
-      ['--skip WHAT', 'leave out a file, a folder, FILE:LINE, or a kind such as resources'],
+      ['--skip WHAT', 'leave out a file, a folder, a set, FILE:LINE, or a kind such as resources'],
       ['--as [PATH=]KIND', 'read text as community, notes, links, page or topic'],
+      ['--from [PATH=]FACT:SOURCE', 'where the day, time, title or place is: _posts=day:field:when'],
+      ['--public-links', 'publish bookmarks and tables of links, instead of suggesting them'],
+      ['--public-url URL', 'show everyone a link that is near the top of many notes'],
       ['--dates ORDER', 'day-first or month-first, for dates such as 02-03-2024'],
       ['--time-zone ZONE', 'for times that name none'],
       ['--replace-texts', 'replace texts of the site that you wrote, such as About'],
@@ -132,7 +135,13 @@ export function helpFor(command, args, { call, commands }) {
 function formatCommandList(call) {
   const width = Math.max(...operatorCommands.map((name) => name.length))
   const rows = Object.entries(helpByCommand).map(([name, { does }]) => `  ${name.padEnd(width)}  ${does}`)
-  return [`Usage: ${call} COMMAND`, '', ...rows, '', `${call} COMMAND --help says more.`].join('\n')
+  return [
+    `Usage: ${call} COMMAND`,
+    '',
+    ...rows,
+    '',
+    `${call} COMMAND ${call === 'npm run' ? '-- ' : ''}--help says more.`,
+  ].join('\n')
 }
 
 /** @type {(call: string, command: string, help: Help) => string} */

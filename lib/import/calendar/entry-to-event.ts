@@ -15,8 +15,12 @@ export function propertyText(event: ical.Component, name: string): string {
   return String(event.getFirstProperty(name)?.jCal.slice(3) ?? '').trim()
 }
 
-/** Whether an entry's CLASS is set to anything but PUBLIC. RFC 5545 says to treat an unknown class as private. */
-export const isPrivateEntry = (event: ical.Component): boolean => !/^(?:public)?$/i.test(propertyText(event, 'class'))
+/** RFC 5545 says to treat an unknown CLASS as private. A calendar shared without details names its entries "Busy". */
+export const isPrivateEntry = (event: ical.Component): boolean =>
+  !/^(?:public)?$/i.test(propertyText(event, 'class')) ||
+  ['BUSY', propertyText(event, 'x-microsoft-cdo-busystatus') || null].includes(
+    propertyText(event, 'summary').toUpperCase(),
+  )
 
 /**
  * Converts an entry's description to Markdown, without indents and horizontal rules. Google Calendar writes it as HTML,

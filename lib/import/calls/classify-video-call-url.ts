@@ -15,11 +15,33 @@ const publicPath =
 export type UrlKind = 'call' | 'room' | 'public' | 'unknown'
 
 /** Classifies a URL without looking at its context. For `unknown`, the caller decides from the surrounding text. */
-export function classifyUrl(url: string): UrlKind {
+export function classifyUrl(written: string): UrlKind {
+  const url = unwrapUrl(written)
   if (knownCallUrl.test(url)) return 'call'
   const { hostname, pathname = '/', search, hash } = URL.parse(url) ?? {}
+  // An unknown redirect service may carry a call's link in any parameter.
+  const carried = search ? urlInParametersOf(url) : undefined
+  const carriedKind = carried && classifyUrl(carried)
+  if (carriedKind === 'call' || carriedKind === 'room') return carriedKind
   if (!hostname || publicHost.test(hostname)) return 'public'
   if (likelyRoomUrl.test(url) && pathname !== '/' && !pathname.startsWith('/events')) return 'room'
   if (publicPath.test(pathname) && (pathname !== '/' || !(search || hash))) return 'public'
   return 'unknown'
+}
+
+const redirectUrl = /^https?:\/\/(?:(?:www\.)?google\.[a-z.]+\/url\?|[\w.-]+\.safelinks\.protection\.|urldefense\.)/i
+
+const urlInParametersOf = (url: string) =>
+  url.length < 4000
+    ? URL.parse(url)
+        ?.searchParams.values()
+        .find((value) => /^https?:\/\//i.test(value))
+    : undefined
+
+/** Where a link leads that Google, Outlook or Proofpoint has wrapped. The wrapper can hold its recipient's address. */
+export function unwrapUrl(url: string): string {
+  if (!redirectUrl.test(url)) return url
+  const escaped = url.includes('/v2/url?') ? url.replaceAll('-', '%').replaceAll('_', '/') : url
+  const target = /\/v3\/__(http.{1,2000}?)__;/.exec(url)?.[1] ?? urlInParametersOf(escaped)
+  return target ? unwrapUrl(target) : url
 }

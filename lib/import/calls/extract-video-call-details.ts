@@ -54,20 +54,15 @@ type CallContext = { secrets: Set<string>; now: Date; mode: EventMode | undefine
  */
 export async function extractCallDetails(
   items: readonly Item[],
-  site: Omit<CallContext, 'secrets'>,
+  site: CallContext,
   problems: Problem[],
 ): Promise<void> {
   for (const [file, own] of Map.groupBy(items, (item) => item.file)) {
-    const setting = { ...site, secrets: new Set<string>() }
-    const reported = new Set<string>()
+    const setting = { ...site, secrets: new Set(site.secrets) }
     for (const item of own) {
       await yieldIfBusy()
       const remark = extractVideoCallFromItem(item, setting)
-      // All dates of a recurring event come from one line of the file, so report each warning once.
-      if (!remark || reported.has(`${item.line} ${remark.message}`)) continue
-      reported.add(`${item.line} ${remark.message}`)
-      const message = `“${item.title.slice(0, 60).toWellFormed()}”: ${remark.message}`
-      problems.push({ ...remark, file, line: item.line, message })
+      if (remark) problems.push({ ...remark, file, line: item.line, about: item.title })
     }
   }
 }
@@ -80,7 +75,7 @@ function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | nu
     item.url &&
     (setting.secrets.has(item.url) || /call|room/.test(classifyUrl(item.url)))
   ) {
-    item.status ??= 'suggested'
+    item.status = 'draft'
     return { message: 'This may be the link to a call, so it goes to Suggestions.' }
   }
   const changes = publicFieldsWithoutCall(item, search)

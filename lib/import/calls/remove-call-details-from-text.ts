@@ -17,7 +17,7 @@ export type CallClues = {
 }
 
 const wordStart = String.raw`(?<![\p{sc=Latin}\p{sc=Cyrillic}])`
-const passcodeWord = `${wordStart}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
+export const passcodeWord = `${wordStart}(?:pass(?:code|word|wort|phrase)|pwd?|pin|access code|(?:meeting|conference|webinar)[ -](?:id|number|code)|kenn(?:code|wort)|zugangscode|code secret|code d['’]accès|mot de passe|id de (?:la )?r[ée]uni\\p{L}+|contraseña|código de acc?ess?o|codice d(?:i |['’])accesso|senha|wachtwoord|hasło|kod dostępu|heslo|[şs]ifre(?:si)?|parola|geçiş kodu|lösenord(?:et)?|passord(?:et)?|adgangskoden?|salasana|jelszó|合言葉|пароль|код доступа|密[码碼]|パス(?:コード|ワード)|암호|비밀번호)`
 const labeledPasscode = new RegExp(String.raw`${passcodeWord}\s*[:：=#]\s*(?:\d[\d -]{3,}|\S+\s*$)`, 'iu')
 const mentionedPasscode = new RegExp(
   [
@@ -184,11 +184,11 @@ function parseLinesAndSentences(markdown: string): Line[] {
   })
 }
 
-/** Splits a line into sentences, but not within a link, emphasis or a table row. */
+/** Splits a line into sentences, but not within a link, emphasis or a table row, or after an ordinal: "14. März". */
 function sentencesOf(line: string): string[] {
   const sentences: string[] = []
   let isOpen = false
-  for (const part of line.startsWith('|') ? [line] : line.split(/(?<=[.!?] |。)(?=\P{Ll})/u)) {
+  for (const part of line.startsWith('|') ? [line] : line.split(/(?<=[.!?] |。)(?<!(?:^|[ (])\d{1,3}\. )(?=\P{Ll})/u)) {
     const sentence: string = (isOpen ? sentences.pop() : '') + part
     const count = (marks: RegExp) => sentence.match(marks)?.length ?? 0
     isOpen = sentence.length < 2000 && [/\*\*/g, /`/g, /[[\]]/g, /[()]/g].some((marks) => count(marks) % 2 === 1)

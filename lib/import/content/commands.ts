@@ -20,6 +20,7 @@ import { fillInTagDefinitions } from '#lib/resources/tags'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './match-and-write-events.ts'
+import { fileKeysOf, findImportedUnderOtherKeys } from './recognize-imported-files.ts'
 import { makePictureSaver } from './save-pictures.ts'
 import { skipExistingSiteTexts, writeSiteTexts } from './site-texts.ts'
 import { unwrapOrAbort, type WriteContext } from './write-context.ts'
@@ -51,13 +52,16 @@ function importedKeyOf(item: Item): string {
 export async function importItems(
   tx: Tx,
   plan: Plan,
-  options: ImportOptions & { siteZone: string },
+  options: ImportOptions & { siteZone: string; itemsOfRelease4?: readonly Item[] },
   onProgress: (progress: Progress) => void,
 ): Promise<Result<Comparison>> {
   const { dryRun, eventId = null } = options
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
+  const known = await findImportedUnderOtherKeys(tx, plan, options, options.itemsOfRelease4 ?? [])
+  for (const verdict of verdicts)
+    if (verdict.outcome === 'new' && known.has(verdict.item.key)) verdict.outcome = 'known'
   const eventTargets = await markAlreadyExistingItems(tx, verdicts, problems)
   const withdrawn = findObsoleteVideoCallWarnings(plan, eventTargets)
   const boards = newItemsOfKind(verdicts, 'topic').length > 0 ? await store.listBoardsAcceptingTopics(tx, eventId) : []
@@ -117,7 +121,7 @@ export async function importItems(
   }
   const keys = verdicts
     .filter(({ outcome }) => outcome === 'new' || outcome === 'known')
-    .map(({ item }) => importedKeyOf(item))
+    .flatMap(({ item }) => [importedKeyOf(item), ...fileKeysOf(item, plan)])
   const texts = newItemsOfKind(verdicts, 'text').map(({ item }) => item)
   for (const item of texts) await savePictures(item)
   if (texts.length > 0) await writeSiteTexts(writing, texts)
@@ -155,13 +159,13 @@ async function markAlreadyExistingItems(
   verdicts: readonly Verdict[],
   problems: Problem[],
 ): Promise<EventTargets> {
-  const imported = await store.findImportedKeys(
-    tx,
-    verdicts.map(({ item }) => importedKeyOf(item)),
-  )
+  // A link that was published once, and perhaps deleted, doesn't come back as a suggestion.
+  const keysOf = ({ item }: Verdict) =>
+    item.kind === 'resource' && item.status ? [item.key, importedKeyOf(item)] : [importedKeyOf(item)]
+  const imported = await store.findImportedKeys(tx, verdicts.flatMap(keysOf))
   const { series, entries } = await store.listSeriesAndPageTitles(tx)
   for (const verdict of verdicts)
-    if (verdict.outcome === 'new' && imported.has(importedKeyOf(verdict.item))) verdict.outcome = 'known'
+    if (verdict.outcome === 'new' && keysOf(verdict).some((key) => imported.has(key))) verdict.outcome = 'known'
   for (const verdict of newItemsOfKind(verdicts, 'series')) {
     const { title, pattern, startTime } = verdict.item
     const isSame = (own: (typeof series)[number]) =>

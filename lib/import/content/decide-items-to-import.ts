@@ -1,5 +1,5 @@
 import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
-import type { ExportedItem, Item, Problem, Verdict } from '#lib/import/planned-item-types'
+import type { ExportedItem, Item, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -8,12 +8,14 @@ import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
 import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'
 import { checkOldServiceLinks } from './old-service-links.ts'
 import { assignUniqueTitles, resolveFileLinks } from './page-titles-and-links.ts'
+import type { Content } from './read-files-into-items.ts'
 
 /** Returns a test for whether the import option `skip` names an item: by key, kind, `file:line`, file, or folder. */
 export function makeSkipOptionMatcher(
   skip: readonly string[] = [],
 ): (item: Pick<ExportedItem, 'file' | 'line'> & Partial<ExportedItem>) => boolean {
   const names = new Set(skip.map((name) => name.replace(/^\.\/|\/$/g, '')))
+  if (names.size === 0) return () => false
   return ({ key, kind, file, line }) => {
     const paths = file.split('/').map((_, at, parts) => parts.slice(0, at + 1).join('/'))
     return [key, kind, kind && kindNames[kind].many.split(' ').at(-1), `${file}:${line}`, ...paths].some(
@@ -24,18 +26,29 @@ export function makeSkipOptionMatcher(
 
 /** Merges duplicate items and decides which can be imported. Reports each change in `problems`. */
 export async function decideItemsToImport(
-  all: Item[],
+  { items: all, problems, privateFiles, rooms, decisions }: Content,
   options: ImportOptions,
   now: Date,
-  problems: Problem[],
-  privateFiles: ReadonlyMap<string, string>,
 ): Promise<Verdict[]> {
   const isSkipped = makeSkipOptionMatcher(options.skip)
   const wanted = all.filter((item) => !isSkipped(item))
-  await extractCallDetails(wanted, { now, mode: options.mode }, problems)
+  const secrets = new Set(rooms.map(({ url }) => url)).difference(new Set(options.publicUrls))
+  await extractCallDetails(wanted, { now, mode: options.mode, secrets }, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   assignUniqueTitles(all.filter((item) => item.kind === 'entry'))
   unifyKeysOfSameMeetings(all.filter((item) => item.kind === 'event'))
+  const eventsByFile = Map.groupBy(
+    all.filter((item) => item.kind === 'event'),
+    ({ file }) => file,
+  )
+  const mainEventOf = (item: Item) =>
+    item.kind === 'event'
+      ? eventsByFile.get(decisions.get(item.file)?.sameMeetingAs ?? '/')?.find(({ date }) => date === item.date)
+      : undefined
+  for (const item of all) {
+    const main = mainEventOf(item)
+    if (main) Object.assign(item, { key: main.key, title: main.title })
+  }
   await resolveFileLinks(
     all,
     (item) =>
@@ -86,7 +99,7 @@ export async function decideItemsToImport(
       continue
     }
     verdict.item = fitted.item
-    for (const change of fitted.changes) problems.push({ file, line, message: `${name}: ${change}` })
+    for (const change of fitted.changes) problems.push({ file, line, about: title, message: change })
   }
   return verdicts
 }
@@ -97,6 +110,7 @@ function mergeDuplicate(first: Item, again: Item): void {
   if (first.kind === 'resource' && again.kind === 'resource' && (first.status || !again.status)) {
     first.tags = [...new Set([...first.tags, ...again.tags])].slice(0, 20)
     first.description ||= again.description
+    if (again.status === 'draft') first.status = 'draft'
   }
   if (first.kind === 'event' && again.kind === 'event') {
     first.notes = both(first.notes, again.notes) || undefined

@@ -125,7 +125,16 @@ class ItemFitter {
         const url = item.url && this.url(item.url)
         if (item.url && !url) throw new UnusableItemError(this.changes.pop())
         const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 120)]
-        return { ...item, title: this.title(item.title, 200), url, description, author, tags: this.tags(item.tags) }
+        const folder = item.status && cleanText((item.folder ?? item.file).slice(-200)).replace(/\s+/g, ' ')
+        return {
+          ...item,
+          title: this.title(item.title, 200),
+          url,
+          folder,
+          description,
+          author,
+          tags: this.tags(item.tags),
+        }
       }
       case 'entry': {
         const [description, author] = [this.description(item.description), this.optional(item.author, 'author', 80)]

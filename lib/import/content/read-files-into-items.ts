@@ -1,13 +1,29 @@
+import { hash } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
+import { classifyUrl } from '#lib/import/calls/classify-video-call-url'
 import { makeLinkedFileResolver } from '#lib/import/files/linked-file-resolver'
 import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
-import { detectDayMonthOrders, timeZonesDeclaredIn } from '#lib/import/find-dates-and-times'
+import { detectDayMonthOrders, findDateInPath, findMonth, timeZonesDeclaredIn } from '#lib/import/find-dates-and-times'
 import { decodeText } from '#lib/import/formats/decode-text'
-import { formatOf, hasKnownExtension } from '#lib/import/formats/detect-file-format'
+import { formatOf, hasKnownExtension, isMarkdownOrText } from '#lib/import/formats/detect-file-format'
+import { passwordsOrHistoryRefusalOf } from '#lib/import/formats/passwords-and-history'
+import { maxBy } from '#lib/import/formats/rules-table-rows'
 import { extractEmbeddedPictures } from '#lib/import/markdown/embedded-pictures'
+import { baseNameOf } from '#lib/import/markdown/parse-into-sections'
 import { pictureFile, textFile } from '#lib/import/markdown/to-site-markdown'
-import type { Item, Problem, Question, ReaderContext, Source, SourceFile } from '#lib/import/planned-item-types'
+import type {
+  FileDecision,
+  Item,
+  Problem,
+  Question,
+  ReaderContext,
+  Source,
+  SourceFile,
+} from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
+import { chosenKindOf, decideSets, isWithinPath } from '#lib/import/sets/decide-sets'
+import { countFilesByValue, type Outline, outlineOf } from '#lib/import/sets/file-outline'
+import { minFiles } from '#lib/import/sets/rank-sources'
 import {
   formatMegabytes,
   itemKinds,
@@ -16,6 +32,7 @@ import {
   maxBytes,
   type Progress,
   type Report,
+  type SetRow,
   tooManyBytes,
 } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -28,6 +45,14 @@ export type Content = {
   problems: Problem[]
   questions: Question[]
   files: Report['files']
+  sets: SetRow[]
+  rooms: Report['rooms']
+  unconfirmedLinks: number
+  decisions: Map<string, FileDecision>
+  /** The files that are left out with their set, or by default. */
+  leftOutFiles: Set<string>
+  /** A hash of each text that is one event or page, by path. It recognizes the text whatever is chosen for it. */
+  hashes: Map<string, string>
   pictures: Map<string, SourceFile>
   /** Maps the path of each private file to the reason why it is private. */
   privateFiles: Map<string, string>
@@ -37,16 +62,12 @@ export type Content = {
 const repositoryFile =
   /(?:^|\/)(?:(?:contributing|licen[cs]e|copying|changelog|\w*[-_]?template)\.\w+|(?:package|package-lock|tsconfig)\.json|robots\.txt)$|(?:^|\/)_?(?:templates|layouts|includes)\//i
 
-/** Whether `file` is `path` itself or inside that folder. An empty `path` matches every file. */
-export function isWithinPath(file: string, path: string): boolean {
-  return path === '' || file === path || file.startsWith(path.endsWith('/') ? path : `${path}/`)
-}
-
 export async function readFilesIntoItems(
   source: Source,
   options: ImportOptions,
   site: SiteContext,
   onProgress: (progress: Progress) => void,
+  asInRelease4 = false,
 ): Promise<Content> {
   const content: Content = {
     items: [],
@@ -55,6 +76,7 @@ export async function readFilesIntoItems(
     files: [],
     pictures: new Map(),
     privateFiles: new Map(),
+    ...{ sets: [], rooms: [], unconfirmedLinks: 0, decisions: new Map(), leftOutFiles: new Set(), hashes: new Map() },
   }
   const { texts, orders, zones } = await decodeTextFiles(source, content)
   // Ambiguous dates and times use the date order or time zone of the other files, if those all agree.
@@ -62,14 +84,22 @@ export async function readFilesIntoItems(
   const zone = options.timeZone ?? onlyValueOf(zones)
   const find = makeLinkedFileResolver(source.files.map(({ path }) => path))
   const counts = Object.fromEntries(itemKinds.map((kind) => [kind, 0])) as Report['added']
+  const inVault = (file: string) => source.vaults.some((vault) => isWithinPath(file, vault))
+  const outlines: Outline[] = []
+  for (const { file, text } of asInRelease4 ? [] : texts) {
+    await yieldIfBusy()
+    if (!inVault(file) && isMarkdownOrText(file || '.txt', text)) outlines.push(outlineOf(file, text, dayFirst))
+  }
+  if (!asInRelease4) Object.assign(content, await decideSets(outlines, options))
   for (const [at, { file, text }] of texts.entries()) {
+    const decided = content.decisions.get(file) ?? {}
     await yieldIfBusy()
     if (at % 100 === 99) onProgress({ done: at, total: texts.length, reading: true })
     const problemsBefore = content.problems.length
     const asked = new Set<Question['name']>()
     const reading: ReaderContext = {
       ...{ file, root: source.name ?? '', now: site.now, dayFirst, timeZone: zone ?? site.timeZone },
-      inVault: source.vaults.some((vault) => isWithinPath(file, vault)),
+      ...{ inVault: inVault(file), decided, asInRelease4 },
       find: (target) => (content.pictures.has(target) ? target : find(target, file)),
       warn: (line, message) => void content.problems.push({ file, line, message }),
       markPrivate: (reason) => void content.privateFiles.set(file, reason),
@@ -83,14 +113,30 @@ export async function readFilesIntoItems(
         content.questions.push({ name, file, line, message })
       },
     }
-    const chosen = options.as?.findLast(({ path }) => isWithinPath(file, path))?.kind
-    const { items = [], as = null } =
-      (await formatOf(source.name === null && !formatOf(file, text) ? '.txt' : file, text)?.read(
-        text,
-        reading,
-        chosen,
-      )) ?? {}
+    const chosen = chosenKindOf(file, options, decided.set)
+    const {
+      items = [],
+      as = null,
+      mayBePrivate,
+    } = (await formatOf(source.name === null && !formatOf(file, text) ? '.txt' : file, text)?.read(
+      text,
+      reading,
+      chosen,
+    )) ?? {}
     if (as) content.files.push({ file, as })
+    const reason = chosen ? undefined : decided.leftOutBecause
+    if (reason || options.skip?.some((path) => path.includes('*') && isWithinPath(file, path, decided.set))) {
+      content.leftOutFiles.add(file)
+      content.problems.splice(problemsBefore, Infinity, ...(reason ? [{ file, line: null, message: reason }] : []))
+    }
+    if (as && items.filter(isEventOrPage).length === 1)
+      content.hashes.set(
+        file,
+        hash('sha256', `${(findDateInPath(file) ?? findMonth(file))?.dates} ${baseNameOf(file)} ${text}`),
+      )
+    const links = mayBePrivate ? items.filter((item) => item.kind === 'resource') : []
+    content.unconfirmedLinks += links.length
+    if (!options.publicLinks) for (const link of links) link.status ??= 'suggested'
     if (items.length === 0 && content.problems.length === problemsBefore)
       reading.warn(null, 'We found nothing to import in this file.')
     for (const item of items) {
@@ -104,8 +150,21 @@ export async function readFilesIntoItems(
       )
     }
   }
+  const kinds = new Map(content.files.flatMap(({ file, as }) => (content.leftOutFiles.has(file) ? [] : [[file, as]])))
+  const bySet = Map.groupBy(kinds, ([file]) => content.decisions.get(file)?.set)
+  for (const set of content.sets) {
+    const byKind = Map.groupBy(bySet.get(set.path) ?? [], ([, kind]) => kind)
+    set.kind = maxBy([...byKind], ([, files]) => files.length)?.[0] ?? null
+    set.isAsked &&= set.kind !== null
+  }
+  const urls = countFilesByValue(outlines, ({ file, topUrls }) => (kinds.get(file) === 'notes' ? topUrls : []))
+  content.rooms = [...urls].flatMap(([url, count]) =>
+    count >= minFiles && classifyUrl(url) === 'unknown' ? { url, count } : [],
+  )
   return content
 }
+
+export const isEventOrPage = ({ kind }: Item): boolean => kind === 'event' || kind === 'entry'
 
 const onlyValueOf = <T>(values: ReadonlySet<T>) => (values.size === 1 ? [...values][0] : undefined)
 
@@ -124,17 +183,17 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
     )
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]
   for (const { path: file, read } of wanted) {
-    const decoded = decodeText(await read())
+    const decoded = await decodeText(await read(), (message) => problems.push({ file, line: null, message }))
     const text = decoded && (/\.(?:ics|json)$/i.test(file) ? decoded : extractEmbeddedPictures(decoded, pictures))
     await yieldIfBusy()
-    if (!text?.trim()) {
-      problems.push({
-        file,
-        line: null,
-        message: text === null ? 'This file has bytes that aren’t text. Save it in UTF-8.' : 'This file is empty.',
-      })
-      continue
-    }
+    const message =
+      text === null
+        ? 'This file has bytes that aren’t text. Save it in UTF-8.'
+        : text.trim()
+          ? passwordsOrHistoryRefusalOf(text)
+          : 'This file is empty.'
+    if (message) problems.push({ file, line: null, message })
+    if (message || !text) continue
     texts.push({ file, text: stripVTControlCharacters(text) })
     if (textFile.test(file) || source.name === null)
       for (const order of detectDayMonthOrders(`${file} ${text.replace(/https?:\S+/g, '')}`)) orders.add(order)

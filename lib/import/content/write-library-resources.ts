@@ -25,6 +25,10 @@ export async function writeResources(tx: Tx, verdicts: readonly Verdict<PlannedR
   const saved = await addManyResources(tx, rowsOf(open))
   for (const [at, verdict] of open.entries())
     if (!saved[at]?.added) Object.assign(verdict, { outcome: 'repeated', note: 'Another link leads to the same page.' })
-  if (waiting.length > 0) await addManySuggestions(tx, rowsOf(waiting))
+  const suggestions = waiting.map(({ item }) => ({
+    ...toResourceInput(item),
+    folder: item.status === 'draft' ? null : (item.folder ?? item.file),
+  }))
+  if (waiting.length > 0) await addManySuggestions(tx, suggestions)
   await deleteSuggestionsNowInLibrary(tx)
 }

@@ -2,6 +2,7 @@ import { isUtf8 } from 'node:buffer'
 import { buffer } from 'node:stream/consumers'
 import { crc32 } from 'node:zlib'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
+import { decodeOldEncoding } from '#lib/import/formats/decode-text'
 import type { Source } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { FileListing } from './collect-file-list.ts'
@@ -24,8 +25,14 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
       : yauzl.fromBufferPromise(archive, options))
     // Allow more ZIP entries than the file limit, since macOS adds a hidden metadata entry for each file.
     if (zip.entryCount > 3 * limits.files) throw listing.tooManyFilesError()
-    for await (const entry of zip.eachEntry()) {
-      const path = pathOf(entry)
+    const entries = await Array.fromAsync(zip.eachEntry())
+    // Windows writes names in its own code page. Together, they show which one.
+    const oldNames = entries.filter(hasOldName).flatMap(({ fileNameRaw }) => [fileNameRaw, Buffer.alloc(1)])
+    const decoded = oldNames[0] ? (await decodeOldEncoding(Buffer.concat(oldNames), 'cp850')).split('\0') : []
+    for (const entry of entries) {
+      const path = ((hasOldName(entry) && decoded.shift()) || unicodeNameOf(entry))
+        .replaceAll('\\', '/')
+        .replace(/^\.\//, '')
       if (path === '[Content_Types].xml') return null
       if (yauzl.validateFileName(path))
         throw new UnreadableError(name, `“${path}” leads out of this archive. Make it again from the folder itself.`)
@@ -41,11 +48,12 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
   return listing.source(true)
 }
 
-/** An entry's path. Many programs write names in UTF-8 without setting the UTF-8 flag. */
-function pathOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry): string {
-  const name = isUtf8(raw) ? raw.toString() : yauzl.getFileNameLowLevel(flags, raw, extraFields, false)
-  return name.replaceAll('\\', '/').replace(/^\.\//, '')
-}
+/** Many programs write names in UTF-8 without setting the UTF-8 flag. The field 0x7075 repeats a name in UTF-8. */
+const hasOldName = ({ fileNameRaw, extraFields }: Entry) =>
+  !isUtf8(fileNameRaw) && !extraFields.some(({ id }) => id === 0x7075)
+
+const unicodeNameOf = ({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry) =>
+  isUtf8(raw) ? raw.toString() : yauzl.getFileNameLowLevel(flags, raw, extraFields, false)
 
 async function unzipEntry(zip: ZipFile, entry: Entry, path: string): Promise<Buffer> {
   const bytes = await zip

@@ -65,7 +65,16 @@ export async function readBookmarks(text: string, { file }: ReaderContext): Prom
       new Map(Object.entries({ ...attributes, title: title.text.trim(), note: note.text.trim() })),
     )
     const status = folders.some(isPrivateName) ? 'draft' : link.status
-    resources.push(resourceOf({ ...link, status, file, line, tags: [...folders, ...link.tags] }))
+    resources.push(
+      resourceOf({
+        ...link,
+        status,
+        file,
+        line,
+        folder: folders.filter(Boolean).join(' / ') || undefined,
+        tags: [...folders, ...link.tags],
+      }),
+    )
   }
   return resources
 }

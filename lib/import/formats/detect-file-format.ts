@@ -11,9 +11,9 @@ import { readTrello } from './trello.ts'
 
 /**
  * The items of one file. `as` is the kind of text that the file was read as, such as `notes`: a guess, unless the
- * organizer chose it.
+ * organizer chose it. `mayBePrivate` says that the file's links may not be meant for the public.
  */
-type ReadResult = { items: Item[]; as?: TextKind }
+type ReadResult = { items: Item[]; as?: TextKind; mayBePrivate?: boolean }
 
 type Format = {
   extensions?: RegExp
@@ -37,10 +37,16 @@ const formats: readonly Format[] = [
     read: async (text, reading) => ({ items: await readOpml(text, reading) }),
   },
   { extensions: /\.json$/i, start: /^(?:\{\s*"|\[\s*(?:\{|"https?:))/, read: readTrelloOrLinkJson },
-  { start: bookmarksStart, read: async (text, reading) => ({ items: await readBookmarks(text, reading) }) },
+  {
+    start: bookmarksStart,
+    read: async (text, reading) => ({ items: await readBookmarks(text, reading), mayBePrivate: true }),
+  },
   {
     extensions: /\.[ct]sv$/i,
-    read: async (text, reading, chosen) => ({ items: await readLinkTable(text, reading, chosen === 'links') }),
+    read: async (text, reading, chosen) => ({
+      items: await readLinkTable(text, reading, chosen === 'links'),
+      mayBePrivate: chosen !== 'links',
+    }),
   },
   { extensions: htmlFile, start: htmlStart, read: readMarkdownWithinSizeLimit },
   { extensions: textFile, read: readMarkdownWithinSizeLimit },
@@ -59,7 +65,10 @@ export function formatOf(path: string, text: string): Format | undefined {
   )
 }
 
-async function readTrelloOrLinkJson(text: string, reading: ReaderContext): Promise<ReadResult> {
+export const isMarkdownOrText = (path: string, text: string): boolean =>
+  formatOf(path, text)?.read === readMarkdownWithinSizeLimit
+
+async function readTrelloOrLinkJson(text: string, reading: ReaderContext, chosen?: TextKind): Promise<ReadResult> {
   let json: unknown
   try {
     json = JSON.parse(text)
@@ -69,7 +78,10 @@ async function readTrelloOrLinkJson(text: string, reading: ReaderContext): Promi
     reading.warn(lineOfError(text, message), `This isn’t valid JSON: ${cause}. Correct it, or export it again.`)
     return { items: [] }
   }
-  return { items: (await readTrello(json, reading)) ?? (await readLinkJson(json, reading)) }
+  return {
+    items: (await readTrello(json, reading)) ?? (await readLinkJson(json, reading)),
+    mayBePrivate: chosen !== 'links',
+  }
 }
 
 /** The line of a JSON syntax error. Node's message gives a position, or quotes ten characters on each side of it. */

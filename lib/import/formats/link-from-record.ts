@@ -38,8 +38,13 @@ export function linkFromFields(fields: ReadonlyMap<string, unknown>): Omit<Liste
     year: findYear(String(fields.get('year') ?? '')),
     type: texts(linkFields.kind).map(resourceKindOfHeading).find(Boolean),
     tags: texts(linkFields.tags)
-      .flatMap((tags) => tags.split(isPinboard ? /[\s,]+/ : /[,|;]/))
-      .map((tag) => tag.trim()),
+      // Instapaper writes a JSON list into its CSV.
+      .flatMap((tags) =>
+        (tags.startsWith('[') ? tags.replace(/[[\]"]/g, '') : tags).split(isPinboard ? /[\s,]+/ : /[,|;]/),
+      )
+      .map((tag) => tag.trim())
+      .filter(Boolean),
+    folder: texts(['folder'])[0],
     status: isPrivate ? 'draft' : undefined,
   }
 }

@@ -27,7 +27,9 @@ export function isLinkList(document: Document): boolean {
   const lengthOf = (some: typeof lines) =>
     some.reduce((sum, { runs }) => sum + Math.max(40, trimmedTextOf(runs).length), 0)
   const isAwesome = /^awesome\b/i.test(document.root.children[0]?.title ?? '')
-  return links.length >= 2 && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
+  // A meeting's report repeats lines such as "Photo" and "Slides" under each talk.
+  const differ = new Set(links.map(({ runs }) => trimmedTextOf(runs))).size > links.length / 2
+  return links.length >= 2 && (differ || isAwesome) && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
 }
 
 /** Reads the resources in a list of links, such as an "awesome" list. The headings above a link become its tags. */

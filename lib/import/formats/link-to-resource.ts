@@ -1,3 +1,4 @@
+import { unwrapUrl } from '#lib/import/calls/classify-video-call-url'
 import type { Origin, PlannedResource } from '#lib/import/planned-item-types'
 import type { ResourceKind } from '#lib/resources/view'
 
@@ -29,6 +30,7 @@ export type ListedLink = Origin & {
   year?: number | undefined
   type?: ResourceKind | undefined
   status?: PlannedResource['status']
+  folder?: string | undefined
   /** The link's tags, including the headings above it. A heading such as "Books" sets the resource's kind instead. */
   tags: readonly string[]
 }
@@ -74,6 +76,7 @@ export function resourceOf({ title: written, description = '', tags, ...listed }
   return {
     ...listed,
     kind: 'resource',
+    url: listed.url && unwrapUrl(listed.url),
     key: `resource:${listed.url ?? `${type}:${title.toLowerCase()}`}`,
     title,
     status: listed.status ?? (listed.url && isGenericLinkText(named) ? 'suggested' : undefined),

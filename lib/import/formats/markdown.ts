@@ -1,5 +1,5 @@
 import { localDateOf } from '#lib/dates'
-import { findYear } from '#lib/import/find-dates-and-times'
+import { findDateInPath, findYear } from '#lib/import/find-dates-and-times'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { textKindLabels } from '#lib/import/view'
@@ -30,11 +30,13 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
   if (values('type', 'layout', 'category', 'categories').some((word) => /^(?:event|meetup|meeting)s?$/i.test(word)))
     return 'notes'
   if (isTechnologyPage(document)) return 'topic'
-  const dates = [dateOfFile(document), ...dated.values()].map((dateLine) => dateLine?.written)
+  const dates = [(!reading.decided.set && reading.decided.day) || dateOfFile(document), ...dated.values()].map(
+    (dateLine) => dateLine?.written,
+  )
   // Dates without a day don't prove a meeting: blogs and link lists are also organized by month.
   const onlyMonths = dates.every((date) => !date || date.onlyMonth)
   const goesByMonth = onlyMonths && (blogFolder.test(file) || isLinkList(document))
-  const hasDate = dates[0] !== undefined && !goesByMonth
+  const hasDate = Boolean(dates[0]) && !goesByMonth
   const [top] = root.children
   const titles = `${values('title').join()} ${root.children.length === 1 ? top?.title : ''}`
   const isMeeting =
@@ -63,12 +65,14 @@ function guessTextKind(document: Document, { dated }: Meetings): TextKind {
 /** Reads a text as meeting notes. Notes without a date can't be an event, so they become a page. */
 async function readNotes(document: Document, meetings: Meetings): Promise<Item[]> {
   const hasDay = (dateLine?: DateLine | null) => Boolean(dateLine && !dateLine.written.onlyMonth)
-  const isInSection = meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
-  if (meetings.dated.size >= 2 || isInSection) return readMeetings(document, meetings)
+  const isInSection =
+    !document.reading.decided.day && meetings.dated.values().some(hasDay) && dateOfFile(document)?.written.onlyMonth
+  const isOneOfSet = document.reading.decided.kind && findDateInPath(document.reading.file)
+  if ((meetings.dated.size >= 2 && !isOneOfSet) || isInSection) return readMeetings(document, meetings)
   const event = readMeeting(document)
   const { file, now, warn } = document.reading
   const couldBeNotes = event && !event.notes && /^## /m.test(event.summary) && !/agenda/i.test(`${file} ${event.title}`)
-  if (couldBeNotes && event.date < localDateOf(now, event.timeZone))
+  if (couldBeNotes && !document.reading.decided.isAnnouncement && event.date < localDateOf(now, event.timeZone))
     warn(
       null,
       'We read this text as the event’s description. If it’s the meeting’s notes, add “notes” to the file’s name.',
@@ -97,7 +101,7 @@ export async function readMarkdown(
 ): Promise<{ as: TextKind; items: Item[] }> {
   const document = await parseDocument(text, reading, siteSectionOfHeading)
   const meetings = await findMeetings(document)
-  const as = chosen ?? guessTextKind(document, meetings)
+  const as = chosen ?? reading.decided.kind ?? guessTextKind(document, meetings)
   const items = await readers[as](document, meetings)
   if (as === 'notes' || (!chosen && !reading.inVault)) warnOfMissedMeetings(document, meetings, as, items)
   return { as, items }
@@ -133,7 +137,7 @@ function warnOfMissedMeetings(
   else if (as !== 'page' || !isPage) return
   else if (dated.size >= 2)
     warn(null, `This became a page, though ${dated.size} of its sections have dates. If they are meetings, ${asNotes}.`)
-  else if (folder)
+  else if (folder && !document.reading.decided.set)
     warn(
       null,
       `This became a page, though its folder “${folder}” has a date. If it’s a meeting, begin its text with a line such as “Date: 2024-03-02”, and ${asNotes}.`,

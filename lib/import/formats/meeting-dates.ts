@@ -1,8 +1,8 @@
 import type { RootContent } from 'mdast'
 import {
-  type FoundDate,
   findDate,
   findDateInPath,
+  findDateNear,
   findDateWithoutYear,
   findLabeledDate,
   findMonth,
@@ -18,15 +18,16 @@ import {
   sectionsIn,
   textOf,
 } from '#lib/import/markdown/parse-into-sections'
+import type { FoundDate } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 
 // Finds the dates of meetings in a text: for the whole file, and for each of its sections.
 
 export type SourceLine = { text: string; line: number | null }
 export type DateLine = SourceLine & { written: FoundDate }
-export type LabeledFacts = Partial<Record<keyof typeof labels, SourceLine | undefined>>
+export type LabeledFacts = Partial<Record<keyof typeof factLabels, SourceLine | undefined>>
 
-const labels = {
+export const factLabels = {
   date: /^(?:(?:event |meeting |meetup |session |start )?date(?: ?(?:and|&|\/) ?time)?|when|day|datum|wann|termin|fecha|data|quand|cuándo)$/i,
   time: /^(?:(?:event |meeting |start )?time|start|zeit|uhrzeit|hora|heure)$/i,
   place: /^(?:where|place|location|venue|wo|ort|lugar|lieu)$/i,
@@ -38,7 +39,7 @@ export const meetingWords =
 export const weekday = /\b(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?\b\.?/i
 
 /** Matches the start of a line whose date is not this meeting's, such as "Next" or "Last edited". */
-const unrelatedDateLabel = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
+export const unrelatedDateLabel = /^(?:next|due|deadline|created|last (?:edited|updated|modified)|updated|modified)\b/i
 
 /** Finds facts like "When: March 2, 2024" in the lines, list items and table rows at the top of a text. */
 export function findLabeledDateTimeAndPlace(blocks: readonly RootContent[]): LabeledFacts {
@@ -49,7 +50,7 @@ export function findLabeledDateTimeAndPlace(blocks: readonly RootContent[]): Lab
     for (const [at, text] of textOf(block).split('\n', 20).entries()) {
       const [, label = '', value = ''] = /^\P{L}{0,4}([\p{L} &/]{2,24}?) ?[:|] ?(.+)/u.exec(text) ?? []
       for (const name of ['date', 'time', 'place', 'created'] as const)
-        if (labels[name].test(label) && (name === 'place' || /\d/.test(value)))
+        if (factLabels[name].test(label) && (name === 'place' || /\d/.test(value)))
           facts[name] ??= { text: value.trim(), line: lineOf(block) + at + Number(block.type === 'table') }
     }
   return facts
@@ -119,13 +120,8 @@ export function dateOfFile({ data, blocks, reading }: Document): DateLine | null
 /** What supplies the year for a date without one: a year mentioned above it, or else the previous meeting's date. */
 type DateContext = { year?: number | undefined; date?: string | undefined }
 
-const halfYear = 183 * 86_400_000
-
 function findDateWithInferredYear(text: string, { year, date }: DateContext): FoundDate | null {
-  if (year || !date) return year ? findDateWithoutYear(text, year) : null
-  const isNear = (written: FoundDate | null) =>
-    Math.abs(Date.parse(written?.dates[0] ?? '') - Date.parse(date)) <= halfYear
-  return [0, -1, 1].map((step) => findDateWithoutYear(text, Number(date.slice(0, 4)) + step)).find(isNear) ?? null
+  return year ? findDateWithoutYear(text, year) : date ? findDateNear(text, date) : null
 }
 
 function isOnlyDate({ text, written }: DateLine): boolean {

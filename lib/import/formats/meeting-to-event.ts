@@ -2,7 +2,6 @@ import type { RootContent } from 'mdast'
 import { localDateOf } from '#lib/dates'
 import {
   eventTimeOf,
-  type FoundDate,
   findDate,
   findDateInPath,
   findDateWithoutYear,
@@ -24,11 +23,15 @@ import {
   type Section,
   textOf,
 } from '#lib/import/markdown/parse-into-sections'
-import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
+import { fieldToSiteMarkdown, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
-import type { Link, PlannedEvent } from '#lib/import/planned-item-types'
+import type { FileDecision, FoundDate, Link, PlannedEvent, ReaderContext } from '#lib/import/planned-item-types'
+import { labelKeyOf } from '#lib/import/sets/file-outline'
+import { withLabelsAndAttendance } from '#lib/import/sets/labels-and-attendance'
+import { withPlainTimes } from '#lib/import/sets/rank-sources'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
 import { eventModeIn, locationOf } from './event-location.ts'
 import {
   type DateLine,
@@ -60,6 +63,7 @@ function isAnnouncementFile({ data, reading, root }: Document, hasPlace: boolean
     (name) => notesWord.test(name) || agendaWord.test(name),
   )
   if (decidingName) return !notesWord.test(decidingName)
+  if (reading.decided.isAnnouncement !== undefined) return reading.decided.isAnnouncement
   const kinds = ['type', 'layout', 'category', 'categories'].flatMap((name) => data.get(name)?.values ?? [])
   const isEvent = [...kinds, ...reading.file.split('/')].some((name) => /^_?(?:event|meetup)s?$/i.test(name))
   return isEvent && hasPlace && data.has('title')
@@ -68,7 +72,10 @@ function isAnnouncementFile({ data, reading, root }: Document, hasPlace: boolean
 /** Reads a file about one meeting; null if it has no date. */
 export function readMeeting(document: Document): PlannedEvent | null {
   const { data, blocks, reading, root } = document
-  const found = dateOfFile(document)
+  const { decided } = reading
+  const found = decided.day?.written
+    ? { ...decided.day, written: decided.day.written, text: withPlainTimes(decided.day.text) }
+    : dateOfFile(document)
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
   const date = found && resolveDate(found.written, found.line, reading, inPath)
   if (!date) return null
@@ -77,7 +84,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
       found.line,
       'We found only the day on which this page was created, and took it for the day of the meeting.',
     )
-  if (inPath && !inPath.dates.includes(date))
+  if (!decided.set && inPath && !inPath.dates.includes(date))
     reading.warn(
       found.line,
       `The text says ${formatLongDate(date)}, and the name says ${inPath.text}. We went by the text.`,
@@ -87,11 +94,17 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const inText = findLabeledDateTimeAndPlace(blocks)
   const end = popFrontMatterField(data, 'end_time', 'endtime', 'end')
   const time = popFrontMatterField(data, 'time', 'start_time', 'starttime') ?? inText.time
+  const place = popFrontMatterField(data, 'location', 'venue', 'place', 'where') ?? inText.place
+  // In a set, a time stamp that isn't on a quarter hour is when the file was written.
+  const isStamp =
+    decided.set && decided.day?.source.startsWith('field:') && /\d:(?!00|15|30|45)\d\d:\d\d/.test(found.text)
   const facts = {
-    date: found,
-    time,
-    place: popFrontMatterField(data, 'location', 'venue', 'place', 'where') ?? inText.place,
+    date: isStamp ? undefined : found,
+    time: decided.time ? { ...decided.time, text: withPlainTimes(decided.time.text) } : time,
+    place: decided.place ?? place,
   }
+  for (const line of [decided.day, decided.time, decided.title, decided.place])
+    data.delete(line?.source.split('field:')[1] ?? '')
 
   const isAnnouncement = isAnnouncementFile(document, facts.place !== undefined)
 
@@ -112,13 +125,23 @@ export function readMeeting(document: Document): PlannedEvent | null {
     .replace(inPath?.text ?? '', '')
     .replace(/[-_]+/g, ' ')
   const titled = meetingTitleOf(
-    named ?? (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
+    decided.title?.text ??
+      named ??
+      (usesFirst ? first.text : fromName.replace(/\p{L}/u, (letter) => letter.toUpperCase())),
     date,
     found.written,
+    reading,
   )
 
-  const isLabel = isOnlyTop && isGenericTitle(first.text)
-  const rest = (usesFirst && isHeading) || isLabel ? blocks.filter((block) => block !== first.block) : blocks
+  // A first heading that repeats the title would become a topic.
+  const top = root.children[0]
+  const repeatsTitle =
+    top?.heading?.depth === 1 &&
+    (top.title.replace(meetingWords, '').trim() === (named ?? titled.title).replace(meetingWords, '').trim() ||
+      (isOnlyTop && isGenericTitle(top.title)))
+  const rest = blocks.filter(
+    (block) => !(usesFirst && isHeading && block === first.block) && !(repeatsTitle && block === top.heading),
+  )
   const event = plannedEventOf(document, {
     ...titled,
     date,
@@ -136,7 +159,13 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const cover = coverOf(document)
   for (const [key, { name, values }] of links)
     if (data.delete(key)) event.links.push({ label: linkLabelOf(name), url: values.join('') })
-  const lead = popFrontMatterField(data, 'description', 'summary')?.text
+  // A field of whole sentences introduces the event, whatever its name.
+  const prose = [...data].flatMap(([key, { values }]) =>
+    values.length === 1 && /^(?:\S+ ){12}/.test(values.join()) ? key : [],
+  )
+  const intro = popFrontMatterField(data, 'description', 'summary', ...prose)
+  const lead = intro && fieldToSiteMarkdown(intro.text, intro.line, reading)
+  for (const [key, { values }] of data) if (named?.split(/[ #]/).includes(values.join())) data.delete(key)
   const extra = formatUnusedFrontMatter(data)
   const join = (...parts: (string | undefined)[]) => parts.filter(Boolean).join('\n\n')
   return {
@@ -157,7 +186,13 @@ const linkLabelOf = (name: string) =>
  * Makes an event's title from a text by removing the date and time. A generic title becomes "Meetup on March 2, 2024".
  * A title that starts with a number gets the name in `community`, so "12" becomes "Lean Coffee #12".
  */
-function meetingTitleOf(text: string, date: string, found: FoundDate, community = ''): Title {
+function meetingTitleOf(
+  text: string,
+  date: string,
+  found: FoundDate,
+  { asInRelease4 }: ReaderContext,
+  community = '',
+): Title {
   const name = community || 'Meetup'
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
@@ -169,7 +204,12 @@ function meetingTitleOf(text: string, date: string, found: FoundDate, community 
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
   if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
   const when = found.onlyMonth ? `in ${formatMonthAndYear(date)}` : `on ${formatLongDate(date)}`
-  return isGenericTitle(title) ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' } : { title }
+  // Of a heading that is mostly a date and a time, only a word between the two is left, such as "ab".
+  const isLeftover =
+    !asInRelease4 && written && /^(?:\p{Ll}{1,4} ?){1,2}$/u.test(title) && text.length >= 3 * title.length
+  return isGenericTitle(title) || isLeftover
+    ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' }
+    : { title }
 }
 
 type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'>
@@ -193,10 +233,7 @@ function plannedEventOf(
   const { reading } = document
   const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
   if (onlyMonth)
-    reading.warn(
-      line,
-      `“${title}” has only a month, so it becomes a draft on ${formatLongDate(date)}. Set its day, then publish it.`,
-    )
+    reading.warn(line, 'This meeting has only a month, so it becomes a draft on the 1st. Set its day, then publish it.')
   // Paragraphs that are only a link become the event's links if they are at the top or the end of the text.
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
@@ -208,7 +245,7 @@ function plannedEventOf(
     (block) =>
       !linked.get(block) && !(block.type === 'paragraph' && block.data?.isSummary && genericTitle.test(textOf(block))),
   )
-  const written = toSiteMarkdown(text, document, 'text')
+  const written = toSiteMarkdown(withLabelsAndAttendance(text, reading.decided), document, 'text')
   const whole = without
     ? written
         .replace(without, '')
@@ -231,7 +268,7 @@ function plannedEventOf(
     mode: where.mode ?? eventModeIn(links.map(({ label }) => label).join(' ')),
     links,
     status: onlyMonth && 'draft',
-    notes: isSummary ? undefined : withTopicHeadings(notes) || undefined,
+    notes: isSummary ? undefined : (heading < 0 ? withTopicHeadings(notes, reading.decided) : notes) || undefined,
   }
 }
 
@@ -248,8 +285,7 @@ function onlyLinkIn(block: RootContent, document: Document): Link | null {
 const nonTopicLabel = /^(?:(?:all|proposed|other) topics|topics|agenda|attendees|participants|present|epiphanies)$/i
 
 /** In notes without headings, turns each line right above a list into the heading of a topic. */
-function withTopicHeadings(notes: string): string {
-  if (/^#{1,6} /m.test(notes)) return notes
+function withTopicHeadings(notes: string, { labels }: FileDecision): string {
   return mapOutsideCode(notes, (text) =>
     text.replace(/^(?![-*+] |\d+[.)] |[\s>|!])(.{2,140})\n\n?(?=[-*+] )/gm, (all, line: string) => {
       const title = line
@@ -258,7 +294,8 @@ function withTopicHeadings(notes: string): string {
         .replace(/:$/, '')
       if (line.endsWith('.') || (line.endsWith(':') && line.length > 60) || (all.endsWith('\n\n') && line.length > 100))
         return all
-      return `\n${nonTopicLabel.test(title) ? `**${title}**` : `## ${title}`}\n\n`
+      const isLabel = nonTopicLabel.test(title) || (labels?.has(labelKeyOf(title)) && !partKindOfLabel(title))
+      return `\n${isLabel ? `**${title}**` : `## ${title}`}\n\n`
     }),
   )
     .replace(/\n{3,}/g, '\n\n')
@@ -280,7 +317,7 @@ export function meetingOfSection(
   const facts = findLabeledDateTimeAndPlace(section.blocks)
   const hasTime = facts.date && findTimes(facts.date.text, date)
   const event = plannedEventOf(document, {
-    ...meetingTitleOf(section.title, date, found.written, community),
+    ...meetingTitleOf(section.title, date, found.written, document.reading, community),
     date,
     line: section.line,
     onlyMonth: found.written.onlyMonth,
@@ -311,7 +348,7 @@ export function meetingOfLine(
   if (!date) return null
   const { line } = item
   const event = plannedEventOf(document, {
-    ...meetingTitleOf(text.replace(/https?:\S+/g, ''), date, written, community),
+    ...meetingTitleOf(text.replace(/https?:\S+/g, ''), date, written, document.reading, community),
     date,
     line,
     facts: { date: { text, line } },

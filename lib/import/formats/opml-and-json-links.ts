@@ -66,7 +66,15 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
     const before = resources.length
     // An object with a URL and a list of children is a collection, not a link.
     if (url && !parts.some(([name]) => containerKey.test(name))) {
-      resources.push(resourceOf({ ...link, file, line: null, tags: [...groups, ...link.tags] }))
+      resources.push(
+        resourceOf({
+          ...link,
+          file,
+          line: null,
+          folder: groups.filter(Boolean).join(' / ') || undefined,
+          tags: [...groups, ...link.tags],
+        }),
+      )
       for (const name of fields.keys()) used.add(name)
     } else
       for (const [name, inner] of parts)

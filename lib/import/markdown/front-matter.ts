@@ -1,3 +1,4 @@
+import { decodeHTMLStrict } from 'entities'
 import { parseDocument } from 'yaml'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 
@@ -6,25 +7,35 @@ export type FrontMatter = Map<string, { name: string; values: string[]; line: nu
 
 const frontMatterPattern = /^(\s{0,100})(---|\+\+\+)[ \t]*\n([\s\S]{0,20000}?)^(?:\2|\.\.\.)[ \t]*$/my
 
+/** Matches the header of Nikola and Pelican, which has no fences, and begins with the title. */
+const unfencedPattern = /^(?:\.\. )?title: .*(?:\n(?:\.\. )?[\w-]{1,30}:.*){2,30}/i
+
 /** Splits YAML or Hugo's TOML front matter from a text. Empty lines replace it, so that line numbers stay correct. */
-export function splitFrontMatter(text: string, reading: ReaderContext): { data: FrontMatter; body: string } {
-  const [all, before = '', fence, inside = ''] = new RegExp(frontMatterPattern).exec(text) ?? []
+export function splitFrontMatter(
+  text: string,
+  reading: Pick<ReaderContext, 'warn' | 'asInRelease4'>,
+): { data: FrontMatter; body: string } {
+  const header = reading.asInRelease4 ? undefined : unfencedPattern.exec(text)?.[0]
+  const [all = header, before = '', fence, inside = header?.replace(/^\.\. /gm, '') ?? ''] =
+    new RegExp(frontMatterPattern).exec(text) ?? []
   const source = fence === '+++' ? tomlToYaml(inside) : inside
   // A block that doesn't start with a `key:` is not front matter, but text between two horizontal rules.
   if (!all || !/^(?:$|["']?[\p{L}_][^:\n]{0,40}:)/u.test(source.replace(/^#.*/gm, '').trim()))
     return { data: new Map(), body: text }
-  const firstLine = before.split('\n').length + 1
+  const firstLine = header ? 1 : before.split('\n').length + 1
   const lines = source.split('\n')
   const document = parseDocument(source, { schema: 'failsafe', uniqueKeys: false })
   const [error] = document.errors
-  if (error)
+  if (error && !header)
     reading.warn(
       firstLine + (error.linePos?.[0].line ?? 1) - 1,
       'The front matter isn’t valid YAML here, so we read it line by line.',
     )
-  const pairs = error
-    ? lines.flatMap(parseKeyValueLine)
-    : Object.entries<unknown>(document.toJS({ maxAliasCount: 20 }) ?? {})
+  // Aliases are not resolved, since a missing or nested one would throw.
+  const pairs =
+    error || header || /[:,[-] *\*\w/.test(source)
+      ? lines.flatMap(parseKeyValueLine)
+      : Object.entries<unknown>(document.toJS({ maxAliasCount: 20 }) ?? {})
   const data: FrontMatter = new Map()
   for (const [name, value] of pairs) {
     const line =
@@ -33,7 +44,10 @@ export function splitFrontMatter(text: string, reading: ReaderContext): { data: 
         0,
         lines.findIndex((one) => one.startsWith(name)),
       )
-    const values = stringValuesIn(value, 0)
+    // Site generators print these values as HTML.
+    const values = stringValuesIn(value, 0).map((one) =>
+      reading.asInRelease4 ? one : decodeHTMLStrict(one).replaceAll('\u00A0', ' '),
+    )
     if (values.length > 0) data.set(name.toLowerCase(), { name, values, line })
   }
   return { data, body: all.replace(/.+/g, '') + text.slice(all.length) }
@@ -71,12 +85,16 @@ export function popFrontMatterField(
 }
 
 /** Matches keys that only configure a site generator or a notes app. */
-const technicalKey =
+export const technicalKey =
   /^(?:layout|template|type|categor(?:y|ies)|permalink|slug|id|weight|order|toc|comments|lang(?:uage)?|cssclass(?:es)?|lastmod|updated|modified|(?:twitter|og|seo|nav|sidebar|redirect)[_:-].*)$/
+
+/** Matches a switch of a site's theme, and a path on the old site. */
+const technicalValue = /^(?:true|false|\/\S+)$/
 
 export function formatUnusedFrontMatter(data: FrontMatter): string {
   return [...data]
-    .filter(([key]) => !technicalKey.test(key))
-    .map(([, { name, values }]) => `- **${name.replaceAll('_', ' ')}:** ${values.join(', ').replace(/\s+/g, ' ')}`)
+    .map(([key, { name, values }]) => ({ key, name, values: values.filter((value) => !technicalValue.test(value)) }))
+    .filter(({ key, values }) => !technicalKey.test(key) && values.length > 0)
+    .map(({ name, values }) => `- **${name.replaceAll('_', ' ')}:** ${values.join(', ').replace(/\s+/g, ' ')}`)
     .join('\n')
 }

@@ -125,6 +125,7 @@ function normalizeHtmlTree(parent: Root | Element, summaries: Set<number | undef
       const value = String(properties.title || 'Embedded media')
       return href ? [{ ...node, tagName: 'a', properties: { href }, children: [{ type: 'text', value }] }] : []
     }
+    if (tagName === 'sup' || tagName === 'sub') node.children = raisedOrLoweredContentOf(node)
     const inner = tagName === 'table' ? elementsIn(node) : []
     // A Markdown table cell holds only one line. Treat tables with block content as layout, and unwrap them.
     if (inner.some((one) => /^(?:table|ul|ol|li|h\d|pre|blockquote)$/.test(one.tagName)))
@@ -143,4 +144,17 @@ function normalizeHtmlTree(parent: Root | Element, summaries: Set<number | undef
     if (!caption) return tagName === 'base' ? [] : [node]
     return [caption, { ...node, children: node.children.filter((child) => child !== caption) }]
   })
+}
+
+/** Writes `<sup>6</sup>` as ⁶, other short text as ^(n+1), and a footnote's link in brackets. "1st" and small print stay. */
+function raisedOrLoweredContentOf({ tagName, children }: Element): ElementContent[] {
+  const text = (value: string) => ({ type: 'text', value }) as const
+  const words = children.map((child) => (child.type === 'text' ? child.value : '\uFDD0')).join('')
+  const [digits, mark] = tagName === 'sup' ? ['⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻', '^'] : ['₀₁₂₃₄₅₆₇₈₉₊₋₋', '_']
+  if (/^[\d+−-]+$/.test(words))
+    return [text(words.replace(/./g, (sign) => digits.charAt('0123456789+−-'.indexOf(sign))))]
+  if (words.length > 12 || /^(?:st|nd|rd|th|[èe]\p{L}*|[oa®™*†]|\[.*|)$/u.test(words)) return children
+  return words.includes('\uFDD0')
+    ? [text('['), ...children, text(']')]
+    : [text(mark + (words[1] ? `(${words})` : words))]
 }

@@ -1,4 +1,5 @@
 import type { Image, Link, RootContent } from 'mdast'
+import { unwrapUrl } from '#lib/import/calls/classify-video-call-url'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
@@ -124,7 +125,8 @@ function convertLink(link: Link, line: number, context: Context): RootContent[] 
   // Write plain text, since the site links email addresses and www. addresses automatically.
   if (target === `mailto:${words}` || (words.startsWith('www.') && target === `http://${words}`))
     return [textNode(words)]
-  if (url && !file) return [{ ...link, url }]
+  if (url && !file)
+    return [{ ...link, url: unwrapUrl(url), children: words === url ? [textNode(unwrapUrl(url))] : children }]
   if (/^[^#]/.test(target))
     context.reading.warn(
       line,
@@ -165,7 +167,7 @@ function splitTextNode(text: string, firstLine: number, context: Context): RootC
     if (address === '' || (address && context.inLink)) continue
     nodes.push(textNode(text.slice(from, match.index)))
     from = match.index + (address ?? found).length
-    if (address) nodes.push({ type: 'link', url: address, children: [textNode(address)] })
+    if (address) nodes.push({ type: 'link', url: unwrapUrl(address), children: [textNode(unwrapUrl(address))] })
     else if (target) nodes.push(...convertWikiLink(target, words, Boolean(embeds), line, context))
     else if (found !== '\n') nodes.push(unescapedTextNode(found))
     else {

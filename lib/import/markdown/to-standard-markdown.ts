@@ -27,7 +27,7 @@ export function toStandardMarkdown(text: string, reading: ReaderContext): string
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')
   const markdown = mapOutsideCode(fenced, (part, first) =>
-    withoutTemplateTags(part, first, reading)
+    withoutTemplateTags(reading.asInRelease4 ? part : fromOlderMarkdown(part), first, reading)
       .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')
       // Percent-encode an opening parenthesis in a link's URL if it has no closing one.
@@ -50,6 +50,17 @@ export function toStandardMarkdown(text: string, reading: ReaderContext): string
   )
   return /^#{1,6} /m.test(markdown) ? markdown : withDatedHeadings(markdown)
 }
+
+/** Converts headings without a space, and kramdown's tables without a header. A single # before a word may be a tag. */
+const fromOlderMarkdown = (text: string) =>
+  text
+    .replace(/^(?:#{2,6}(?=[\p{L}[*])|#(?=\[.*\]\())/gmu, '$& ')
+    .replace(/(?<=\n\n)(?:\|(?![ :]*-)[^|\n]+\|[^|\n]+\|\n){2,20}(?=\n)/g, (rows) =>
+      rows.replace(
+        /^\|([^|]+)\|([^|]+)\|$/gm,
+        (_, label: string, value: string) => `- ${label.trim()}: ${value.trim()}`,
+      ),
+    )
 
 /** Matches the template tags with which Jekyll and Hugo link to their own files. */
 const internalLinkTag =

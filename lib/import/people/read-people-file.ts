@@ -44,7 +44,8 @@ const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|tabl
 async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
     return unreadableFileError(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
-  const text = decodeText(bytes)
+  const warnings: string[] = []
+  const text = await decodeText(bytes, (message) => warnings.push(message))
   if (text === null) return unreadableFileError(`This file has bytes that aren’t text. ${saveAsAdvice}`)
   if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage)
   const rows = await readCsv(text)
@@ -57,5 +58,5 @@ async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Resu
       .fill('', 0, header?.line ?? 0)
       .join('\n')
   const people = await (hasColumns ? peopleFromTable(rows.value, options) : peopleFromText(belowHeader(), options))
-  return people.ok ? ok({ people: people.value, warnings: [] }) : people
+  return people.ok ? ok({ people: people.value, warnings }) : people
 }

@@ -8,7 +8,7 @@ import { approveSuggestion, getSuggestions } from '#lib/resources/suggestions'
 import { aMember, valued } from '#tests/support/factories'
 import { type Files, uploadOf } from '#tests/support/imports'
 
-const run = async (files: Files) => valued(await importFile(null, uploadOf(files), {}))
+const run = async (files: Files) => valued(await importFile(null, uploadOf(files), { publicLinks: true }))
 const json = (...links: object[]) => ({ 'links.json': JSON.stringify(links) })
 const open = { title: 'Kettles', url: 'https://example.org/kettles', tags: ['tea'] }
 const hidden = { ...open, title: 'My kettles', tags: ['mine'], shared: 'no' }

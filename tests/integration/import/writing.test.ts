@@ -26,7 +26,7 @@ const dateOf = (at: number) => new Date(Date.UTC(2020, 0, 1 + at)).toISOString()
 function notesFiles(count: number, first = 0): Files {
   const textOf = (at: number) =>
     `# Coffee ${at}\n\nSee [[On clocks]].\n\n## Zürich ${at}\n\n- We read [Raft](https://example.org/raft?utm_source=x) again.\n\n` +
-    `## Queues\n\n- [[Zürich ${at + 1}]], [[Nothing]], https://example.org/posts/${at}\n\n## Queues\n\nOnce more, [[On clocks]].`
+    `## Queues ${at}\n\n- [[Zürich ${at + 1}]], [[Nothing]], https://example.org/posts/${at}\n\n## Queues ${at}\n\nOnce more, [[On clocks]].`
   return Object.fromEntries(Array.from({ length: count }, (_, at) => [`${dateOf(first + at)}.md`, textOf(first + at)]))
 }
 

@@ -251,6 +251,10 @@ export const actionRows: Readonly<Record<string, Row>> = {
     cells: organizersOnly.replace('done', 'no-such-suggestion'),
     send: ({ unknown }) => ({ id: unknown }),
   },
+  'organize/library/suggestions/actions.ts decideFolder': {
+    cells: organizersOnly.replace('done', 'no-such-suggestion'),
+    send: () => ({ folder: 'Unknown', count: '1', decision: 'approve' }),
+  },
   // Starting it would visit the sample's links on other sites.
   'organize/library/dead-links/actions.ts switchCheck': { cells: organizersOnly, send: () => ({ to: 'stop' }) },
   'organize/library/tags/[tag]/actions.ts writeTag': {

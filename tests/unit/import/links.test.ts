@@ -6,8 +6,9 @@ const [a, b] = ['https://example.org/a', 'https://example.org/b']
 
 describe('bookmarks', () => {
   it('have their folders as tags, and private ones stay out of the library', async () => {
-    const { all, said } = await readFiles({
-      'bookmarks.html': `<!DOCTYPE NETSCAPE-Bookmark-file-1>
+    const { all, said } = await readFiles(
+      {
+        'bookmarks.html': `<!DOCTYPE NETSCAPE-Bookmark-file-1>
 <TITLE>Bookmarks</TITLE><H1>Bookmarks</H1>
 <DL><p>
   <DT><H3 PERSONAL_TOOLBAR_FOLDER="true">Lesezeichenleiste</H3>
@@ -22,7 +23,9 @@ describe('bookmarks', () => {
     <DT><A HREF="javascript:go()">Run</A>
   </DL><p>
 </DL><p>`,
-    })
+      },
+      { publicLinks: true },
+    )
     expect(all('resource')).toMatchObject([
       { title: 'Retries & you', description: 'Why they hurt.', tags: ['Queues', 'jitter'], line: 9, status: undefined },
       { title: 'My bank', description: '', tags: [], status: expect.any(String) },
@@ -31,10 +34,13 @@ describe('bookmarks', () => {
   })
 
   it('can be Pocket’s HTML', async () => {
-    const { all } = await readFiles({
-      'ril_export.html': `<!DOCTYPE html><html><head><title>Pocket Export</title></head><body><h1>Unread</h1>
+    const { all } = await readFiles(
+      {
+        'ril_export.html': `<!DOCTYPE html><html><head><title>Pocket Export</title></head><body><h1>Unread</h1>
 <ul><li><a href="${a}" time_added="1" tags="tea,cups">Kettles</a></li><li><a href="${b}" tags="">${b}</a></li></ul></body></html>`,
-    })
+      },
+      { publicLinks: true },
+    )
     expect(all('resource')).toMatchObject([
       { title: 'Kettles', tags: ['tea', 'cups'], status: undefined },
       { title: 'example.org/b', status: 'suggested' },
@@ -43,7 +49,7 @@ describe('bookmarks', () => {
 
   it('have spaces between their tags at Pinboard', async () => {
     const json = [{ href: a, description: 'Kettles', extended: '', tags: 'tea cups', shared: 'yes' }]
-    expect((await readFiles({ 'a.json': JSON.stringify(json) })).all('resource')).toMatchObject([
+    expect((await readFiles({ 'a.json': JSON.stringify(json) }, { publicLinks: true })).all('resource')).toMatchObject([
       { title: 'Kettles', tags: ['tea', 'cups'], status: undefined },
     ])
   })
@@ -121,9 +127,11 @@ describe('a description', () => {
 
   it('is never cut within a sentence, and the rest is reported', async () => {
     const long = `It goes ${'on and '.repeat(50)}on.`
-    const { all, said } = await readFiles({ 'a.md': `- [Cups](${a}) - Short. ${long}\n- [Pots](${b}) - ${long}` })
+    const { all, problems } = await readFiles({ 'a.md': `- [Cups](${a}) - Short. ${long}\n- [Pots](${b}) - ${long}` })
     expect(all('resource').map(({ description }) => description)).toEqual(['Short.', ''])
-    expect(said).toEqual([expect.stringContaining(long), expect.stringContaining(long)])
+    expect(problems).toMatchObject([
+      { message: expect.stringContaining(long), line: 1, count: 2, others: [{ line: 2 }] },
+    ])
   })
 
   it('is not a second link, or a label', async () => {

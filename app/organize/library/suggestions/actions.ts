@@ -6,14 +6,14 @@ import type { FormState } from '#components/organize/form-state.ts'
 import { redirectWithConfirmation } from '#lib/http/redirect-with-confirmation'
 import { paths } from '#lib/paths'
 import { dismissSuggestedUrl } from '#lib/resources/commands-resources'
-import { urlBody } from '#lib/resources/schema'
-import { approveSuggestion } from '#lib/resources/suggestions'
+import { folderDecision, urlBody } from '#lib/resources/schema'
+import { approveSuggestion, decideSuggestionFolder } from '#lib/resources/suggestions'
 
 /** Adds a member's suggestion to the library. */
 export async function approve(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, z.object({ id: z.string().default('') }), {
     command: (actor, { id }) => approveSuggestion(actor, id),
-    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'suggestion-approved'),
+    done: () => redirectWithConfirmation(pageOf(form), 'suggestion-approved'),
   })
 }
 
@@ -21,6 +21,21 @@ export async function approve(_before: FormState, form: FormData): Promise<FormS
 export async function setAside(_before: FormState, form: FormData): Promise<FormState> {
   return runForm(form, urlBody, {
     command: (actor, { url }) => dismissSuggestedUrl(actor, url),
-    done: () => redirectWithConfirmation(paths.organizeSuggestions(), 'set-aside'),
+    done: () => redirectWithConfirmation(pageOf(form), 'set-aside'),
   })
 }
+
+/** Approves or dismisses the imported suggestions of one folder, or of all. */
+export async function decideFolder(_before: FormState, form: FormData): Promise<FormState> {
+  return runForm(form, folderDecision, {
+    command: decideSuggestionFolder,
+    done: () =>
+      redirectWithConfirmation(
+        paths.organizeSuggestions(),
+        form.get('decision') === 'approve' ? 'folder-approved' : 'folder-dismissed',
+      ),
+  })
+}
+
+/** Returns to the folder that the organizer is going through, if there is one. */
+const pageOf = (form: FormData) => paths.organizeSuggestions(String(form.get('folder') ?? '') || undefined)

@@ -1,16 +1,20 @@
 import type { Metadata } from 'next'
+import { redirect } from 'next/navigation'
 import type { ReactNode } from 'react'
 import { refusedPage, requireMember } from '#app/guard'
 import { LinksFromBoardNotesTable } from '#components/board/dialogs/links-from-board-notes.tsx'
 import { OrganizeNav } from '#components/layout/organize-nav.tsx'
 import { Page, PageHeader, Section } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
+import { FolderButtons, SuggestionFolders } from '#components/resources/suggestion-folders.tsx'
 import { SuggestedLinksFromNotes, SuggestionList } from '#components/resources/suggestion-lists.tsx'
+import { BackLink } from '#components/ui/back-link.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
 import { paths } from '#lib/paths'
+import { folderDecision } from '#lib/resources/schema'
 import { getSuggestions } from '#lib/resources/suggestions'
-import { approve, setAside } from './actions.ts'
+import { approve, decideFolder, setAside } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: suggestions', robots: { index: false } }
 
@@ -18,15 +22,35 @@ export default async function SuggestionsPage({
   searchParams,
 }: PageProps<'/organize/library/suggestions'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeSuggestions())
-  const suggestions = await getSuggestions(actor)
+  const query = await searchParams
+  const wanted = folderDecision.shape.folder.safeParse(query.folder).data
+  const suggestions = await getSuggestions(actor, wanted)
   if (!suggestions.ok) return refusedPage(suggestions.failure)
-  const { waiting, imported, ofMembers, ofImports, ofNotes } = suggestions.value
+  const { waiting, imported, ofMembers, ofImports, ofNotes, folders } = suggestions.value
+  const folder = folders.find(({ name }) => name === wanted)
+  if (wanted && !folder) redirect(paths.organizeSuggestions())
+  if (folder)
+    return (
+      <Page className="group/organize">
+        <OrganizeNav active="suggestions" />
+        <SuccessNotice done={query.done} />
+        <BackLink to={[['Suggestions', paths.organizeSuggestions()]]} />
+        <PageHeader title={folder.name} />
+        <div className="grid gap-6">
+          <FolderButtons folder={folder.name} count={folder.count} decide={decideFolder} />
+          <SuggestionList suggestions={ofImports} folder={folder.name} approve={approve} decline={setAside} />
+          {folder.count > ofImports.length ? (
+            <p className="text-muted">These are the first {ofImports.length}.</p>
+          ) : null}
+        </div>
+      </Page>
+    )
   const pasted = await getNewUrlsFromNotes(actor)
   const ofBoards = pasted.ok ? pasted.value : []
   return (
     <Page className="group/organize">
       <OrganizeNav active="suggestions" />
-      <SuccessNotice done={(await searchParams).done} />
+      <SuccessNotice done={query.done} />
       <PageHeader title="Suggestions" />
       <div>
         {waiting + imported + ofNotes.length + ofBoards.length === 0 ? (
@@ -41,6 +65,7 @@ export default async function SuggestionsPage({
         ) : null}
         {imported > 0 ? (
           <Section title="From imports" aside={imported}>
+            <SuggestionFolders folders={folders} total={imported} decide={decideFolder} />
             <SuggestionList suggestions={ofImports} approve={approve} decline={setAside} />
           </Section>
         ) : null}

@@ -1,0 +1,189 @@
+import { posix } from 'node:path'
+import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
+import { factLabels } from '#lib/import/formats/meeting-dates'
+import { maxBy } from '#lib/import/formats/rules-table-rows'
+import { baseNameOf } from '#lib/import/markdown/parse-into-sections'
+import { type Candidate, type Fact, type FileDecision, facts, type TextKind } from '#lib/import/planned-item-types'
+import type { ImportOptions } from '#lib/import/schema'
+import { maxListedRows, type SetRow } from '#lib/import/view'
+import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { countFilesByValue, type Outline } from './file-outline.ts'
+import {
+  commonestWeekdayOf,
+  dayOf,
+  dayOfSingleFile,
+  minFiles,
+  nameOfSource,
+  rankSources,
+  sourcesOfFact,
+  timesIn,
+} from './rank-sources.ts'
+
+// The files of a folder share a template, so together they show their kind and where their facts are (docs/import.md).
+
+/** Whether `path` names this file, its set, or a folder around either. An empty `path` names every file. */
+export const isWithinPath = (file: string, path: string, set = file): boolean =>
+  path === '' || [file, set].some((own) => `${own}/`.startsWith(path.endsWith('/') ? path : `${path}/`))
+
+export const chosenKindOf = (file: string, { as }: ImportOptions, set?: string): TextKind | undefined =>
+  as?.findLast(({ path }) => isWithinPath(file, path, set))?.kind
+
+type DecidedFile = Outline & { decided: FileDecision }
+type FileSet = SetRow & { files: DecidedFile[] }
+
+export async function decideSets(outlines: readonly Outline[], options: ImportOptions) {
+  const all = outlines.map((file) => ({ ...file, decided: decideSingleFile(file, options) }))
+  const sets: FileSet[] = []
+  for (const [path, files] of groupIntoSets(all.filter(({ isIndex }) => !isIndex))) {
+    await yieldIfBusy()
+    sets.push(decideSet(path, files, options))
+  }
+  const countDays = ({ files }: FileSet) => files.filter(({ decided }) => decided.day).length
+  const guessed = sets.filter(({ path }) => (chosenKindOf(path, options) ?? 'notes') === 'notes')
+  for (const set of sets.toSorted((a, b) => countDays(b) - countDays(a)))
+    if ((set.kind === 'notes' || set.isAsked) && !set.notesOf && hasOneFileName(set))
+      attachOtherFilesInFolders(set, guessed)
+  if (sets.some(({ kind }) => kind === 'notes'))
+    for (const { isIndex, decided } of all)
+      if (isIndex) decided.leftOutBecause = 'This is only an index, so we left it out.'
+  for (const { path, fact, source } of options.from ?? []) {
+    const named = all.filter(({ file, decided }) => isWithinPath(file, path, decided.set))
+    const message = `No text here has its ${fact} in “${source}”. A dry run lists the sets and their sources.`
+    if (!named.some((file) => chosenLineOf(file, fact, source))) throw new UnreadableError(path, message)
+  }
+  const decisions = new Map(all.map(({ file, decided }) => [file, decided]))
+  return { decisions, sets: sets.map(({ files: _files, ...row }) => row) }
+}
+
+/** Groups texts by folder, with `*` for numbered folders. A name that recurs in sibling folders is a set of its own. */
+function groupIntoSets(files: readonly DecidedFile[]): [string, DecidedFile[]][] {
+  const patternOf = (file: string) => file.replace(/(?<![^/])\d[^/]*(?=\/)/g, '*')
+  const siblingsOf = (file: string) => patternOf(file).replace(/(?<![^/])[^/]+(?=\/[^/\d]+$)/, '*')
+  const counts = countFilesByValue(files, ({ file }) => (/\/[^/\d]+$/.test(file) ? [siblingsOf(file)] : []))
+  const pathOf = ({ file }: Outline) => {
+    if ((counts.get(siblingsOf(file)) ?? 0) >= minFiles) return siblingsOf(file)
+    const isHome = /^(?:readme|_?index)$/i.test(baseNameOf(file))
+    return isHome ? file : posix.join(posix.dirname(patternOf(file)), `*${posix.extname(file)}`)
+  }
+  return [...Map.groupBy(files, pathOf)].filter(([, own]) => own.length >= minFiles)
+}
+
+const hasOneFileName = ({ path }: FileSet) => !posix.basename(path).includes('*')
+const shareOf = <T>(all: readonly T[], test: (one: T) => unknown) => all.filter(test).length / all.length
+
+/** Where each meeting has a folder, a second file in each is its notes, and further sets there are working files. */
+function attachOtherFilesInFolders(meetings: FileSet, sets: readonly FileSet[]): void {
+  const byFolder = new Map(meetings.files.map((one) => [posix.dirname(one.file), one]))
+  const meetingOf = ({ file }: Outline) => byFolder.get(file.split('/', meetings.path.split('/').length - 1).join('/'))
+  const sharesDay = (one: DecidedFile) => [undefined, meetingOf(one)?.decided.day?.day].includes(one.decided.day?.day)
+  const inside = sets.filter(
+    (set) => set !== meetings && shareOf(set.files, (one) => meetingOf(one) && sharesDay(one)) >= 0.8,
+  )
+  const beside = inside.filter((set) => hasOneFileName(set) && posix.dirname(set.path) === posix.dirname(meetings.path))
+  const notes = maxBy(beside, ({ count }) => count)
+  for (const set of meetings.isAsked ? [] : inside.filter((one) => one !== notes))
+    for (const { decided } of set.files) decided.leftOutBecause = 'This seems to be a working file, so we left it out.'
+  if (!notes) return
+  Object.assign(notes, { notesOf: meetings.path, isAsked: false, facts: [], disagreements: [] })
+  for (const file of notes.files) {
+    const meeting = meetingOf(file)
+    const { day, time } = meeting?.decided ?? {}
+    if (!meeting || !day) continue
+    Object.assign(file.decided, {
+      day,
+      time,
+      sameMeetingAs: meeting.file,
+      isAnnouncement: false,
+      kind: meetings.kind ?? undefined,
+    })
+    meeting.decided.isAnnouncement = true
+  }
+}
+
+/** The line of a source that the organizer chose. The source `none` gives an empty line. */
+function chosenLineOf({ sources }: Outline, fact: Fact, source: string): Candidate | undefined {
+  const line = source === 'none' ? { source, text: '', line: null, written: null, day: '' } : sources.get(source)
+  return fact === 'day' && !line?.day ? undefined : line
+}
+
+/** The facts that the option `from` decides. A choice for the file itself wins. */
+function chosenFactsOf(outline: Outline, { from = [] }: ImportOptions, set?: string): FileDecision {
+  const around = from.filter(({ path }) => isWithinPath(outline.file, path, set))
+  const own = [...around, ...around.filter(({ path }) => path === outline.file)]
+  return Object.fromEntries(
+    own.map(({ fact, source }) => [fact, chosenLineOf(outline, fact, source)]).filter(([, line]) => line),
+  )
+}
+
+function decideSingleFile(file: Outline, options: ImportOptions): FileDecision {
+  const day = dayOfSingleFile(file)
+  const place = file.sources.values().find(({ source }) => factLabels.place.test(nameOfSource(source)))
+  const times = day && timesIn(day.text)
+  const isPost = file.hasFrontMatter && times && (place || times.end)
+  return { day, place, ...(isPost && { kind: 'notes', isAnnouncement: true }), ...chosenFactsOf(file, options) }
+}
+
+function decideSet(path: string, files: DecidedFile[], options: ImportOptions): FileSet {
+  const ranked = rankSources(files)
+  const linesOf = ({ sources }: Outline, fact: 'day' | 'time') =>
+    ranked[fact]
+      .flatMap((source) => sources.get(source) ?? [])
+      .filter(({ day, text }) => (fact === 'day' ? day : timesIn(text)))
+  const recurring = (part: 'headings' | 'checked' | 'boxes', least: number) =>
+    new Set([...countFilesByValue(files, (file) => file[part])].flatMap(([text, count]) => (count < least ? [] : text)))
+  const labels = recurring('headings', Math.max(minFiles, Math.min(10, files.length / 3)))
+  // An action that is carried over recurs too, but is checked only once.
+  const attendees = recurring('checked', 2).size > 0 ? recurring('boxes', minFiles) : undefined
+  const byDay = Map.groupBy(files, (file) => linesOf(file, 'day')[0]?.day)
+  const disagreements: SetRow['disagreements'] = []
+  for (const file of files) {
+    const { decided } = file
+    const [lines, [time]] = [linesOf(file, 'day'), linesOf(file, 'time')]
+    const [first = decided.day] = lines
+    // A line that was copied from an earlier file repeats that file's day.
+    const corrected = first && byDay.get(first.day)?.[1] && lines.find(({ day }) => day > first.day && !byDay.has(day))
+    Object.assign(
+      decided,
+      { set: path, labels, attendees, day: corrected ?? first, time },
+      chosenFactsOf(file, options, path),
+    )
+    if (!decided.day) continue
+    const { day, source } = decided.day
+    // A file that is named after an earlier day than the minutes is the invitation.
+    const minutes = (dayOf(file, 'name') || day) < day && byDay.get(day)?.find((one) => dayOf(one, 'name') === day)
+    if (minutes) Object.assign(decided, { sameMeetingAs: minutes.file, isAnnouncement: true })
+    const rivals = lines.filter((line) => !(file.hasFrontMatter && ranked.posted.has(line.source)))
+    const choices = new Map([...rivals, decided.day].map((line) => [line.day, { source: line.source, day: line.day }]))
+    if (choices.size > 1) disagreements.push({ file: file.file, source, options: [...choices.values()] })
+  }
+  const days = [...new Set(files.flatMap(({ decided }) => decided.day?.day ?? []))]
+  const commonest = commonestWeekdayOf(days)
+  const weekday = days.length >= 5 && commonest.share >= 0.6 ? commonest.weekday : null
+  const isDated = shareOf(files, ({ decided, month }) => decided.day ?? month) >= 0.6
+  // A blog can appear every Monday at 9:00, so the day and time of posting prove nothing.
+  const isPostingDay = ({ decided: { day }, hasFrontMatter }: DecidedFile) =>
+    hasFrontMatter && /^(?:name|field:date)$/.test(day?.source ?? '')
+  const hasWeekday = weekday !== null && shareOf(files, isPostingDay) < 0.5
+  const hasTimes = shareOf(files, ({ decided: { time } }) => time && time.source !== 'field:date') >= 0.5
+  const areMeetings = isDated && (hasWeekday || hasTimes || shareOf(files, (file) => dayOf(file, 'title')) >= 0.6)
+  for (const { decided, hasFrontMatter, month } of areMeetings ? files : []) {
+    const isNews = hasFrontMatter && ranked.posted.has(decided.day?.source ?? '')
+    if ((decided.day || month) && !isNews) decided.kind = 'notes'
+  }
+  const kind = chosenKindOf(path, options) ?? (areMeetings ? 'notes' : null)
+  const row = { path, files, count: files.length, kind, notesOf: null, isAsked: isDated && !kind, weekday }
+  return {
+    ...row,
+    facts: facts.map((fact) => factRowOf(files, fact)),
+    disagreements: disagreements.slice(0, maxListedRows),
+  }
+}
+
+function factRowOf(files: readonly DecidedFile[], fact: Fact): SetRow['facts'][number] {
+  const used = countFilesByValue(files, ({ decided }) => (decided[fact] ? [decided[fact].source] : []))
+  const options = sourcesOfFact(files, fact).map(({ values, ...option }) => ({
+    ...option,
+    examples: [...new Set(values)].slice(0, 3),
+  }))
+  return { fact, source: maxBy([...used], ([, count]) => count)?.[0] ?? null, options }
+}

@@ -1,0 +1,49 @@
+import type { List, RootContent } from 'mdast'
+import { findDay, findMonth } from '#lib/import/find-dates-and-times'
+import { factLabels } from '#lib/import/formats/meeting-dates'
+import { textNode, textOf } from '#lib/import/markdown/syntax-tree-helpers'
+import type { FileDecision } from '#lib/import/planned-item-types'
+import { notReachedHeading } from '#lib/notes/rules'
+import { actionsHeading } from '#lib/notes/rules-action-items'
+import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
+import { labelKeyOf } from './file-outline.ts'
+
+/** Turns the headings that only label a part of the notes into bold lines, and attendance boxes into plain lists. */
+export function withLabelsAndAttendance(
+  blocks: readonly RootContent[],
+  { labels, attendees }: FileDecision,
+): RootContent[] {
+  let openLabels: number[] = []
+  let inActions = false
+  return blocks.flatMap((block): RootContent[] => {
+    if (block.type === 'list') return [attendees && !inActions ? withoutAttendanceBoxes(block, attendees) : block]
+    if (block.type !== 'heading') return [block]
+    const [title, key, endsActions] = [textOf(block).trim(), labelKeyOf(textOf(block)), inActions]
+    inActions = actionsHeading.test(title)
+    openLabels = openLabels.filter((depth) => depth < block.depth)
+    const date = findDay(title) ?? findMonth(title)
+    const isOnlyDate = date && !/\p{L}/u.test(title.replace(date.text, ''))
+    const isLabel = labels?.has(key) || key === 'description' || factLabels.place.test(key) || isOnlyDate
+    // The site gives headings such as "Actions" a meaning. Headings below a label move up, to become topics.
+    if (!isLabel || partKindOfLabel(title) || title === notReachedHeading)
+      return [{ ...block, depth: (block.depth - openLabels.length) as 2 }]
+    openLabels.push(block.depth)
+    const children = block.children.flatMap((child) => (child.type === 'strong' ? child.children : child))
+    const line: RootContent = { type: 'paragraph', position: block.position, children: [{ type: 'strong', children }] }
+    return endsActions ? [{ type: 'thematicBreak' }, line] : [line]
+  })
+}
+
+function withoutAttendanceBoxes(list: List, attendees: ReadonlySet<string>): List {
+  const known = list.children.filter(
+    (item) => typeof item.checked === 'boolean' && attendees.has(labelKeyOf(textOf(item))),
+  )
+  if (known.length < 0.6 * list.children.length) return list
+  const plain = structuredClone(list)
+  for (const item of plain.children) {
+    if (item.checked === false && item.children[0]?.type === 'paragraph')
+      item.children[0].children.push(textNode(' (absent)'))
+    item.checked = null
+  }
+  return plain
+}

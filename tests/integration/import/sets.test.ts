@@ -1,0 +1,79 @@
+import { describe, expect, it } from 'vitest'
+import { visitor } from '#lib/auth/actor'
+import { db } from '#lib/db/client'
+import { newId } from '#lib/ids'
+import { importFile } from '#lib/import/commands'
+import type { ImportOptions } from '#lib/import/schema'
+import { recordImportedKeys } from '#lib/import/store'
+import { getFrequentTopics } from '#lib/notes/queries-similar-topics'
+import { decideSuggestionFolder, getSuggestions } from '#lib/resources/suggestions'
+import { aMember, codeOf, valued } from '#tests/support/factories'
+import { type Files, uploadOf } from '#tests/support/imports'
+
+const run = async (files: Files, options: ImportOptions = { timeZone: 'UTC' }) =>
+  valued(await importFile(null, uploadOf(files), options))
+const post = (month: number) => ({
+  [`2023-0${month}-01-a.md`]: `---\ntitle: Leaves ${month}\nkiedy: 2023-0${month}-14 18:30\n---\nText.`,
+})
+const posts = { ...post(1), ...post(2), ...post(3) }
+
+describe('importing again', () => {
+  it('adds nothing with other choices, or after a file came alone', async () => {
+    expect((await run(post(1))).added.entry).toBe(1)
+    expect((await run(posts)).counts).toMatchObject({ new: 2, known: 1 })
+    expect(
+      (await run(posts, { timeZone: 'UTC', from: [{ path: '', fact: 'day', source: 'name' }] })).counts,
+    ).toMatchObject({ new: 0, known: 3 })
+  })
+
+  it('knows the keys that release 0.4.0 gave these files', async () => {
+    await recordImportedKeys(db(), [
+      'entry:article:leaves 1:2023-01-01:',
+      'event:2019-03-05:ab:18:30',
+      'event:2020-06-20:summer meetup 2024:',
+    ])
+    await db().importedItem.updateMany({ data: { bySets: false } })
+    const { items } = await run({
+      ...posts,
+      'a/a.md': '# Dienstag, 5. März 2019 ab 18:30 Uhr\n\nText.',
+      'a/b.md': '# Summer meetup 2024 (June 20)\n\nText.',
+    })
+    expect(items.filter(({ outcome }) => outcome === 'new').map(({ title }) => title)).toEqual(['Leaves 2', 'Leaves 3'])
+  })
+})
+
+it('needs no time zone for files that release 0.4.0 took without one', async () => {
+  const { added, problems } = await run(posts, {})
+  expect([added.event, problems.at(-1)?.message]).toEqual([3, 'We took times without a zone for UTC.'])
+})
+
+it('calls no heading popular that only imported notes have', async () => {
+  await run({
+    '2023-01-03.md': '# Tea\n\n## Other business\n\nNone.',
+    '2023-02-07.md': '# Tea\n\n## Other business\n\nNone.',
+  })
+  expect([await db().notesTopic.count(), await getFrequentTopics(visitor, newId())]).toEqual([2, []])
+})
+
+it('approves bookmarks by folder or all at once, except private ones and calls', async () => {
+  const folder = (name: string, ...urls: string[]) =>
+    `<DT><H3>${name}</H3><DL>${urls.map((url) => `<DT><A HREF="https://${url}">${name} link</A>`).join('')}</DL>`
+  const folders = [
+    folder('Tea', 'example.org/a', 'zoom.us/j/5550100123'),
+    folder('Bank', 'example.org/b'),
+    folder('Cups', 'example.org/c'),
+    folder('Private', 'example.org/d'),
+  ]
+  await run({ 'b.html': `<!DOCTYPE NETSCAPE-Bookmark-file-1><DL>${folders.join('')}</DL>` })
+  const olga = await aMember('Olga', 'organizer')
+  const urls = async () => (await db().resource.findMany({ orderBy: { url: 'asc' } })).map(({ url }) => url)
+  expect(valued(await getSuggestions(olga)).folders).toEqual(
+    ['Bank', 'Cups', 'Tea'].map((name) => ({ name, count: 1 })),
+  )
+  expect(codeOf(await decideSuggestionFolder(olga, { count: 2, decision: 'approve' }))).toBe('more-suggestions')
+  valued(await decideSuggestionFolder(olga, { folder: 'Tea', count: 1, decision: 'approve' }))
+  valued(await decideSuggestionFolder(olga, { folder: 'Bank', count: 1, decision: 'dismiss' }))
+  expect(await urls()).toEqual(['https://example.org/a'])
+  valued(await decideSuggestionFolder(olga, { count: 1, decision: 'approve' }))
+  expect([await urls(), await db().suggestion.count()]).toEqual([['https://example.org/a', 'https://example.org/c'], 2])
+})

@@ -1,0 +1,73 @@
+import iconv from 'iconv-lite'
+import { expect, it } from 'vitest'
+import { openUpload } from '#lib/import/files/open-upload-or-path'
+import { readFiles, uploadOf } from '#tests/support/imports'
+
+it.each([
+  ['windows-1251', 'Олена Шевченко'],
+  ['windows-1250', 'Łukasz Wąsik'],
+  ['windows-1253', 'Γιώργος Παπάς'],
+  ['windows-1254', 'Ayşe Yılmaz'],
+  ['windows-1255', 'דנה כהן'],
+  ['windows-1256', 'محمد أحمد'],
+  ['cp932', '佐藤花子'],
+  ['cp949', '김민수'],
+])('reads a name in %s, and says that it guessed', async (encoding, name) => {
+  const { rows, said } = await readFiles({ 'a.csv': iconv.encode(`name;email\r\n${name};a@example.org`, encoding) })
+  expect([rows, said]).toMatchObject([[{ name }], [expect.stringContaining('Save as CSV UTF-8')]])
+})
+
+it.each([
+  'José Müller',
+  'Søren Ødegård',
+  'Niño Peña',
+  'Þór Guðmundsson',
+  'Hélène',
+  'João Conceição',
+  'Niccolò',
+  'Zoë O’Neil',
+  'Åsa Öst',
+  'Anaïs',
+  'Jürgen Weiß, Irène, Íñigo',
+])('keeps %s in Windows-1252', async (name) => {
+  const { rows, said } = await readFiles({
+    'a.csv': iconv.encode(`name;email\r\n${name};a@example.org`, 'windows-1252'),
+  })
+  expect([rows, said]).toMatchObject([[{ name }], []])
+})
+
+it.each([
+  ['cp850', 'Reunião'],
+  ['cp437', 'café'],
+  ['cp866', 'Встреча'],
+  ['cp932', '議事録'],
+])('reads the names of a ZIP in %s', async (encoding, name) => {
+  const raw = iconv.encode(name, encoding).toString('latin1')
+  const placeholder = 'Q'.repeat(raw.length)
+  const zip = uploadOf({ [`${placeholder}.md`]: 'a', '0.md': 'b' })
+    .bytes.toString('latin1')
+    .replaceAll(placeholder, raw)
+  expect(await openUpload('a.zip', Buffer.from(zip, 'latin1'))).toMatchObject({
+    value: { files: [{}, { path: `${name}.md` }] },
+  })
+})
+
+it.each([
+  ['10<sup>6</sup> and H<sub>2</sub>O', '10⁶ and H₂O'],
+  ['2<sup>n+1</sup> on the 1<sup>st</sup>', '2^(n+1) on the 1st'],
+  ['5%<sup><a href="#note">1</a></sup>', '5%[1]'],
+  ['Gut. Am 14. März unter https://meet.jit.si/tee', 'Gut.'],
+])('writes %s as %s', async (text, notes) => {
+  expect((await readFiles({ '2023-03-14.md': `# Tea\n\n${text}` })).all('event')).toMatchObject([{ notes }])
+})
+
+it('reads Instapaper’s tags', async () => {
+  const { all } = await readFiles({
+    'a.csv': 'URL,Title,Tags\nhttps://example.org/a,Cups,"[""tea"",""cups""]"\nhttps://example.org/b,Pots,[]',
+  })
+  expect(all('resource').map(({ tags }) => tags)).toEqual([['tea', 'cups'], []])
+})
+
+it('reads front matter whose value looks like a YAML alias', async () => {
+  expect((await readFiles({ 'a.md': '---\ntitle: *nix\n---\nText.' })).all('entry')).toMatchObject([{ title: '*nix' }])
+})
