@@ -6,10 +6,12 @@ import { BrowserTranslationGuard } from '#components/layout/browser-translation-
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { linkPreviewMetadata, pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
 import { QuickSearch } from '#components/search/quick-search.tsx'
+import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
 import { currentTheme, renewCurrentSessionCookie } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { requireRequestContext } from '#lib/http/request-context'
+import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
@@ -72,7 +74,8 @@ export default async function RootLayout({ children }: { children: ReactNode }):
   const { hourCycle, accent } = await currentSite().catch(() => defaultSite)
   return (
     <html
-      lang="en"
+      lang={siteLanguage()}
+      data-language={siteLanguage()}
       className={fontVariables}
       style={accent ? accentCssVariablesOf(accent) : undefined}
       {...(theme !== 'system' && { 'data-theme': theme })}
@@ -82,6 +85,7 @@ export default async function RootLayout({ children }: { children: ReactNode }):
         <link rel="alternate" type="application/feed+json" title="Events and notes" href={paths.jsonFeed()} />
         <link rel="alternate" type="text/calendar" title="Events" href={paths.calendar()} />
         <TimeZoneScript nonce={requireRequestContext().nonce} />
+        <FullWidthInputScript nonce={requireRequestContext().nonce} />
       </head>
       <body className="flex min-h-dvh flex-col">
         <BrowserTranslationGuard />

@@ -1,9 +1,10 @@
-import { type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-preview-image.tsx'
+import { isInSiteFonts, type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-preview-image.tsx'
 import { visitor } from '#lib/auth/actor'
 import { getCoverImage } from '#lib/events/pictures/queries'
 import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { drawCover } from '#lib/events/pictures/view-generated-cover'
 import type { EventView } from '#lib/events/view'
+import { canDrawText, drawText } from '#lib/images/draw-text'
 import { linkedInPostSize, pictureSize, respondWithPreview } from '#lib/images/link-preview'
 import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
@@ -27,9 +28,13 @@ export function linkPreviewResponse(
       ? await getPhotoAsJpeg(visitor, photo)
       : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
+    const drawable = new Set<string>()
+    for (const text of [facts.kicker, facts.title, ...facts.lines, ...(facts.topics ?? []).slice(0, 20)])
+      if (!isInSiteFonts(text) && (await canDrawText(text))) drawable.add(text)
     return LinkPreviewImage(
       facts,
       cover ? { logo, cover } : { logo, generatedCover: drawCover(generatedCover, 'preview') },
+      { drawable, draw: drawText },
     )
   }
   const shown = { ...facts, generatedCover: generatedCoverUrl(generatedCover), upload: (photo ?? event?.cover)?.url }

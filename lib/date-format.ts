@@ -1,3 +1,5 @@
+import { languages, siteLanguage } from './language.ts'
+
 // The current names of zones that browsers and Node still list under a former name.
 const formerZones: Readonly<Record<string, string>> = {
   'Africa/Asmera': 'Africa/Asmara',
@@ -34,14 +36,34 @@ export function currentZoneName(timeZone: string): string {
 
 const formatters = new Map<string, Intl.DateTimeFormat>()
 
-function cachedDateFormatter(timeZone: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const key = `${timeZone} ${JSON.stringify(options)}`
+function cachedDateFormatter(
+  timeZone: string,
+  options: Intl.DateTimeFormatOptions,
+  language = siteLanguage(),
+): Intl.DateTimeFormat {
+  const key = `${language} ${timeZone} ${JSON.stringify(options)}`
   let known = formatters.get(key)
   if (!known) {
-    known = new Intl.DateTimeFormat('en-US', { ...options, timeZone })
+    known = new Intl.DateTimeFormat(language, { ...options, timeZone })
     formatters.set(key, known)
   }
   return known
+}
+
+/** Formats a day with our own commas. Those of Node and browsers differ outside the US, which would break hydration. */
+function formatDayParts(at: Date, timeZone: string, options: Intl.DateTimeFormatOptions): string {
+  const format = cachedDateFormatter(timeZone, options)
+  if (siteLanguage() === 'en-US') return format.format(at)
+  const { afterWeekday } = languages[siteLanguage()]
+  return format
+    .formatToParts(at)
+    .map(({ value }, index, parts) => (parts[index - 1]?.type === 'weekday' ? afterWeekday : value.replace(',', '')))
+    .join('')
+}
+
+/** Formats a date as "December 10, 2026". This file's examples are those of American English. */
+export function formatDate(at: Date, timeZone: string): string {
+  return formatDayParts(at, timeZone, { month: 'long', day: 'numeric', year: 'numeric' })
 }
 
 /** `h12` is "6:00 PM", `h23` is "18:00". */
@@ -49,12 +71,12 @@ export type HourCycle = 'h12' | 'h23'
 
 /** Formats a date as "Thursday, December 10, 2026". */
 export function formatDay(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' }).format(at)
+  return formatDayParts(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' })
 }
 
 /** Formats a date as "Thursday, December 10". Upcoming events need no year. */
 export function formatUpcomingDay(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { weekday: 'long', month: 'long', day: 'numeric' }).format(at)
+  return formatDayParts(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric' })
 }
 
 const farAheadMs = 300 * 24 * 3600_000
@@ -70,8 +92,9 @@ export function formatDayWithYearIfFar(at: Date, timeZone: string, now: Date): s
 
 /** The month and day for a date tile, such as "Dec" and "10". */
 export function dateTileOf(at: Date, timeZone: string): { month: string; day: string } {
-  const [month = '', day = ''] = cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).format(at).split(' ')
-  return { month, day }
+  const parts = cachedDateFormatter(timeZone, { month: 'short', day: 'numeric' }).formatToParts(at)
+  const part = (wanted: string) => parts.find(({ type }) => type === wanted)?.value ?? ''
+  return { month: part('month'), day: part('day') }
 }
 
 /** Formats a date as "December 10". */
@@ -84,12 +107,16 @@ export function formatMonth(at: Date, timeZone: string): string {
   return cachedDateFormatter(timeZone, { month: 'long', year: 'numeric' }).format(at)
 }
 
-const timeFormatOptions = (hourCycle: HourCycle) => ({ hour: 'numeric', minute: '2-digit', hourCycle }) as const
+const timeFormatOptions = (hourCycle: HourCycle) =>
+  ({ hour: hourCycle === 'h23' ? '2-digit' : 'numeric', minute: '2-digit', hourCycle }) as const
 
 // Makes the spaces in a formatted time the same in every JavaScript engine, so that server and browser agree. The space
 // before AM or PM becomes a no-break space.
 function normalizeSpaces(text: string): string {
-  return text.replace(/\s+/g, ' ').replace(/ (?=[AP]M)/g, '\u00a0')
+  return text
+    .replace('–', ' – ')
+    .replace(/\s+/g, ' ')
+    .replace(/ (?=[AP]\.? ?M)/gi, '\u00a0')
 }
 
 /** Formats a time as "6:00 PM" (with a no-break space) or "18:00". */
@@ -99,32 +126,38 @@ export function formatTime(at: Date, timeZone: string, hourCycle: HourCycle): st
 
 /** Formats a time as "18:00", as `<input type="time">` and the API take it. */
 export function formatTimeInput(at: Date, timeZone: string): string {
-  return cachedDateFormatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(at)
+  return cachedDateFormatter(timeZone, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }, 'en-US').format(at)
 }
 
 /** Formats an instant for tables: "Thu, Dec 10, 2026, 6:00 PM". Omits the time if `hourCycle` is null. */
 export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle | null): string {
-  const day = cachedDateFormatter(timeZone, {
-    weekday: 'short',
-    month: 'short',
-    day: 'numeric',
-    year: 'numeric',
-  }).format(at)
+  const day = formatDayParts(at, timeZone, { weekday: 'short', month: 'short', day: 'numeric', year: 'numeric' })
   return hourCycle ? `${day}, ${formatTime(at, timeZone, hourCycle)}` : day
 }
 
-/** Formats a range as "Thursday, December 10, 6:00 – 7:00 PM". The end's date appears only if it differs. */
+/** Formats a range as "6:00 – 7:00 PM". The end's day appears only if it differs. */
+export function formatTimeRange(
+  startsAt: Date,
+  endsAt: Date,
+  timeZone: string,
+  hourCycle: HourCycle,
+  dayOf: typeof formatDay,
+): string {
+  const last = dayOf(endsAt, timeZone)
+  if (dayOf(startsAt, timeZone) === last)
+    return normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).formatRange(startsAt, endsAt))
+  return `${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
+}
+
+/** Formats a range as "Thursday, December 10, 6:00 – 7:00 PM". */
 export function formatDateTimeRange(
   startsAt: Date,
   endsAt: Date,
   timeZone: string,
   hourCycle: HourCycle,
-  formatDate: typeof formatDay = formatUpcomingDay,
+  dayOf = formatUpcomingDay,
 ): string {
-  const [first, last] = [formatDate(startsAt, timeZone), formatDate(endsAt, timeZone)]
-  if (first === last)
-    return `${first}, ${normalizeSpaces(cachedDateFormatter(timeZone, timeFormatOptions(hourCycle)).formatRange(startsAt, endsAt))}`
-  return `${first}, ${formatTime(startsAt, timeZone, hourCycle)} – ${last}, ${formatTime(endsAt, timeZone, hourCycle)}`
+  return `${dayOf(startsAt, timeZone)}, ${formatTimeRange(startsAt, endsAt, timeZone, hourCycle, dayOf)}`
 }
 
 /** Formats an event's time as "Thursday, December 10, 6:00 – 7:00 PM PT", or only its day if it has no time. */
@@ -134,9 +167,9 @@ export function formatEventTime(
   withYear = false,
 ): string {
   const { startsAt, endsAt, timeZone, hasTime } = event
-  const formatDate = withYear ? formatDay : formatUpcomingDay
-  if (!hasTime) return formatDate(startsAt, timeZone)
-  return `${formatDateTimeRange(startsAt, endsAt, timeZone, hourCycle, formatDate)} ${shortZoneName(timeZone)}`
+  const dayOf = withYear ? formatDay : formatUpcomingDay
+  if (!hasTime) return dayOf(startsAt, timeZone)
+  return `${formatDateTimeRange(startsAt, endsAt, timeZone, hourCycle, dayOf)} ${shortZoneName(timeZone)}`
 }
 
 /** Whether clocks in two time zones show the same day and time. */

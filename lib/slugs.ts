@@ -1,11 +1,17 @@
 import { slugify } from 'transliteration'
 import { z } from 'zod'
 
-/** Makes a slug: ASCII that is safe in URLs, headers and file names. Empty if the text has no letters or digits. */
+/** Makes a slug: ASCII that is safe in URLs, headers and file names. Empty if the text has no letters or digits that it can spell. */
 export function slugFrom(text: string, max: number): string {
   // Lowercases first, because `slugify` drops some capitals, such as ẞ.
-  const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’]/g, '')
-  const words = slugify(plain).match(/[a-z\d]+/g) ?? []
+  const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’ʼ]/g, '')
+  // The library reads Japanese as Chinese and Ukrainian as Russian, and can't know the vowels of Arabic or Hebrew.
+  const alphabetic = plain.replace(
+    /(?![\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Hangul}\p{sc=Inherited}])[\p{L}\p{M}]/gu,
+    ' ',
+  )
+  const spelled = /[іїєґ]/.test(plain) ? alphabetic.replaceAll('г', 'h').replaceAll('и', 'y') : alphabetic
+  const words = slugify(spelled).match(/[a-z\d]+/g) ?? []
   return words.join('-').slice(0, max).replace(/-$/, '')
 }
 

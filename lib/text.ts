@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { comma, hasRightToLeft, withAsciiSigns } from './unicode.ts'
 
 // The patterns below find invisible characters: all that Unicode marks as ignorable, blanks that count as letters or
 // symbols, and line and paragraph separators. Some are allowed next to the script or emoji that needs them.
@@ -25,7 +26,6 @@ const strayJoiner =
 const control = /\p{Cc}/u
 const controlExceptWhitespace = /[^\P{Cc}\n\t]/u
 const visible = /[\p{L}\p{N}\p{P}\p{S}]/u
-const rightToLeft = /[\u0590-\u08FF\uFB1D-\uFDFF\uFE70-\uFEFC\u{10800}-\u{10FFF}\u{1E800}-\u{1EFFF}]/u
 const directionControlPair = /[\u202A\u202B\u202D\u202E\u2066-\u2068]([^\u202A-\u202E\u2066-\u2069]*)[\u202C\u2069]/gu
 
 const has = (pattern: RegExp, text: string): boolean => text.search(pattern) >= 0
@@ -51,7 +51,7 @@ function withoutFormattingMarks(text: string): string {
     .replace(directionControlPair, '$1')
     .replace(/\u200B+/g, '\u200B')
     .replace(/(?<=\s|^)\u200B|\u200B(?=\s|$)/g, '')
-  return has(rightToLeft, plain)
+  return hasRightToLeft(plain)
     ? plain.replace(/([\u200E\u200F\u061C])\1+/g, '$1')
     : plain.replace(/[\u200E\u200F\u061C]/g, '')
 }
@@ -165,7 +165,7 @@ const mailPattern =
 /** An email address, normalized for comparing, storing and sending: trimmed, lower case, domain in ASCII. */
 export const emailAddress = z
   .string('The email address is missing.')
-  .overwrite((text) => withAsciiDomain(withoutInvisibleCharacters(withoutFormattingMarks(text)).trim()))
+  .overwrite((text) => withAsciiDomain(withoutInvisibleCharacters(withoutFormattingMarks(withAsciiSigns(text))).trim()))
   .toLowerCase()
   .max(254, 'That email address is too long.')
   .pipe(z.email({ pattern: mailPattern, error: 'That doesn’t look like an email address.' }))
@@ -204,7 +204,7 @@ export const tagList = prose('The tags', tagLimits.count * (tagLimits.length + '
   .transform((text) => [
     ...new Set(
       text
-        .split(',')
+        .split(comma)
         .map((tag) => tag.trim())
         .filter(hasVisibleText),
     ),

@@ -14,6 +14,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
 import type { Meeting } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 
 export type BoardEvent = {
   id: string
@@ -55,7 +56,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
         <LinkProgress />
       </Link>
       <div className="board-name">
-        <h1 dir="auto" className="heading">
+        <h1 dir={directionOf(event.title)} className="heading">
           {event.title}
         </h1>
         <PhaseAndTime event={event} />

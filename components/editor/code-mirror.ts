@@ -3,8 +3,9 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { markdownKeymap, markdownLanguage, pasteURLAsLink } from '@codemirror/lang-markdown'
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { Compartment, Transaction } from '@codemirror/state'
-import { EditorView, keymap, placeholder } from '@codemirror/view'
+import { Decoration, EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
+import { directionOf } from '#lib/unicode'
 import type { LinkCompletion } from './editor-actions.tsx'
 import { highlightNames } from './highlight-names.ts'
 
@@ -45,6 +46,15 @@ const theme = EditorView.theme({
   '.cm-tooltip-autocomplete ul li[aria-selected]': { background: 'var(--rim)', color: 'var(--on-rim)' },
   '.cm-completionLabel': { flex: '1', overflow: 'hidden', textOverflow: 'ellipsis' },
   '.cm-completionDetail': { fontSize: '0.8125rem', fontStyle: 'normal' },
+})
+
+const rightToLeftLine = Decoration.line({ attributes: { dir: 'rtl' } })
+
+const lineDirections = EditorView.decorations.compute(['doc'], ({ doc }) => {
+  const lines = Array.from({ length: doc.lines }, (_, at) => doc.line(at + 1))
+  return Decoration.set(
+    lines.flatMap(({ text, from }) => (directionOf(text) === 'rtl' ? rightToLeftLine.range(from) : [])),
+  )
 })
 
 function linkCompletionSource(findLinks: (typed: string) => Promise<LinkCompletion[]>): CompletionSource {
@@ -107,6 +117,8 @@ export function mountCodeMirror(
       attributes.of([]),
       marks.of([]),
       EditorView.lineWrapping,
+      lineDirections,
+      EditorView.perLineTextDirection.of(true),
       EditorView.editorAttributes.of({ class: field.className }),
       EditorView.contentAttributes.of({
         tabindex: '0',

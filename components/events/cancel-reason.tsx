@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
+import { directionOf } from '#lib/unicode'
 
 export function CancelReason({ text }: { text: string }): ReactNode {
   return (
-    <p dir="auto" className="whitespace-pre-line wrap-anywhere">
+    <p dir={directionOf(text)} className="whitespace-pre-line wrap-anywhere">
       {text}
     </p>
   )

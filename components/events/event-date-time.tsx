@@ -3,7 +3,16 @@ import { DateTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { LocalTime } from '#components/ui/local-time.tsx'
 import { sameTimeText } from '#components/ui/local-time-text.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
-import { formatEventTime, formatViewerTime, type HourCycle, isFarAhead } from '#lib/date-format'
+import {
+  formatDay,
+  formatEventTime,
+  formatTimeRange,
+  formatUpcomingDay,
+  formatViewerTime,
+  type HourCycle,
+  isFarAhead,
+  shortZoneName,
+} from '#lib/date-format'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 
@@ -36,8 +45,10 @@ export function DateTimeRow({ event, past = false, readerZone, children }: DateT
   const { timeZone, hasTime } = event
   const times = { startsAt: new Date(event.startsAt), endsAt: new Date(event.endsAt), timeZone, hasTime }
   const withYear = past || isFarAhead(times.startsAt, new Date())
-  const day = formatEventTime({ ...times, hasTime: false }, 'h12', withYear)
-  const time = (hourCycle: HourCycle) => formatEventTime(times, hourCycle, withYear).slice(`${day}, `.length)
+  const dayOf = withYear ? formatDay : formatUpcomingDay
+  const day = dayOf(times.startsAt, timeZone)
+  const time = (hourCycle: HourCycle) =>
+    `${formatTimeRange(times.startsAt, times.endsAt, timeZone, hourCycle, dayOf)} ${shortZoneName(timeZone)}`
   return (
     <div className="tile-row">
       <DateTile at={times.startsAt} timeZone={timeZone} />

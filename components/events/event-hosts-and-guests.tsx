@@ -8,6 +8,7 @@ import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { peopleCountText, rsvpCountText } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
+import { formatNumber } from '#lib/wording'
 
 type Props = {
   event: EventView
@@ -41,5 +42,5 @@ export function EventHostsAndGuests({ event, site, gathering: { names, showsAvat
 function attendanceText({ came, going }: EventView, past: boolean): string {
   if (past && came !== null) return `${peopleCountText(came)} came`
   if (going === 0) return ''
-  return past ? rsvpCountText(going) : `${going.toLocaleString('en-US')} going`
+  return past ? rsvpCountText(going) : `${formatNumber(going)} going`
 }

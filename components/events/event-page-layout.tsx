@@ -1,6 +1,7 @@
 import type { CSSProperties, ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import type { EventView } from '#lib/events/view'
+import { directionOf } from '#lib/unicode'
 import { CoverTint, EventCover } from './event-cover.tsx'
 
 /** Longer titles get a smaller font, so that more of the page fits above the fold. */
@@ -34,7 +35,10 @@ export function EventPageLayout({ event, compact = false, kicker, facts, people,
       />
       <header className="poster-title">
         {kicker}
-        <h1 dir="auto" className={cx('heading-tight wrap-anywhere', title.length > longTitleLength && 'poster-long')}>
+        <h1
+          dir={directionOf(title)}
+          className={cx('heading-tight wrap-anywhere', title.length > longTitleLength && 'poster-long')}
+        >
           {title}
         </h1>
       </header>

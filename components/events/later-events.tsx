@@ -8,6 +8,7 @@ import { placeName } from '#lib/events/api-venue'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 import { EventCover } from './event-cover.tsx'
 import { DraftOrCanceledBadge } from './past-events.tsx'
 
@@ -34,7 +35,7 @@ export function LaterEvents({ events }: { events: readonly EventView[] }): React
                 <time dateTime={startsAt}>{formatDayWithYearIfFar(at, timeZone, now)}</time>{' '}
                 <DraftOrCanceledBadge status={status} />
               </p>
-              <h3 dir="auto" className="line-clamp-3 text-lead leading-tight wrap-anywhere">
+              <h3 dir={directionOf(title)} className="line-clamp-3 text-lead leading-tight wrap-anywhere">
                 <TextLink href={paths.event(slug)} className="card-link static">
                   {title}
                 </TextLink>

@@ -1,5 +1,5 @@
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
-import { formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
+import { formatDate, formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { isFull, peopleCountText, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent-color'
@@ -52,10 +52,10 @@ export function notesPreviewContent(
   site: PreviewSite,
   topics: readonly string[],
 ): LinkPreviewContent {
-  const day = formatDay(new Date(event.startsAt), event.timeZone)
+  const day = formatDate(new Date(event.startsAt), event.timeZone)
   return {
     ...eventPreviewContent(event, site, true),
-    lines: [`Notes · ${day.replace(/^\w+, /, '')}`],
+    lines: [`Notes · ${day}`],
     fallbackTitle: 'What we talked about',
     topics,
   }

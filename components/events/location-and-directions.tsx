@@ -4,6 +4,7 @@ import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/api-venue'
 import type { EventMode } from '#lib/events/schema'
 import type { PictureView } from '#lib/site/pictures/rules'
+import { directionOf } from '#lib/unicode'
 import { JoinCallLink } from './join-call.tsx'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
@@ -37,7 +38,7 @@ export function Directions({ text, photo }: { text: string; photo: PictureView |
   return (
     <div className="grid gap-4">
       {text ? (
-        <p dir="auto" className="whitespace-pre-line wrap-anywhere">
+        <p dir={directionOf(text)} className="whitespace-pre-line wrap-anywhere">
           {text}
         </p>
       ) : null}
@@ -49,7 +50,7 @@ export function Directions({ text, photo }: { text: string; photo: PictureView |
 /** Extra details for joining online, such as a passcode. */
 export function OnlineJoinDetails({ text }: { text: string }): ReactNode {
   return (
-    <p dir="auto" className="whitespace-pre-line wrap-anywhere">
+    <p dir={directionOf(text)} className="whitespace-pre-line wrap-anywhere">
       {text}
     </p>
   )

@@ -8,6 +8,8 @@ import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, formatShortPlace } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
+import { formatNumber } from '#lib/wording'
 import { EventCover } from './event-cover.tsx'
 import { DateTimeRow } from './event-date-time.tsx'
 import { LocationRow } from './location-and-directions.tsx'
@@ -24,7 +26,7 @@ export function NextEvent({
   readerZone: string | null
   children: ReactNode
 }): ReactNode {
-  const going = event.going > 0 ? `${event.going.toLocaleString('en-US')} going` : ''
+  const going = event.going > 0 ? `${formatNumber(event.going)} going` : ''
   const numbers = [...new Set([going, seatsLeftLabelOrEmpty(event)])].filter(Boolean)
   return (
     <div className="@container">
@@ -32,7 +34,7 @@ export function NextEvent({
         <EventCover event={event} shape="card" />
         {board?.stage === 'running' ? <Badge tone="now">Live now</Badge> : <Badge>Next event</Badge>}
         <div>
-          <h2 dir="auto" className="wrap-anywhere">
+          <h2 dir={directionOf(event.title)} className="wrap-anywhere">
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
           </h2>
           <DateTimeRow event={event} readerZone={readerZone} />

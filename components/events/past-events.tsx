@@ -2,11 +2,12 @@ import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
-import { formatDay } from '#lib/date-format'
+import { formatDate } from '#lib/date-format'
 import type { EventView } from '#lib/events/view'
-import { cutAtWord } from '#lib/markdown/excerpt'
 import type { Teaser } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
+import { cutAtWord, directionOf } from '#lib/unicode'
+import { formatNumber } from '#lib/wording'
 import { EventCover } from './event-cover.tsx'
 
 type Props = {
@@ -31,22 +32,22 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
               lazy
               className={cx(status === 'cancelled' && 'grayscale')}
             />
-            <h3 dir="auto">
+            <h3 dir={directionOf(title)}>
               <TextLink href={paths.event(slug)} className="card-link static">
                 {title}
               </TextLink>
             </h3>
             <p>
               <time dateTime={startsAt} className="block">
-                {formatDay(new Date(startsAt), timeZone).replace(/^\w+, /, '')}
+                {formatDate(new Date(startsAt), timeZone)}
               </time>
-              {came ? `${came.toLocaleString('en-US')} came${hasNotes ? ' · ' : ''}` : null}
+              {came ? `${formatNumber(came)} came${hasNotes ? ' · ' : ''}` : null}
               {hasNotes ? <TextLink href={paths.notes(slug)}>Notes</TextLink> : null}{' '}
               <DraftOrCanceledBadge status={status} />
             </p>
             {topic ? (
               <p className="max-sm:hidden">
-                <q dir="auto">{cutAtWord(topic, 80)}</q>
+                <q dir={directionOf(topic)}>{cutAtWord(topic, 80)}</q>
                 {topics > 1 ? ` and ${topics - 1} more` : null}
               </p>
             ) : null}

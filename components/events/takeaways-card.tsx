@@ -2,9 +2,9 @@ import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonth, formatMonthAndDay, isFarAhead } from '#lib/date-format'
-import { cutAtWord } from '#lib/markdown/excerpt'
 import type { Highlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
+import { cutAtWord, directionOf } from '#lib/unicode'
 
 export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
   const { slug, title, startsAt, timeZone, takeaways } = of
@@ -14,7 +14,7 @@ export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights
       <h2 className="eyebrow">{heading}</h2>
       <ul className="grid gap-3 font-medium leading-snug wrap-anywhere">
         {(takeaways.length > 0 ? takeaways : [{ text: title, topic: null }]).map(({ text, topic }) => (
-          <li key={text} dir="auto">
+          <li key={text} dir={directionOf(text)}>
             {topic ? <bdi className="block text-fine font-normal">{cutAtWord(topic, 100)}</bdi> : null}
             {cutAtWord(text, 200)}
           </li>

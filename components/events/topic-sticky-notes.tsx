@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
@@ -14,7 +15,7 @@ export function TopicStickyNotes({ topics, waiting }: Props): ReactNode {
     <ol className="topic-notes">
       {topics.map(({ id, title, votes, mine }) => (
         <StickyNote key={id} as="li" seed={id}>
-          <p dir="auto">{title}</p>
+          <p dir={directionOf(title)}>{title}</p>
           {votes ? (
             <p>
               <b aria-hidden="true">{votes}</b>
@@ -29,7 +30,7 @@ export function TopicStickyNotes({ topics, waiting }: Props): ReactNode {
       ))}
       {waiting.map(({ id, title }) => (
         <li key={id} className="topic-waiting">
-          <p dir="auto">{title}</p>
+          <p dir={directionOf(title)}>{title}</p>
           <p className="text-fine text-muted">From an earlier event</p>
         </li>
       ))}

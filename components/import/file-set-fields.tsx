@@ -62,7 +62,7 @@ export function FileSetFields({ report, ...props }: Props & { report: Report }):
 }
 
 function FileSet({ set, id, options, onChange }: Props & { set: SetRow; id: string }): ReactNode {
-  const { path, count, notesOf, weekday, isAsked } = set
+  const { path, count, notesOf, weekday, isKindUncertain } = set
   const { as = [], skip = [] } = options
   const kind = skip.includes(path) ? '' : (as.findLast((one) => one.path === path)?.kind ?? set.kind ?? '')
   const chooseKind = (chosen: string) =>
@@ -85,7 +85,9 @@ function FileSet({ set, id, options, onChange }: Props & { set: SetRow; id: stri
           <span id={`${id}-hint`} className="block text-fine text-muted">
             {formatCount(count, 'file')}
             {weekday === null ? '' : `, mostly ${weekdays[weekday]}`}
-            {isAsked ? <strong className="block text-ink">They have dates. Are they meetings or pages?</strong> : null}
+            {isKindUncertain ? (
+              <strong className="block text-ink">They have dates. Are they meetings or pages?</strong>
+            ) : null}
           </span>
         </p>
         <span className="select">

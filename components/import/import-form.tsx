@@ -6,6 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
+import { formatNumber } from '#lib/wording'
 import { FileSetFields, isSetOf } from './file-set-fields.tsx'
 import {
   DetectedValueOverrideFields,
@@ -157,7 +158,7 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
       {busy ? (
         <label className="sticky bottom-4 card card-small grid gap-2">
           {progress
-            ? `${progress.reading ? 'Reading' : 'Saving'} ${progress.done.toLocaleString('en-US')} of ${progress.total.toLocaleString('en-US')}…`
+            ? `${progress.reading ? 'Reading' : 'Saving'} ${formatNumber(progress.done)} of ${formatNumber(progress.total)}…`
             : 'Reading…'}
           <progress className="w-full accent-rim" value={progress?.done} max={progress?.total} />
         </label>

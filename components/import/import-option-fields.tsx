@@ -172,13 +172,13 @@ export function ImportOptionCheckboxes({ report, options, onChange }: Props): Re
 
 /** Asks whether links that the import holds back are public: bookmarks, and links that may be the standing room. */
 export function PublicLinkFields({
-  report: { rooms, unconfirmedLinks },
+  report: { rooms, unconfirmedLinkCount },
   options: { publicLinks = false, publicUrls = [] },
   onChange,
 }: Props): ReactNode {
   return (
     <>
-      {unconfirmedLinks > 0 ? (
+      {unconfirmedLinkCount > 0 ? (
         <Checkbox
           name="publicLinks"
           label="These links are public"

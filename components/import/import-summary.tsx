@@ -13,15 +13,14 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
   const { added, counts, items, boards } = report
   const isPeople = items.length === 0
   const asks = isPeople && consent === 'ask'
+  const hasSuggestions = added.resource > 0 && report.unconfirmedLinkCount > 0 && !publicLinks
   const links = [
     isPeople &&
       (eventId
         ? { label: 'See guests', href: paths.organizeGuests(eventId) }
         : { label: 'See subscribers', href: paths.organizeSubscribers() }),
     added.event + added.series + boards.length > 0 && { label: 'See events', href: paths.organizeEvents() },
-    added.resource > 0 &&
-      report.unconfirmedLinks > 0 &&
-      !publicLinks && { label: 'Review suggestions', href: paths.organizeSuggestions() },
+    hasSuggestions && { label: 'Review suggestions', href: paths.organizeSuggestions() },
     added.entry + added.resource > 0 && { label: 'See library', href: paths.organizeLibrary() },
     added.text > 0 && { label: 'See About', href: paths.about() },
   ].filter((link) => link !== false)
@@ -32,6 +31,7 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
         title={`${asks ? 'We’re emailing' : 'Imported'} ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'what was new'}.`}
       >
         {asks ? 'They join the list when they confirm.' : 'We didn’t send any email.'}
+        {hasSuggestions ? ' Bookmarks and tables of links wait under Suggestions.' : null}
       </Notice>
       <div className="flex flex-wrap gap-3">
         {links.map(({ label, href }, at) => (

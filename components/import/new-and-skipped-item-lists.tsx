@@ -9,6 +9,7 @@ import {
   type Report,
   type ReportItem,
 } from '#lib/import/view'
+import { formatNumber } from '#lib/wording'
 
 const ItemText = lazy(() => import('./imported-markdown-preview.tsx'))
 
@@ -18,7 +19,7 @@ export function CollapsibleList({ title, count, open = false, children }: Collap
   return (
     <details className="fold fold-head min-w-0" open={open}>
       <summary>
-        <strong>{count === undefined ? title : `${title}: ${count.toLocaleString('en-US')}`}</strong>
+        <strong>{count === undefined ? title : `${title}: ${formatNumber(count)}`}</strong>
       </summary>
       <ul
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboards need the focus to scroll it

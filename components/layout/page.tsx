@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
+import { directionOf } from '#lib/unicode'
 import { contentId } from './skip-link.tsx'
 
 type PageProps = {
@@ -43,7 +44,10 @@ export function PageHeader({ kicker, title, lead, actions, className }: PageHead
     >
       <div className="min-w-0 max-w-[44rem]">
         {kicker ? <p className="fact mb-2 text-muted">{kicker}</p> : null}
-        <h1 dir="auto" className="heading-tight text-display wrap-anywhere [.organize-side~header_&]:text-title">
+        <h1
+          dir={typeof title === 'string' ? directionOf(title) : 'auto'}
+          className="heading-tight text-display wrap-anywhere [.organize-side~header_&]:text-title"
+        >
           {title}
         </h1>
         {lead ? (

@@ -1,4 +1,5 @@
 import type { Metadata } from 'next'
+import { siteLanguage } from '#lib/language'
 
 /** The Open Graph and Twitter metadata for link previews: the site’s name and a picture of 1200 × 630 pixels. */
 export function linkPreviewMetadata(
@@ -8,7 +9,7 @@ export function linkPreviewMetadata(
   const image = { ...picture, width: 1200, height: 630 }
   return {
     // Next resolves `./` to the address of the current page, also when a layout sets it.
-    openGraph: { url: './', siteName, type: 'website', images: [image] },
+    openGraph: { url: './', siteName, type: 'website', locale: siteLanguage().replace('-', '_'), images: [image] },
     twitter: { card: 'summary_large_image', images: [{ url: picture.url, alt: picture.alt }] },
   }
 }

@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
-import { formatCount } from '#lib/wording'
+import { formatCount, formatNumber } from '#lib/wording'
 
 type Props = { mails: readonly FailedMail[]; zone: string; again: FormAction }
 
@@ -52,7 +52,7 @@ export function ResendAllButton({ count, action }: { count: number; action: Form
   return (
     <SingleButtonForm action={action} fields={{}} className="my-6 grid justify-items-start gap-2">
       <ConfirmButton
-        question={`Send ${count.toLocaleString('en')} emails again?`}
+        question={`Send ${formatNumber(count)} emails again?`}
         text="We’ll skip sign-in emails, outdated emails, and email addresses that don’t work."
         yes="Send again"
         variant="secondary"

@@ -14,6 +14,7 @@ import {
   textOfMissingItem,
   withMissingItems,
 } from '#lib/notes/rules-missing-board-items'
+import { directionOf } from '#lib/unicode'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
@@ -99,7 +100,7 @@ function MissingItemRow({ offer: item, isAdded, onAdd }: MissingItemRowProps): R
             </>
           ) : null}
         </p>
-        <p dir="auto" className={cx(!item.line && 'font-semibold', isAdded && 'text-muted')}>
+        <p dir={directionOf(text)} className={cx(!item.line && 'font-semibold', isAdded && 'text-muted')}>
           {text}
         </p>
       </div>

@@ -6,6 +6,7 @@ import { LinkProgress } from '#components/ui/nav-link.tsx'
 import { formatDay } from '#lib/date-format'
 import type { NotesListItem } from '#lib/notes/view'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 
 const maxShownTopics = 4
 const cardsAboveFold = 3
@@ -27,14 +28,14 @@ export function NotesList({ notes }: { notes: readonly NotesListItem[] }): React
             <p className="fact text-muted">
               <time dateTime={startsAt}>{formatDay(new Date(startsAt), timeZone)}</time>
             </p>
-            <h2 dir="auto" className="mt-1 text-lead leading-tight">
+            <h2 dir={directionOf(title)} className="mt-1 text-lead leading-tight">
               <Link href={paths.notes(slug)} prefetch={false} className="card-link">
                 {title}
                 <LinkProgress />
               </Link>
             </h2>
             <div className="mt-2.5 text-[0.9375rem] text-muted leading-snug">
-              {topics.length > 0 ? <Topics topics={topics} /> : <p dir="auto">{excerpt}</p>}
+              {topics.length > 0 ? <Topics topics={topics} /> : <p dir={directionOf(excerpt)}>{excerpt}</p>}
             </div>
           </div>
         </Card>

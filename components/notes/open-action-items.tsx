@@ -9,6 +9,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/rules-action-items'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 
 const maxExpandedActions = 3
 
@@ -68,9 +69,9 @@ function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff
 function ActionItemText({ action: { text, event }, done }: { action: OpenAction; done: boolean }): ReactNode {
   return (
     <div className="min-w-0 wrap-anywhere">
-      <p dir="auto">{done ? <s className="text-muted">{text}</s> : text}</p>
+      <p dir={directionOf(text)}>{done ? <s className="text-muted">{text}</s> : text}</p>
       <TextLink href={paths.notes(event.slug)} className="inline-block py-0.5 text-fine">
-        <bdi>{event.title}</bdi>, {formatMonthAndDay(new Date(event.date), 'UTC')}
+        <bdi dir={directionOf(event.title)}>{event.title}</bdi>, {formatMonthAndDay(new Date(event.date), 'UTC')}
       </TextLink>
     </div>
   )

@@ -15,6 +15,8 @@ type Props = {
   onChathamHouseChange: (applies: boolean) => void
 }
 
+const caveat = 'Our check can miss names, so read the notes yourself too.'
+
 /** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
 export function ParticipantNamesWarning({ record, typed, onChathamHouseChange: onRule }: Props): ReactNode {
   const applies = typed.chathamHouseWas === undefined ? record.chathamHouse : typed.chathamHouse === 'on'
@@ -29,9 +31,11 @@ export function ParticipantNamesWarning({ record, typed, onChathamHouseChange: o
       {names.length > 0 ? (
         <Notice silent tone="warning" title="These notes may name people who took part.">
           <p>
-            Look for <bdi>{joinWithAnd(names)}</bdi>.
+            Look for <bdi>{joinWithAnd(names)}</bdi>. {caveat}
           </p>
         </Notice>
+      ) : text ? (
+        <p className="text-fine text-muted">{caveat}</p>
       ) : null}
     </div>
   )

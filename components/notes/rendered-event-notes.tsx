@@ -21,6 +21,7 @@ import {
 import { paths } from '#lib/paths'
 import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
 import { itemPath } from '#lib/resources/view-library'
+import { directionOf } from '#lib/unicode'
 
 type Text = { tree: Root; known: LibraryItemsByHref }
 
@@ -94,7 +95,7 @@ function Takeaways({ lead, digest }: Omit<Outline, 'chapters'>): ReactNode {
         <ul>
           {digest.map(({ text, anchor }, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: takeaways can have the same text, and their order does not change
-            <li key={at} dir="auto" className="wrap-anywhere">
+            <li key={at} dir={directionOf(text)} className="wrap-anywhere">
               {anchor ? (
                 <a href={`#${anchor}`} className="title-link">
                   {text}

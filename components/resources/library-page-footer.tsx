@@ -3,6 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-library-page'
+import { directionOf } from '#lib/unicode'
 
 export function LibraryPageSources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null
@@ -65,7 +66,7 @@ function AdjacentPageLink({ word, entry }: { word: string; entry: { slug: string
   return (
     <p>
       <span className="fact block text-muted">{word}</span>
-      <span dir="auto" className="heading text-lead wrap-anywhere">
+      <span dir={directionOf(entry.title)} className="heading text-lead wrap-anywhere">
         <TextLink href={paths.entry(entry.slug)} className="title-link">
           {entry.title}
         </TextLink>

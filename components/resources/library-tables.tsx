@@ -5,6 +5,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { itemKindName, type LibraryItem } from '#lib/resources/view-library'
 import { type DeadLink, linkProblems } from '#lib/resources/view-link-check'
+import { directionOf } from '#lib/unicode'
 
 /** The organizers' table of resources and pages, including drafts. Each title links to the editor. */
 export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {
@@ -46,7 +47,7 @@ export function DeadLinkTable({ caption, links }: { caption: string; links: read
       rows={links.map(({ id, title, url, problem }) => ({
         key: id,
         cells: [
-          <span key="title" dir="auto" className="font-semibold wrap-anywhere">
+          <span key="title" dir={directionOf(title)} className="font-semibold wrap-anywhere">
             <TextLink className="title-link" href={paths.organizeResource(id)}>
               {title}
             </TextLink>

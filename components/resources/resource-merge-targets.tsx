@@ -5,6 +5,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type ManagedResource, resourceKinds } from '#lib/resources/view'
+import { directionOf } from '#lib/unicode'
 
 type Props = { id: string; others: readonly ManagedResource[]; merge: FormAction }
 
@@ -15,7 +16,7 @@ export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
       {others.map((other) => (
         <li key={other.id} className="flex items-start justify-between gap-5 border-line border-b py-3">
           <div className="min-w-0 wrap-anywhere">
-            <p dir="auto" className="font-semibold">
+            <p dir={directionOf(other.title)} className="font-semibold">
               <TextLink href={paths.resource(other.slug)}>{other.title}</TextLink>
             </p>
             <p className="fact text-muted">

@@ -9,6 +9,7 @@ import { paths } from '#lib/paths'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/rules-suggestions'
 import { resourceKinds } from '#lib/resources/view'
+import { directionOf } from '#lib/unicode'
 
 const listClass = 'border-line border-t'
 
@@ -19,7 +20,7 @@ function SuggestedLinkRow({ title, url, buttons, children }: SuggestedLinkRowPro
     <li className="flex flex-wrap items-start justify-between gap-x-8 gap-y-3 border-line border-b py-4">
       <div className="grid min-w-0 flex-[1_1_24rem] gap-1 wrap-anywhere">
         {title && title !== url ? (
-          <p dir="auto" className="font-semibold">
+          <p dir={directionOf(title)} className="font-semibold">
             {title}
           </p>
         ) : null}
@@ -74,7 +75,7 @@ type SuggestionListProps = {
 export function SuggestionList({ suggestions, folder = '', approve, decline }: SuggestionListProps): ReactNode {
   return (
     <ul className={listClass}>
-      {suggestions.map(({ id, title, url, kind, author, year, line, tags, by }) => (
+      {suggestions.map(({ id, title, url, kind, author, year, line, tags, by, mayBePrivate }) => (
         <SuggestedLinkRow
           key={id}
           title={title}
@@ -96,7 +97,8 @@ export function SuggestionList({ suggestions, folder = '', approve, decline }: S
           <p className="fact text-muted">
             {[resourceKinds[kind].one, author, year, tags.join(', ')].filter(Boolean).join(' · ')}
           </p>
-          {line ? <p dir="auto">{line}</p> : null}
+          {line ? <p dir={directionOf(line)}>{line}</p> : null}
+          {mayBePrivate ? <p className="text-fine font-semibold">This link may be private.</p> : null}
           {by === null ? null : (
             <p className="text-fine text-muted">
               Suggested by <bdi>{by}</bdi>
@@ -132,7 +134,7 @@ export function SuggestedLinksFromNotes({ links, decline }: SuggestedLinksFromNo
             </>
           }
         >
-          {said === label ? null : <p dir="auto">{said}</p>}
+          {said === label ? null : <p dir={directionOf(said)}>{said}</p>}
           <p className="text-fine text-muted">
             {topic ? <bdi>{topic}, </bdi> : null}
             <TextLink href={paths.notes(event.slug)}>{event.title}</TextLink>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { TableOfContentsItems } from '#lib/resources/view-library-page'
+import { directionOf } from '#lib/unicode'
 
 /** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
 export function EntryTableOfContents({ contents }: { contents: TableOfContentsItems }): ReactNode {
@@ -25,14 +26,14 @@ function ContentsList({ contents }: { contents: TableOfContentsItems }): ReactNo
     <ol>
       {contents.map(({ id, text, parts }) => (
         <li key={id}>
-          <a dir="auto" className="title-link" href={`#${id}`}>
+          <a dir={directionOf(text)} className="title-link" href={`#${id}`}>
             {text}
           </a>
           {parts.length > 0 ? (
             <ol>
               {parts.map((part) => (
                 <li key={part.id}>
-                  <a dir="auto" className="title-link" href={`#${part.id}`}>
+                  <a dir={directionOf(part.text)} className="title-link" href={`#${part.id}`}>
                     {part.text}
                   </a>
                 </li>

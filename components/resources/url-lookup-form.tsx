@@ -5,6 +5,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { UrlLookup } from '#lib/resources/rules-suggestions'
+import { directionOf } from '#lib/unicode'
 
 type Props = { action: string; typed: string; errors: string[] | undefined; variant?: 'primary' | 'secondary' }
 
@@ -38,7 +39,7 @@ export function UrlLookupNotice({ found }: { found: UrlLookup }): ReactNode {
   if (found.is === 'in-library')
     return (
       <Notice title="That’s already in the library." className="mb-8">
-        <p dir="auto" className="wrap-anywhere">
+        <p dir={directionOf(found.title)} className="wrap-anywhere">
           <TextLink href={paths.resource(found.slug)}>{found.title}</TextLink>
         </p>
       </Notice>

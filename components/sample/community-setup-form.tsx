@@ -6,11 +6,13 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { AccentColorField } from '#components/site/accent-color-field.tsx'
+import { LanguageField } from '#components/site/language-field.tsx'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentZoneName } from '#lib/date-format'
+import { siteLanguage, suggestLanguage } from '#lib/language'
 
 const scope = 'welcome'
 const subscribeToNothing = () => () => undefined
@@ -27,9 +29,10 @@ type Props = {
 /** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
 export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zones }: Props): ReactNode {
   const timeZone = useSyncExternalStore(subscribeToNothing, browserZone, () => '')
+  const language = useSyncExternalStore(subscribeToNothing, () => suggestLanguage(navigator.language), siteLanguage)
   const { failure, submit, field, typed } = useForm(action, {
     scope,
-    defaults: ({ values }) => ({ name, timeZone, ...values }),
+    defaults: ({ values }) => ({ name, timeZone, language, ...values }),
   })
   // Submit by hand, or React would reset the form, and an error in another field would lose the chosen logo.
   const submitWithoutReset = (event: FormEvent<HTMLFormElement>) => {
@@ -73,6 +76,7 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
         options={zones}
         required
       />
+      <LanguageField key={language} {...field('language')} />
       <PictureField name="logo" scope={scope} label="Logo" optional errors={failure?.fields?.logo} />
       <AccentColorField {...field('accent')} />
       {backupFolder ? (

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { directionOf } from '#lib/unicode'
 import { type IconKind, ItemKindIcon } from './item-kind-icon.tsx'
 
 type Props = {
@@ -19,10 +20,10 @@ export function IconListRow({ kind, title, href, as: Title = 'p', facts, childre
       <div>
         <Title className="entry-title">
           {href === null ? (
-            <bdi>{title}</bdi>
+            <bdi dir={directionOf(title)}>{title}</bdi>
           ) : (
             <TextLink href={href} className="title-link">
-              <bdi>{title}</bdi>
+              <bdi dir={directionOf(title)}>{title}</bdi>
             </TextLink>
           )}
         </Title>

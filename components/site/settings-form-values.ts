@@ -1,6 +1,7 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import type { HourCycle } from '#lib/date-format'
+import { languageOf, languages } from '#lib/language'
 import { defaultAccent } from '#lib/site/rules-accent-color'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
 import { boardCheckboxes } from './board-settings-checkboxes.ts'
@@ -21,6 +22,7 @@ const fieldLabels: Record<string, string> = {
   frequency: 'answer to “How often you meet”',
   timeZone: 'time zone',
   hourCycle: 'time format',
+  language: 'language',
   contactEmail: 'contact',
   topics: 'list of popular topics',
   about: 'text “About”',
@@ -43,6 +45,7 @@ const fieldLabels: Record<string, string> = {
 export function mergeSettingsEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels, typed, saved, (name, value) => {
     if (name === 'hourCycle') return hourCycleLabels[value as HourCycle]
+    if (name === 'language') return languages[languageOf(value)].name
     if (name === 'admission') return `“${admissionLabels[value as Admission]}”`
     return settingsCheckboxNames.some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null
   })
@@ -60,6 +63,7 @@ export function settingsFormValuesOf(site: SiteView, texts: SiteTexts): FormValu
     frequency,
     timeZone,
     hourCycle,
+    language: site.language,
     contactEmail: contactEmail ?? '',
     topics: topics.join('\n'),
     ...Object.fromEntries(siteTextKeys.map((key) => [key, texts[key].markdown])),

@@ -11,9 +11,11 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { languageOf, languages } from '#lib/language'
 import { defaultHeadline } from '#lib/site/view'
 import { AccentColorField } from './accent-color-field.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
+import { LanguageField } from './language-field.tsx'
 import { hourCycleLabels, settingsCheckboxNames } from './settings-form-values.ts'
 
 const scope = 'site'
@@ -69,6 +71,26 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <TextInput {...field('name')} label="Name" required />
         <AutocompleteInput {...field('timeZone')} label="Time zone" options={zones} required />
+        <LanguageField
+          key={`language ${typed.language}`}
+          {...field('language')}
+          onChange={({ target }) => {
+            const clock = target.form?.elements.namedItem('hourCycle')
+            if (clock instanceof HTMLSelectElement) clock.value = languages[languageOf(target.value)].hourCycle
+          }}
+        />
+        <Select
+          key={`times ${typed.hourCycle}`}
+          {...field('hourCycle')}
+          label="Time format"
+          hint="For emails and previews. On the site, people see the format their browser uses."
+        >
+          {Object.entries(hourCycleLabels).map(([value, words]) => (
+            <option key={value} value={value}>
+              {words}
+            </option>
+          ))}
+        </Select>
       </div>
       <TextInput {...field('headline')} label="Headline" optional placeholder={defaultHeadline} />
       <TextInput
@@ -89,7 +111,7 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
         <CollapsibleFields
           title="Contact and times"
           summary={values.contactEmail || 'No contact address yet'}
-          open={hasError(['contactEmail', 'frequency', 'hourCycle'])}
+          open={hasError(['contactEmail', 'frequency'])}
         >
           <TextInput
             {...field('contactEmail')}
@@ -100,18 +122,6 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
             autoComplete="off"
           />
           <TextInput {...field('frequency')} label="How often you meet" optional placeholder="monthly" />
-          <Select
-            key={`times ${typed.hourCycle}`}
-            {...field('hourCycle')}
-            label="Time format"
-            hint="For emails and previews. On the site, people see the format their browser uses."
-          >
-            {Object.entries(hourCycleLabels).map(([value, words]) => (
-              <option key={value} value={value}>
-                {words}
-              </option>
-            ))}
-          </Select>
         </CollapsibleFields>
         <CollapsibleFields
           title="About page"

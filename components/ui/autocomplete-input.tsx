@@ -2,15 +2,11 @@
 
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { type ReactNode, useState } from 'react'
+import { fold } from '#lib/unicode'
 import { Field, type FieldProps } from './field.tsx'
 import { useHydrated } from './use-hydrated.ts'
 
-const normalizeForSearch = (text: string): string =>
-  text
-    .normalize('NFD')
-    .replaceAll(/\p{M}/gu, '')
-    .toLowerCase()
-    .replaceAll(/[_/\s]+/g, ' ')
+const normalizeForSearch = (text: string): string => fold(text).replaceAll(/[_/\s]+/g, ' ')
 
 /**
  * An autocomplete option. `value` goes into the field, and `words` is shown below it. The search also covers `words`

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { charactersOf } from '#lib/unicode'
 import { cx } from './cx.ts'
 import { paleColorStyle } from './pale-color.ts'
 
@@ -31,10 +32,10 @@ function withoutAdditions(name: string): string {
 /** The initials of a name's first and last word. A name without letters gives its first character. */
 export function initialsOf(name: string): string {
   const words = withoutAdditions(name).split(/\s+/)
-  const letters = words.flatMap((word) => /\p{L}\p{M}*/u.exec(word) ?? [])
-  const [first = [...name.trim()][0] ?? '', ...others] = letters.map((letter) => letter.toUpperCase())
-  // Arabic names get only one initial, because two Arabic letters would join and look like a word.
-  return /\p{sc=Arabic}/u.test(first) ? first : first + (others.at(-1) ?? '')
+  const letters = words.flatMap((word) => charactersOf(word).find((one) => /\p{L}/u.test(one)) ?? [])
+  const [first = charactersOf(name.trim())[0] ?? '', ...others] = letters.map((letter) => letter.toUpperCase())
+  // In scripts without capitals, two initials would read as a word.
+  return /\p{Lu}/u.test(first) ? first + (others.at(-1) ?? '') : first
 }
 
 /** A person's initials. Use it only where their name may be shown. Screen readers skip it, so put the name nearby. */

@@ -1,4 +1,5 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
+import { directionOf, splitWords } from '#lib/unicode'
 import { maxDots } from './count-dots-and-bar.tsx'
 import { logoDots } from './logo.tsx'
 
@@ -38,6 +39,15 @@ type Image = { bytes: Uint8Array; type: string; width: number; height: number }
  */
 type Images = { logo?: Image | null; cover?: Image | null; generatedCover?: string }
 
+/** Draws the texts that the site's fonts lack. `drawable` are those for which it has every character. */
+export type OtherFonts = {
+  drawable: ReadonlySet<string>
+  draw: (
+    text: string,
+    style: { size: number; bold: boolean; color: string; width: number; lines: number },
+  ) => Promise<Image>
+}
+
 // Each font subset is registered as its own family, because next/og reads only one file per family.
 const fontFamilyOf = (name: string): string =>
   ['latin', 'latin-ext', 'vietnamese'].map((part) => `${name} ${part}`).join(', ')
@@ -50,6 +60,7 @@ const shadow = '7px 9px 0 rgba(0, 0, 0, 0.2)'
 export function LinkPreviewImage(
   facts: LinkPreviewContent,
   { logo, cover, generatedCover }: Images = {},
+  fonts?: OtherFonts,
 ): ReactElement {
   const { accent = colors.rim } = facts
   return (
@@ -84,7 +95,7 @@ export function LinkPreviewImage(
           boxShadow: shadow,
         }}
       >
-        <PreviewCardText {...facts} logo={logo ?? null} />
+        <PreviewCardText {...facts} logo={logo ?? null} fonts={fonts} />
       </div>
       {cover ? (
         <div style={{ ...row, justifyContent: 'center', width: 624 }}>
@@ -95,7 +106,11 @@ export function LinkPreviewImage(
   )
 }
 
-function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image | null }): ReactNode {
+function PreviewCardText({
+  logo,
+  fonts,
+  ...facts
+}: LinkPreviewContent & WithFonts & { logo: Image | null }): ReactNode {
   const {
     kicker,
     title,
@@ -107,8 +122,14 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
     accent = colors.rim,
     rim = colors.rim,
   } = facts
+  // A text with a missing letter or sign would mislead, so it is left out.
+  const toDrawableText = (text: string) =>
+    text.trim() && (isInSiteFonts(text) || fonts?.drawable.has(text)) ? text : null
   const heading = toDrawableText(title) ?? fallback
-  const [day, ...below] = lines.map(toDrawableText).filter((line) => line !== null && line !== heading)
+  const [day, ...below] = lines
+    .map(toDrawableText)
+    .filter((line) => line !== null)
+    .filter((line) => line !== heading)
   const topics = (facts.topics ?? []).flatMap((topic) => toDrawableText(topic) ?? [])
   const shown = topics.slice(0, 3)
   const more = (facts.topics?.length ?? 0) - shown.length
@@ -126,7 +147,9 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
           <QuorumLogo rim={rim} />
         )}
         <LineClampedText
+          fonts={fonts}
           lines={4}
+          width={logo ? 258 : 392}
           style={{
             ...headingStyle,
             letterSpacing: '-0.02em',
@@ -140,7 +163,9 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
       </div>
       <div style={column}>
         <LineClampedText
+          fonts={fonts}
           lines={brief ? 2 : 5}
+          width={464}
           style={{ ...headingStyle, paddingBottom: 6, fontSize: fitTitleFontSize(heading, brief) }}
         >
           {heading}
@@ -149,6 +174,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
           <div style={{ width: 8, borderRadius: 4, background: accent }} />
           <div style={{ ...column, flex: 1 }}>
             <LineClampedText
+              fonts={fonts}
               lines={below.length > 0 ? 2 : 4}
               style={{
                 ...headingStyle,
@@ -160,14 +186,19 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
               {day ?? ''}
             </LineClampedText>
             {below.map((line) => (
-              <LineClampedText key={line} lines={1} style={{ fontSize: 26, lineHeight: 1.35, color: colors.muted }}>
+              <LineClampedText
+                fonts={fonts}
+                key={line}
+                lines={1}
+                style={{ fontSize: 26, lineHeight: 1.35, color: colors.muted }}
+              >
                 {line}
               </LineClampedText>
             ))}
           </div>
         </div>
       </div>
-      {brief ? <TopicStrips titles={shown} /> : null}
+      {brief ? <TopicStrips fonts={fonts} titles={shown} /> : null}
       <div style={{ ...row, gap: 14, height: brief ? 30 : 44, fontSize: brief ? 22 : 26, color: colors.muted }}>
         {count && !brief ? <SeatDots total={total} filled={filled} rim={rim} /> : null}
         {foot}
@@ -178,7 +209,7 @@ function PreviewCardText({ logo, ...facts }: LinkPreviewContent & { logo: Image 
 
 const stickyNoteColors = ['#ffe9a0', '#d2f0de', '#dbe5ff']
 
-function TopicStrips({ titles }: { titles: readonly string[] }): ReactNode {
+function TopicStrips({ titles, fonts }: WithFonts & { titles: readonly string[] }): ReactNode {
   return (
     <div style={{ ...column, gap: 8 }}>
       {titles.map((title, at) => (
@@ -186,7 +217,7 @@ function TopicStrips({ titles }: { titles: readonly string[] }): ReactNode {
           key={stickyNoteColors[at]}
           style={{ ...column, padding: '7px 14px', borderRadius: '4px 4px 16px 4px', background: stickyNoteColors[at] }}
         >
-          <LineClampedText lines={2} style={{ fontSize: 22, lineHeight: 1.15 }}>
+          <LineClampedText fonts={fonts} lines={2} style={{ fontSize: 22, lineHeight: 1.15 }}>
             {title}
           </LineClampedText>
         </div>
@@ -244,10 +275,31 @@ const headingStyle: CSSProperties = {
   lineHeight: 1.04,
 }
 
-type LineClampedTextProps = { lines: number; style: CSSProperties; children: ReactNode }
+type WithFonts = { fonts: OtherFonts | undefined }
+type LineClampedTextProps = WithFonts & { lines: number; width?: number; style: CSSProperties; children: string }
 
-function LineClampedText({ lines, style, children }: LineClampedTextProps): ReactNode {
-  return <div style={{ display: 'block', lineClamp: lines, wordBreak: 'break-word', ...style }}>{children}</div>
+async function LineClampedText({
+  lines,
+  width = 436,
+  style,
+  fonts,
+  children: text,
+}: LineClampedTextProps): Promise<ReactNode> {
+  if (isInSiteFonts(text) || !fonts)
+    return (
+      <div style={{ display: 'block', lineClamp: lines, wordBreak: 'break-word', ...style }}>
+        {text.replace(/\s/g, ' ')}
+      </div>
+    )
+  const { fontSize, fontWeight, color = colors.ink } = style
+  // These fonts are wider than the site's.
+  const image = await fonts.draw(text, { size: 0.88 * Number(fontSize), bold: fontWeight === 700, color, width, lines })
+  const justifyContent = directionOf(text) === 'rtl' ? 'flex-end' : 'flex-start'
+  return (
+    <div style={{ ...row, ...style, justifyContent, minHeight: 1.15 * Number(fontSize) }}>
+      <ContainedImage image={image} width={Math.min(width, image.width)} height={image.height} style={{}} />
+    </div>
+  )
 }
 
 /** Quorum's logo, for a community without one. */
@@ -266,25 +318,14 @@ function QuorumLogo({ rim }: { rim: string }): ReactNode {
 const supportedCharacters =
   '\\x20-\\x7E\\xA1-\\xAC\\xAE-\\xFF\\u0100-\\u017E\\u01A0\\u01A1\\u01AF\\u01B0\\u0218-\\u021B\\u1E80-\\u1E85\\u1E9E\\u1EA0-\\u1EF9' +
   '\\u2013\\u2014\\u2018-\\u201A\\u201C-\\u201E\\u2022\\u2026\\u2039\\u203A\\u20AC\\u2122'
-const unsupportedCharacter = new RegExp(`[^${supportedCharacters}]`, 'gu')
-const letters = /[\p{L}\p{M}\p{N}]/u
+const unsupportedCharacter = new RegExp(`[^${supportedCharacters}\\s]`, 'u')
 
-/**
- * Removes the emoji and symbols that the preview image's fonts lack, so that next/og doesn't download more fonts.
- * Returns null if the fonts lack any letter, because a title with missing letters would mislead.
- */
-export function toDrawableText(text: string): string | null {
-  const composed = text.normalize('NFC').replace(/\s/g, ' ')
-  // Ignore variation selectors and the keycap sign. They are parts of emoji, but as Unicode marks they would match
-  // `letters` below.
-  const signs = (composed.match(unsupportedCharacter) ?? []).filter((sign) => !/[\uFE0E\uFE0F\u20E3]/u.test(sign))
-  if (signs.some((sign) => letters.test(sign))) return null
-  return composed.replace(unsupportedCharacter, '').replace(/ +/g, ' ').trim() || null
-}
+/** Whether next/og may draw a text. For any other character, it would download a font. */
+export const isInSiteFonts = (text: string): boolean => !unsupportedCharacter.test(text)
 
 /** The font size at which a title, including its longest word, fits the card. With `brief` it must fit two lines. */
 function fitTitleFontSize(title: string, brief: boolean): number {
-  const longestWord = Math.max(...title.split(' ').map((word) => word.length))
+  const longestWord = Math.max(1, ...splitWords(title).map((word) => word.length + 1))
   const fitting = brief ? 1500 / title.length : 340 / Math.sqrt(title.length)
   return Math.round(Math.max(brief ? 26 : 34, Math.min(brief ? 42 : 80, fitting, 820 / longestWord)))
 }

@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import { type Components, toJsxRuntime } from 'hast-util-to-jsx-runtime'
 import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
+import { withDirections } from '#lib/markdown/direction'
 import { cx } from './cx.ts'
 
 /** A link in Markdown. When printed, its URL is appended, unless `data-bare` says that the text is the URL already. */
@@ -68,7 +69,7 @@ type Props = {
  * `shift` is the number of levels by which headings are lowered. Links to other sites get `nofollow` and `noopener`.
  */
 export function Markdown({ tree, shift = 1, className, components }: Props): ReactNode {
-  const content = toJsxRuntime(tree, {
+  const content = toJsxRuntime(withDirections(tree), {
     Fragment,
     jsx,
     jsxs,

@@ -26,14 +26,14 @@ export const meansOptionHint =
 
 /** Remarks on what the preview would ask, and the import decides by itself. `name` is that of the imported file or folder. */
 export function openChoicesOf(
-  { sets, rooms, unconfirmedLinks }: Report,
+  { sets, rooms, unconfirmedLinkCount }: Report,
   { publicLinks, publicUrls = [] }: ImportOptions,
   name: string,
 ): Report['problems'] {
   const remark = (file: string, message: string) => ({ file, line: null, message })
   return [
     ...sets
-      .filter(({ isAsked }) => isAsked)
+      .filter(({ isKindUncertain }) => isKindUncertain)
       .map(({ path, kind }) =>
         remark(
           path,
@@ -48,7 +48,7 @@ export function openChoicesOf(
           `${url} is near the top of ${count} notes, and may be your call. If everyone may see it, add it with --public-url.`,
         ),
       ),
-    ...(unconfirmedLinks > 0 && !publicLinks
+    ...(unconfirmedLinkCount > 0 && !publicLinks
       ? [remark(name, 'Bookmarks and tables of links go to Suggestions. If they are public, add --public-links.')]
       : []),
   ]

@@ -22,6 +22,7 @@ const excludedPackageFiles = [
   /\.(?:map|[cm]?ts|s?css|woff2|dev\.js|development\.js)$|(?:readme|changelog|history)\.md$|\.(?:npm|git)ignore$|.\/node_modules$/i,
   /\/query_compiler_(?:small_bg|.*(?:cockroachdb|mysql|sqlite|sqlserver))\./,
   /node_modules\/next\/dist\/(?:docs|esm|bundle-analyzer|compiled\/(?:babel.*|webpack|terser|[\w-]+-experimental))$/,
+  /@expo-google-fonts\/(?!inter\/700Bold\/|[\w-]+\/400Regular\/).*\.(?:ttf|png)$/,
 ]
 const excludedBuildFiles =
   /\.map$|\.nft\.json$|^\/(?:cache|diagnostics|types|trace[\w-]*|quorum-users|quorum-compiled|node_modules)$/
@@ -105,7 +106,10 @@ function withImportedFiles(files: Files, paths: string[]): Set<string> {
 function importedPackages(files: Files): string[] {
   const scripts = [...files].filter(([path]) => /^lib\/.*\.m?js$/.test(path))
   const names = scripts.flatMap(([, text]) => importsOf(text)).filter((name) => /^[@\w]/.test(name))
-  return [...names.map(packageNameOf), ...globSync('@fontsource/*', { cwd: join(root, 'node_modules') })]
+  return [
+    ...names.map(packageNameOf),
+    ...globSync('{@fontsource,@expo-google-fonts}/*', { cwd: join(root, 'node_modules') }),
+  ]
 }
 
 type LockfileEntry = {

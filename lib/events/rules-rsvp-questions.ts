@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { isCommonWord } from '#lib/search/rules-title-similarity'
-import { normalizeSearchText } from '#lib/search/rules-words'
+import { wordsOf } from '#lib/search/rules-words'
+import { splitWords } from '#lib/unicode'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
 export type WrittenQuestion = { text: string; choices: string[]; required?: true }
@@ -98,29 +99,29 @@ export function mergeEditedQuestions(before: readonly Question[], text: string):
   return [...asked, ...[...left].map((old) => ({ ...old, formerTexts: unused(old.formerTexts), withdrawn: true }))]
 }
 
-/** The stems of a text's meaningful words, so that "allergy" matches "allergies". */
-function wordStemsOf(text: string): string[] {
-  const words = normalizeSearchText(text)
-    .split(' ')
-    .filter((word) => word !== '' && !isCommonWord(word))
-  return words.map((word) => word.replace(/s$/, '').slice(0, 5))
-}
+/** A text's meaningful words, without the plural's ending, so that "allergy" matches "allergies". */
+const keywordsOf = (text: string) =>
+  splitWords(text)
+    .flatMap(wordsOf)
+    .filter((word) => !isCommonWord(word))
+    .map((word) => word.replace(/(?:ies|[sy])$/, ''))
 
+const englishQuestionWord = /\b(?:yes|you|your|any|anything|what|which|how)\b/i
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
  * Whether an edited line is the old question reworded. In doubt, returns false, so that no answer moves to another
- * question. A yes/no question may only gain or lose words, since replacing a word can change what "yes" means.
+ * question. Equal choices prove nothing.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
-  const [was, is] = [wordStemsOf(old.text), wordStemsOf(line.text)]
-  const shared = was.filter((word) => is.includes(word)).length
-  const fewest = Math.max(1, Math.min(was.length, is.length))
-  if (shared >= fewest) return true
-  if (old.choices.length + line.choices.length === 0) return 2 * shared >= fewest
-  const isYesOrNo = old.choices.some((choice) => /^(?:yes|no)\b/i.test(choice))
-  return !isYesOrNo && old.choices.toSorted().join('|') === line.choices.toSorted().join('|')
+  const [fewer = [], more = []] = [old, line].map(({ text }) => keywordsOf(text)).sort((a, b) => a.length - b.length)
+  const shared = fewer.filter((word) => more.includes(word))
+  if (shared.length === 0) return false
+  // We know negations and small words only in English. Elsewhere, one added word can turn a yes into a no.
+  const isEnglish = englishQuestionWord.test([old.text, line.text, ...old.choices].join(' '))
+  if (!isEnglish) return shared.length === more.length
+  return shared.length >= (old.choices.length + line.choices.length === 0 ? 0.5 : 1) * fewer.length
 }
 
 export function hasCurrentOrFormerText({ text, formerTexts }: Question, wording: string | undefined): boolean {

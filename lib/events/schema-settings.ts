@@ -128,6 +128,8 @@ export const eventSettings = {
   questions: {
     ...text,
     input: prose('The questions', 2000)
+      // A full-width bar after the question separates choices too.
+      .overwrite((lines) => lines.replace(/(?:[?？؟]| :: ).*/g, (choices) => choices.replaceAll('｜', '|')))
       .superRefine((lines, context) => {
         const problem = questionsErrorOf(lines)
         if (problem) context.addIssue({ code: 'custom', message: problem })

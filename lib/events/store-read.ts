@@ -16,6 +16,7 @@ import {
   poolsJson,
   totalSeats,
 } from '#lib/events/seats/store-rsvp-updates'
+import { byName } from '#lib/unicode'
 import { type Answer, questionsOf } from './rules-rsvp-questions.ts'
 import type { SeatMode } from './schema.ts'
 import { pick, publicSettings } from './schema-settings.ts'
@@ -306,9 +307,6 @@ export async function readEventStats(eventId: string): Promise<EventStats> {
 }
 
 export async function listModerators(eventId: string): Promise<{ id: string; name: string }[]> {
-  return db().person.findMany({
-    where: { moderates: { some: { eventId } } },
-    select: { id: true, name: true },
-    orderBy: [{ name: 'asc' }, { id: 'asc' }],
-  })
+  const where = { moderates: { some: { eventId } } }
+  return (await db().person.findMany({ where, select: { id: true, name: true }, orderBy: { id: 'asc' } })).sort(byName)
 }

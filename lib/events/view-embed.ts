@@ -1,6 +1,7 @@
 import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import { coverSpecOf, generatedCoverUrl } from '#lib/events/pictures/view'
 import { escapeHtml } from '#lib/html'
+import { siteLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
@@ -73,7 +74,7 @@ export function renderEmbedPage(
       ? `<ul>${items.join('')}</ul>${link(paths.events(), 'All events')}`
       : `<p>The next date isn’t set yet.</p>${link(paths.subscribe(), 'Get invited by email')}`
   return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
+<html lang="${siteLanguage()}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
 <meta name="robots" content="noindex"><title>Next events · ${name}</title><style>${embedCssOf(site.accent, theme)}</style></head>
 <body><main><h1><bdi>${name}</bdi></h1>${content}</main></body></html>`
 }

@@ -1,6 +1,7 @@
 import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, readDatabaseTime, runTransactionOrRollBack, type Tx } from '#lib/db/client'
+import { loadSiteLanguage } from '#lib/db/site-language'
 import { importCommunity } from '#lib/import/community/commands'
 import { importItems } from '#lib/import/content/commands'
 import { readFilesIntoItems } from '#lib/import/content/read-files-into-items'
@@ -14,7 +15,7 @@ import type { Source } from './planned-item-types.ts'
 import { type Plan, readFilesIntoPlan } from './read-files-into-plan.ts'
 import { type Comparison, reportOf } from './report.ts'
 import type { ImportOptions } from './schema.ts'
-import { beginImport, hasImportsOfRelease4 } from './store.ts'
+import { beginImport, hasLegacyImports } from './store.ts'
 import { formatFileAndLine, type Progress, type Report } from './view.ts'
 import { runAbortablePreview } from './yield-to-event-loop.ts'
 
@@ -53,13 +54,13 @@ export async function importOpenedFiles(
   const read = await readFilesIntoPlan(source, options, site, onProgress)
   if (!read.ok) return read
   const plan = read.value
-  const needsRelease4 =
+  const needsLegacyRules =
     plan.files.some(({ as }) => as !== 'links') &&
-    ((!options.dryRun && plan.questions.length > 0) || (await hasImportsOfRelease4(db())))
-  const release4 = needsRelease4 ? await readFilesIntoItems(source, options, site, onProgress, true) : null
+    ((!options.dryRun && plan.questions.length > 0) || (await hasLegacyImports(db())))
+  const legacy = needsLegacyRules ? await readFilesIntoItems(source, options, site, onProgress, true) : null
   // A call that worked in release 0.4.0 isn't refused because we now find times that it missed.
   const zone = plan.questions.find(({ name }) => name === 'timeZone')
-  if (zone && !options.dryRun && release4?.questions.length === 0) {
+  if (zone && !options.dryRun && legacy?.questions.length === 0) {
     plan.questions = plan.questions.filter((question) => question !== zone)
     plan.problems.push({
       file: zone.file,
@@ -74,7 +75,7 @@ export async function importOpenedFiles(
     const compared = await applyImportPlan(
       tx,
       plan,
-      { ...options, siteZone: site.timeZone, itemsOfRelease4: release4?.items ?? [] },
+      { ...options, siteZone: site.timeZone, legacyItems: legacy?.items ?? [] },
       onProgress,
     )
     if (!compared.ok) return compared
@@ -82,7 +83,9 @@ export async function importOpenedFiles(
     if (!options.dryRun && report.counts.new > 0) await recordImport(tx, actor, plan, options, report.counts.new)
     return ok(report)
   }
-  return catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))
+  const result = await catchUnreadableError(() => runTransactionOrRollBack(work, { timeout }))
+  if (plan.exported) await loadSiteLanguage()
+  return result
 }
 
 function checkNoOpenImportQuestions({ questions }: Plan): Result<null> {

@@ -1,5 +1,6 @@
 import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
+import { formatDate, formatMonth } from '#lib/date-format'
 import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
@@ -256,12 +257,10 @@ export function timeZonesDeclaredIn(text: string): string[] {
 
 /** Formats a date like "March 2, 2024". */
 export function formatLongDate(date: string): string {
-  return longDate.format(new Date(`${date}T12:00Z`))
+  return formatDate(new Date(date), 'UTC')
 }
 
 /** Formats a date's month like "March 2024". */
 export function formatMonthAndYear(date: string): string {
-  return formatLongDate(date).replace(/ \d+,/, '')
+  return formatMonth(new Date(date), 'UTC')
 }
-
-const longDate = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' })

@@ -148,10 +148,10 @@ export type Question = Problem & { name: 'dates' | 'timeZone' }
 export type FoundDate = { text: string; dates: string[]; onlyMonth?: true }
 
 /** A line that may give a fact of a meeting. `source` says where it is, such as `name` or `field:when`. */
-export type Candidate = { text: string; line: number | null; source: string; written: FoundDate | null; day: string }
+export type FactLine = { text: string; line: number | null; source: string; written: FoundDate | null; day: string }
 
 /** What was decided for a file before it is read. */
-export type FileDecision = { [F in Fact]?: Candidate | undefined } & {
+export type FileDecision = { [F in Fact]?: FactLine | undefined } & {
   /** The path of its set, such as `_posts/*.md`. */
   set?: string
   kind?: TextKind | undefined
@@ -171,7 +171,7 @@ export type ReaderContext = {
   inVault: boolean
   decided: FileDecision
   /** Reads the file as release 0.4.0 did, to find the keys under which that release imported it. */
-  asInRelease4?: boolean
+  useLegacyRules?: boolean
   now: Date
   /** Whether 02-03-2024 has the day first; null if unknown. */
   dayFirst: boolean | null

@@ -1,7 +1,12 @@
 import { planImportOfExport } from '#lib/import/community/plan-import-of-export'
 import type { ExportPlan } from '#lib/import/community/view'
 import { decideItemsToImport, makeSkipOptionMatcher } from '#lib/import/content/decide-items-to-import'
-import { type Content, readFilesIntoItems, type SiteContext } from '#lib/import/content/read-files-into-items'
+import {
+  type Content,
+  emptyContent,
+  readFilesIntoItems,
+  type SiteContext,
+} from '#lib/import/content/read-files-into-items'
 import { catchUnreadableError, refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
 import { decodeText } from '#lib/import/formats/decode-text'
 import { extensionlessTextFile, formatOf } from '#lib/import/formats/detect-file-format'
@@ -16,10 +21,7 @@ import type { ImportOptions } from './schema.ts'
 import { type Progress, unsupportedFormatMessage } from './view.ts'
 
 /** What the files contain: a list of people, a site's export, or items. It is built without the database. */
-export type Plan = Pick<
-  Content,
-  'problems' | 'questions' | 'files' | 'sets' | 'rooms' | 'unconfirmedLinks' | 'hashes'
-> & {
+export type Plan = Content & {
   source: Source
   people: PeopleList | null
   exported?: ExportPlan
@@ -33,15 +35,7 @@ export function readFilesIntoPlan(
   site: SiteContext,
   onProgress: (progress: Progress) => void = () => {},
 ): Promise<Result<Plan>> {
-  const blank: Plan = {
-    source,
-    people: null,
-    verdicts: [],
-    problems: [],
-    questions: [],
-    files: [],
-    ...{ sets: [], rooms: [], unconfirmedLinks: 0, hashes: new Map() },
-  }
+  const blank: Plan = { ...emptyContent(), source, people: null, verdicts: [] }
   return catchUnreadableError<Plan>(async () => {
     const root = findExportRootFolder(source.files.map(({ path }) => path))
     if (root !== null) {

@@ -56,7 +56,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     questions: plan.questions,
     sets: plan.sets.slice(0, maxListedRows),
     rooms: plan.rooms,
-    unconfirmedLinks: plan.unconfirmedLinks,
+    unconfirmedLinkCount: plan.unconfirmedLinkCount,
     items: itemKinds
       .flatMap((kind) => outcomes.flatMap((outcome) => group(kind, outcome).slice(0, maxListedRows)))
       .map((verdict) => reportItemOf(verdict, textsOf)),

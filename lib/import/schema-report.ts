@@ -56,7 +56,7 @@ const set = z.strictObject({
   path: text.describe('Names the set in `as`, `from` and `skip`.'),
   count,
   kind: z.enum(textKinds).nullable().describe('What most of its files were read as. Null if it is left out.'),
-  isAsked: z.boolean().describe('Whether the kind is only a guess. The import runs without an answer.'),
+  isKindUncertain: z.boolean().describe('Whether the kind is only a guess. The import runs without an answer.'),
   notesOf: text.nullable().describe('The set of meetings that these files are the notes of.'),
   weekday: count.nullable().describe('The weekday of most files, from 0 for Sunday.'),
   facts: z.array(factRow).describe('Where most files have each fact, and the other sources for `from`.'),
@@ -81,7 +81,7 @@ export const importReport = z
     rooms: z
       .array(z.strictObject({ url: text, count }))
       .describe('Links near the top of many notes. Only guests see them, unless `publicUrls` has them.'),
-    unconfirmedLinks: count.describe('How many links go to Suggestions, unless `publicLinks` is set.'),
+    unconfirmedLinkCount: count.describe('How many links go to Suggestions, unless `publicLinks` is set.'),
     problems: z.array(remark).describe('What was left out or changed, and why.'),
     questions: z
       .array(z.strictObject({ ...origin, message: text, name: z.enum(['dates', 'timeZone']) }))

@@ -8,16 +8,16 @@ export async function beginImport(tx: Tx): Promise<void> {
   await tx.$executeRaw`SELECT pg_advisory_xact_lock(hashtextextended('import', 0)), set_config('quorum.importing', 'on', true)`
 }
 
-export async function findImportedKeys(tx: Tx, keys: readonly string[], onlyOfRelease4 = false): Promise<Set<string>> {
+export async function findImportedKeys(tx: Tx, keys: readonly string[], onlyLegacy = false): Promise<Set<string>> {
   const hashes = keys.map(hashOf)
   const rows = await tx.$queryRaw<
     { key: string }[]
-  >`SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${hashes}::text[]) AND NOT ("bySets" AND ${onlyOfRelease4})`
+  >`SELECT "key" FROM "ImportedItem" WHERE "key" = ANY(${hashes}::text[]) AND NOT ("bySets" AND ${onlyLegacy})`
   const known = new Set(rows.map(({ key }) => key))
   return new Set(keys.filter((_, at) => known.has(hashes[at] ?? '')))
 }
 
-export const hasImportsOfRelease4 = async (tx: Tx): Promise<boolean> =>
+export const hasLegacyImports = async (tx: Tx): Promise<boolean> =>
   (await tx.importedItem.findFirst({ where: { bySets: false } })) !== null
 
 /** Records that these keys were imported. Keys that are already recorded are ignored. */

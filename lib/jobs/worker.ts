@@ -3,6 +3,7 @@ import type { JobHelpers, TaskList } from 'graphile-worker'
 import { newPool } from '#lib/db/connection'
 import { addRetryJitter } from '#lib/db/job-queue-sql'
 import { poolSizesOf } from '#lib/db/pool-sizes'
+import { loadSiteLanguage } from '#lib/db/site-language'
 import { env } from '#lib/env'
 import { log } from '#lib/log'
 import { LivenessLocks, unlockJobsOfDeadWorkers } from './dead-worker-detection.ts'
@@ -35,6 +36,8 @@ function toGraphileTaskList(workers: Partial<Workers>): TaskList {
       name,
       async (payload: unknown, helpers: JobHelpers) => {
         try {
+          // A worker in a process of its own hears of no change.
+          await loadSiteLanguage()
           await (work as (given: unknown, attempt: Attempt) => Promise<void>)(payload, attemptOf(helpers))
         } catch (error) {
           await addRetryJitter(helpers).catch(() => undefined)

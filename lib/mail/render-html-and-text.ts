@@ -1,9 +1,11 @@
 import type { Root } from 'hast'
 import { escapeHtml } from '#lib/html'
+import { siteLanguage } from '#lib/language'
 import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { accentShades, type Shades } from '#lib/site/rules-accent-color'
+import { directionOf, hasRightToLeft } from '#lib/unicode'
 import type { MailPicture, RenderedMail } from './payload-and-template-types.ts'
 
 /** A link with a label. Bare URLs are not shown in HTML, since long ones make phones scroll sideways. */
@@ -45,14 +47,9 @@ export type MailSender = { name: string; contactEmail: string | null; accent?: s
 
 export const organizerFooter = 'You got this email because you’re an organizer.'
 
-const rightToLeft =
-  /^\P{L}*[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}]/u
-const hasRightToLeft =
-  /[\p{Script=Arabic}\p{Script=Hebrew}\p{Script=Syriac}\p{Script=Thaana}\p{Script=Nko}\p{Script=Adlam}]/u
-
 /** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
 export function isolateBidi(text: string): string {
-  return hasRightToLeft.test(text) ? `\u2068${text}\u2069` : text
+  return hasRightToLeft(text) ? `\u2068${text}\u2069` : text
 }
 
 /** Percent-encodes the last character of a URL if mail programs could cut it off, such as "-" or "_". */
@@ -60,8 +57,9 @@ export function mailSafeUrl(url: string): string {
   return url.replace(/[-_.,;:!'()*~]$/, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
 }
 
-// Detects a text's writing direction, because mail programs drop `dir="auto"`.
-const dirAttributeOf = (text: string) => (rightToLeft.test(text) ? ' dir="rtl"' : ' dir="ltr"')
+// Detects a text's writing direction, because mail programs drop `dir="auto"`. A title within a sentence doesn't count.
+const dirAttributeOf = (text: string) =>
+  ` dir="${directionOf(text.replace(/\u2068[^\u2068\u2069]*\u2069/g, '').trim() || text)}"`
 const linesToHtml = (text: string) => escapeHtml(text).replaceAll('\n', '<br>')
 
 const fontFamily = "font-family:'Segoe UI',-apple-system,system-ui,Roboto,Helvetica,Arial,sans-serif"
@@ -244,7 +242,7 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
     ...blocks.map((block) => blockToHtml(block, shades.light)),
     textRowHtml(footer, `${small};padding:8px 0 0`, escapeHtml(footer), 'muted'),
   ]
-  const html = `<!doctype html><html lang="en">${headHtml(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewTextOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
+  const html = `<!doctype html><html lang="${siteLanguage()}">${headHtml(subject, shades.dark.rim)}<body class="page" style="margin:0;padding:0;background:#f3f6fa"><div style="display:none;max-height:0;overflow:hidden;mso-hide:all">${escapeHtml(previewTextOf(blocks))}</div><table ${tableAttributes} width="100%" class="page" bgcolor="#f3f6fa" style="background:#f3f6fa"><tr><td align="center" style="padding:24px 12px"><!--[if mso]><table ${tableAttributes} width="560"><tr><td><![endif]--><table ${tableAttributes} width="100%" class="paper" bgcolor="#fdfefe" style="max-width:560px;background:#fdfefe;border-radius:20px"><tr><td align="left" style="padding:24px">${fullWidthTable(rows.join(''))}</td></tr></table><!--[if mso]></td></tr></table><![endif]--></td></tr></table></body></html>`
   const pictures = blocks.flatMap((block) => ('picture' in block ? [block.picture] : []))
   return {
     subject,

@@ -1,4 +1,5 @@
 import type { ElementContent, Root, RootContent } from 'hast'
+import { cutAtWord } from '#lib/unicode'
 
 export function textOf(node: RootContent | ElementContent): string {
   if (node.type === 'text') return node.value
@@ -11,13 +12,4 @@ export function excerptOf(tree: Root, length = 180): string {
     node.type === 'element' && /^h[1-6]$/.test(node.tagName) ? '' : textOf(node),
   )
   return cutAtWord(parts.join(' ').replace(/\s+/g, ' ').trim(), length)
-}
-
-export function cutAtWord(text: string, length: number): string {
-  return text.length <= length
-    ? text
-    : `${text
-        .slice(0, length)
-        .replace(/[ \n][^ \n]*$/, '')
-        .replace(/(?<![ .,;:])[ .,;:]+$/, '')}…`
 }

@@ -1,5 +1,6 @@
 import type { ElementContent, Root, RootContent } from 'hast'
 import { escapeHtml } from '#lib/html'
+import { withDirections } from './direction.ts'
 import { absoluteUrl } from './links.ts'
 
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
@@ -36,7 +37,9 @@ const styles: Readonly<Record<string, string>> = {
 
 /** Converts sanitized Markdown to HTML for emails. Escapes text, and drops tags and attributes that aren't allowed. */
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
-  return tree.children.map((node) => nodeToMailHtml(node, siteUrl, linkColor)).join('')
+  return withDirections(tree)
+    .children.map((node) => nodeToMailHtml(node, siteUrl, linkColor))
+    .join('')
 }
 
 function nodeToMailHtml(node: RootContent | ElementContent, siteUrl: string, linkColor: string): string {
@@ -53,7 +56,10 @@ function nodeToMailHtml(node: RootContent | ElementContent, siteUrl: string, lin
   if (url)
     return `<a class="link" href="${escapeHtml(url)}" style="color:${linkColor};text-decoration:underline">${inner}</a>`
   if (!Object.hasOwn(styles, tagName)) return inner
-  const attributes = Object.entries({ start: properties.start, value: properties.value, style: styles[tagName] })
+  const { start, value, dir } = properties
+  // Mail programs lack logical properties, and the bullets of a list with directions can be on either side.
+  const style = dir ? styles[tagName]?.replace('padding:0 0 0 24px', 'padding:0 24px') : styles[tagName]
+  const attributes = Object.entries({ start, value, dir, style })
     .filter(([, value]) => value !== undefined && value !== '')
     .map(([name, value]) => ` ${name}="${escapeHtml(String(value))}"`)
   return `<${tagName}${attributes.join('')}>${inner}</${tagName}>`

@@ -1,15 +1,18 @@
 import type { Root } from 'hast'
 import type { Root as Source } from 'mdast'
 import rehypeSanitize, { defaultSchema, type Options as Schema } from 'rehype-sanitize'
+import remarkCjkFriendly from 'remark-cjk-friendly/parseOnly'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
 import { type Processor, unified } from 'unified'
 import { fail, ok, type Result } from '#lib/result'
+import { formatNumber } from '#lib/wording'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { hasTooManyNodes, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
+import { urlEndMark, withUrlEndsMarked } from './urls.ts'
 import { linkify } from './wiki.ts'
 
 /** Markdown source and its sanitized tree, which pages render as React elements. */
@@ -32,6 +35,7 @@ const parser = unified()
   .data('micromarkExtensions', [{ disable: { null: ['htmlFlow', 'htmlText', 'emailAutolink'] } }])
   .use(remarkParse)
   .use(remarkGfm, { singleTilde: false })
+  .use(remarkCjkFriendly)
   .freeze()
 
 const processor = unified()
@@ -62,12 +66,13 @@ export function renderWithProcessor(
     return fail(
       'invalid',
       'text-too-long',
-      `That’s longer than ${maxLength.toLocaleString('en')} characters. Shorten it and try again.`,
+      `That’s longer than ${formatNumber(maxLength)} characters. Shorten it and try again.`,
     )
   if (isTooSlowToParse(text)) return tooNestedFailure()
-  const source = parser.parse(text)
+  const marked = withUrlEndsMarked(text)
+  const source = parser.parse(marked)
   if (hasTooManyNodes(source)) return tooNestedFailure()
-  preserveTypedText(source, text, kind)
+  preserveTypedText(source, marked, kind)
   // Check the size again, because `preserveTypedText` has widened tables and replaced references with URLs.
   if (hasTooManyNodes(source)) return tooNestedFailure()
   const tree = processor.runSync(source)
@@ -81,9 +86,11 @@ const tooNestedFailure = () =>
     'That has too many nested brackets, quotes, lists, or emphasis. Simplify it and try again.',
   )
 
-/** Removes source positions, which pages do not need and which triple the size. */
+/** Removes source positions, which pages do not need and which triple the size, and the marks after URLs. */
 function dropSourcePositions(tree: Root): Root {
-  return JSON.parse(JSON.stringify(tree, (key, value) => (key === 'position' ? undefined : value))) as Root
+  return JSON.parse(
+    JSON.stringify(tree, (key, value) => (key === 'position' ? undefined : value)).replaceAll(urlEndMark, ''),
+  ) as Root
 }
 
 /** Like `renderMarkdown`, for built-in texts such as seeds. Throws if the text is rejected, which would be a bug. */

@@ -1,4 +1,5 @@
 import { withoutTrackingParameters } from '#lib/tracking'
+import { leadingUrlOf } from '#lib/unicode'
 
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
 export type FoundUrl = { at: number; typed: string; url: string }
@@ -19,11 +20,16 @@ export const urlMarkers = ['/', 'www.', ...unambiguousTlds.split('|').map((endin
 
 /** The web addresses in a text, with or without `https://`. Their URLs have no tracking parameters. */
 export function findUrls(text: string): FoundUrl[] {
-  return [...text.matchAll(urlPattern)].flatMap(({ 0: found, index }) => {
-    const typed = withoutTrailingPunctuation(found)
+  const urls: FoundUrl[] = []
+  urlPattern.lastIndex = 0
+  for (let found = urlPattern.exec(text); found; found = urlPattern.exec(text)) {
+    const typed = leadingUrlOf(found[0])
     const url = withoutTrackingParameters(/^https?:/i.test(typed) ? typed : `https://${typed}`)
-    return isWebUrl(url) ? { at: index, typed, url } : []
-  })
+    if (isWebUrl(url)) urls.push({ at: found.index, typed, url })
+    // In a text without spaces, the same run can hold another address.
+    urlPattern.lastIndex = found.index + typed.length
+  }
+  return urls
 }
 
 export function isWebUrl(text: string): boolean {
@@ -43,12 +49,18 @@ export function asWebUrl(text: string): string | null {
   return first?.at === 0 && !/\s/.test(text) ? withoutTrackingParameters(`https://${text}`) : null
 }
 
-/** Strips the sentence's punctuation from the end of a URL. A closing bracket stays if the URL opened it. */
-function withoutTrailingPunctuation(address: string): string {
-  let end = address.length
-  let unopened = address.split(')').length - address.split('(').length
-  while (/[.,;:!?'’"\]}]/.test(address.charAt(end - 1)) || (address[end - 1] === ')' && unopened-- > 0)) end--
-  return address.slice(0, end)
+/** Marks where a URL ends for the Markdown parser, which takes this character for a space. */
+export const urlEndMark = '\uFEFF'
+
+/** Marks the end of each bare URL before punctuation outside ASCII, which the Markdown parser would take into the link. */
+export function withUrlEndsMarked(markdown: string): string {
+  return findUrls(markdown).reduceRight((text, { at, typed }) => {
+    const end = at + typed.length
+    const isBare = !/(?:\]\(|\]: |<)$/.test(markdown.slice(Math.max(0, at - 3), at)) && !typed.includes('](')
+    return isBare && /^[!-~]{0,9}\P{ASCII}/u.test(markdown.slice(end, end + 10))
+      ? text.slice(0, end) + urlEndMark + text.slice(end)
+      : text
+  }, markdown)
 }
 
 export function withCleanUrls(text: string): string {

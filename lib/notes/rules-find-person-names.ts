@@ -1,3 +1,5 @@
+import { charactersOf, fold, splitWords, unspacedScripts, withoutJoinedPrefixes } from '#lib/unicode'
+
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
 
 /** Name particles and titles, which don't identify a person. */
@@ -22,49 +24,67 @@ const commonWords = setOf(`
   to user van victor violet wade walker wall ward warren waters way weaver web weeks wells west white will win winter wise wolf
   won wood woods woo you young`)
 
-/** Writing systems that don't put spaces around a name. */
-const unspacedScripts = '\\p{Script=Han}\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Hangul}\\p{Script=Thai}'
-const spacedWord = new RegExp(`(?:(?![${unspacedScripts}])[\\p{L}\\p{M}])+`, 'gu')
-const unspacedWord = new RegExp(`[${unspacedScripts}ー]{2,}`, 'gu')
+const anySpacedWord = new RegExp(`(?:(?!${unspacedScripts})[\\p{L}\\p{M}])+`, 'gu')
+const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')
 
-/** Letters that Unicode does not split into a plain letter and an accent. */
-const asciiLetters: Record<string, string> = {
-  ß: 'ss',
-  æ: 'ae',
-  œ: 'oe',
-  ø: 'o',
-  ł: 'l',
-  đ: 'd',
-  ð: 'd',
-  þ: 'th',
-  ı: 'i',
+/** The folded words of a name in a script with spaces, without particles such as the "dos" in "Ana dos Santos". */
+function wordsOfName(name: string): string[] {
+  const bare = /^\p{Lu}/u.test(name) ? name.replace(/ \p{Ll}{2,3}(?= \p{Lu})/gu, '') : name
+  // Further spellings find O'Brien in "OBrien", Mary-Jane in "maryjane", and Bäcker in "Baecker".
+  const spellings = [
+    bare,
+    bare.replace(/[-'’ʼ]/g, ''),
+    name.replace(/[\s'’-]/g, ''),
+    bare.normalize('NFD').replaceAll('\u0308', 'e'),
+  ]
+  const words = spellings.flatMap((one) => one.match(anySpacedWord) ?? []).map(fold)
+  return words.filter((word) => word.length > 1 && !nameParticles.has(word))
 }
 
-function foldCaseAndAccents(word: string): string {
-  const bare = word.normalize('NFKD').toLowerCase().replace(/\p{M}/gu, '')
-  return bare.replace(/[^a-z]/g, (letter) => asciiLetters[letter] ?? letter)
+/** What a text may use of a name without spaces. We can't tell where the family name ends, so each likely end counts. */
+function partsOfUnspacedName(run: string): string[] {
+  const letters = charactersOf(run)
+  const isHan = /^\p{sc=Han}/u.test(run)
+  const halves = isHan || /^\p{sc=Hangul}/u.test(run) ? [letters.slice(0, 2), letters.slice(-2)] : []
+  const hasShortFamilyName = isHan && (letters.length <= 3 || !/\p{sc=Han}/u.test(letters[1] ?? ''))
+  const parts = [...halves.map((half) => half.join('')), ...splitWords(run)].filter((part) => part.length > 1)
+  return [run, ...parts, ...(hasShortFamilyName ? letters.slice(0, 1) : [])]
+}
+
+/** What stays of a name when it gets an ending: "Олен" of Олена in "Олену", "Mar" and "k" of Marek in "Marka". */
+function stemsOf(word: string): string[] {
+  const changed = [
+    word.replace(/[aeiouyаеиіоуыьяαηο]σ?$/, ''),
+    word.replace(/[eео](?=[kclкцл]$)/, ''),
+    word.replace(/(?<=.{3})[гкх]а$/, ''),
+  ]
+  return [word, ...changed].filter((stem) => stem.length >= 3)
 }
 
 export type TextRange = { from: number; to: number }
 
 /**
- * Finds where any word of `names` occurs in the text, in order, ignoring accents and case. A common word such as "Will"
- * counts only where it is used as a name.
+ * Finds where any word of `names` occurs in the text, in order, ignoring accents and case, and also with a short ending or
+ * a joined prefix. A false alarm costs less than a miss. A common word such as "Will" counts only where it is used as a name.
  */
 export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
-  // Also match names without punctuation or spaces, to find O'Brien in "OBrien" and Mary-Jane in "maryjane".
-  const spellings = names.flatMap((name) => [name, name.replace(/[-'’]/g, ''), name.replace(/[\s'’-]/g, '')])
-  const words = spellings.flatMap((name) => name.match(spacedWord) ?? []).map(foldCaseAndAccents)
-  const wanted = new Set(words.filter((word) => word.length > 1 && !nameParticles.has(word)))
+  const wanted = new Set(names.flatMap(wordsOfName))
+  const stems = new Set([...wanted].filter((word) => !commonWords.has(word)).flatMap(stemsOf))
+  const hasEnding = (key: string) =>
+    wanted.has(key.replace(/s$/, '')) ||
+    [1, 2, 3].some((length) => key.length > 2 * length && stems.has(key.slice(0, -length)))
   const places: TextRange[] = []
-  for (const { 0: word, index: from } of text.matchAll(spacedWord)) {
-    const [key, to] = [foldCaseAndAccents(word), from + word.length]
-    if (!wanted.has(key)) continue
+  for (const { 0: word, index: from } of text.matchAll(anySpacedWord)) {
+    const [key, to] = [fold(word), from + word.length]
+    const isName =
+      withoutJoinedPrefixes(key).some((rest) => wanted.has(rest)) || (!/^\p{Ll}/u.test(word) && hasEnding(key))
+    if (!isName) continue
     if (!commonWords.has(key) || isUsedAsName(word, text.slice(Math.max(0, from - 20), from), text.slice(to, to + 20)))
       places.push({ from, to })
   }
-  for (const word of new Set(names.flatMap((name) => name.normalize('NFC').match(unspacedWord) ?? [])))
-    for (const { index: from } of text.matchAll(new RegExp(word, 'g'))) places.push({ from, to: from + word.length })
+  const parts = names.flatMap((name) => name.normalize('NFKC').match(unspacedRun) ?? []).flatMap(partsOfUnspacedName)
+  const longestFirst = new RegExp(parts.sort((one, other) => other.length - one.length).join('|') || '(?!)', 'gu')
+  for (const { 0: part, index: from } of text.matchAll(longestFirst)) places.push({ from, to: from + part.length })
   return places.sort((one, other) => one.from - other.from)
 }
 

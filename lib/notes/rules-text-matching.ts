@@ -1,5 +1,7 @@
+import { spacedWord } from '#lib/unicode'
+
 /** Matches a word or one punctuation character. In writing systems without spaces, each character is a token. */
-const token = /(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}])[\p{L}\p{M}\p{N}])+|\S/gu
+const token = new RegExp(`${spacedWord}|\\S`, 'gu')
 
 /**
  * Normalizes a text to space-separated tokens, with a space at each end. Drops case, escapes, emphasis and

@@ -3,6 +3,7 @@ import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
+import { leadingUrlOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 /** An item under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
@@ -52,15 +53,6 @@ function formatTimeSpent(ms: number): string {
 
 const urlPattern = /https?:\/\/[^\s<>\p{Cc}]+/giu
 
-/** A URL without the punctuation that follows it. A closing bracket belongs to the URL only if it has an opening one. */
-function withoutTrailingPunctuation(url: string): string {
-  const last = url.at(-1) ?? ''
-  if ('.,;:!?\'"]'.includes(last)) return withoutTrailingPunctuation(url.slice(0, -1))
-  return last === ')' && url.split(')').length > url.split('(').length
-    ? withoutTrailingPunctuation(url.slice(0, -1))
-    : url
-}
-
 const percentEncode = (sign: string) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`
 
 /**
@@ -90,13 +82,14 @@ type Escaper = ((text: string) => string) & { links?: true }
 function withAutolinks(asText: (text: string) => string): Escaper {
   const escapeText = (text: string) => {
     const links: string[] = []
-    const withPlaceholders = text.replace(urlPattern, (found) => {
-      const url = withoutTrailingPunctuation(found)
-      if (!URL.canParse(url)) return found
-      links.push(toMarkdownAutolink(url))
-      return `\0${found.slice(url.length)}`
-    })
-    return asText(withPlaceholders)
+    const replaceUrls = (part: string): string =>
+      part.replace(urlPattern, (found) => {
+        const url = leadingUrlOf(found)
+        if (!URL.canParse(url)) return found
+        links.push(toMarkdownAutolink(url))
+        return `\0${replaceUrls(found.slice(url.length))}`
+      })
+    return asText(replaceUrls(text))
       .replace(/\0/g, () => links.shift() ?? '')
       .trim()
   }

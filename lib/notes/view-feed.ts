@@ -1,4 +1,5 @@
 import { escapeHtml } from '#lib/html'
+import { siteLanguage } from '#lib/language'
 
 export type FeedItem = {
   /** The feed entry's permanent id (an IRI), which stays the same even if the page's URL changes. */
@@ -35,7 +36,7 @@ ${publishedAt ? `    <published>${publishedAt.toISOString()}</published>\n` : ''
 `,
   )
   return `<?xml version="1.0" encoding="utf-8"?>
-<feed xmlns="http://www.w3.org/2005/Atom">
+<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="${siteLanguage()}">
   <id>${escapeXml(self)}</id>
   <title>${escapeXml(feed.name)}</title>
 ${feed.about ? `  <subtitle>${escapeXml(feed.about)}</subtitle>\n` : ''}  <link rel="self" type="application/atom+xml" href="${escapeXml(self)}"/>
@@ -62,7 +63,7 @@ export function toJsonFeed(feed: FeedView, self: string): string {
     ...(feed.about && { description: feed.about }),
     home_page_url: feed.home,
     feed_url: self,
-    language: 'en',
+    language: siteLanguage(),
     authors: [{ name: feed.name }],
     items,
   })

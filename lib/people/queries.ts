@@ -7,6 +7,7 @@ import { findSubscriberByEmail, findSubscription } from '#lib/people/subscriptio
 import type { Subscriber } from '#lib/people/subscriptions/view'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { byName } from '#lib/unicode'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
 import { type Successor, suggestHostAndContact } from './rules-handover.ts'
 import { findFirstPersonByRole, findPersonByEmail, findSignInRequest } from './store.ts'
@@ -78,9 +79,9 @@ export async function getSuccessors(actor: Actor, from: ManagedPerson): Promise<
   const others = await db().person.findMany({
     where: { role: 'organizer', removedAt: null, id: { not: from.id } },
     select: { id: true, name: true, email: true },
-    orderBy: [{ name: 'asc' }, { id: 'asc' }],
+    orderBy: { id: 'asc' },
   })
-  return others.map((one) => ({ ...one, ...suggestHostAndContact(site, from, one) }))
+  return others.sort(byName).map((one) => ({ ...one, ...suggestHostAndContact(site, from, one) }))
 }
 
 /** The sample person for local mode's one-click sign-in. Null in production. */

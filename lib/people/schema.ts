@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { checkbox, emailAddress, id, label, linkToken, optional } from '#lib/text'
+import { withAsciiSigns } from '#lib/unicode'
 
 export const personName = label('Your name', 60).describe('The name that other people see.')
 
@@ -27,7 +28,7 @@ export const signInCodeBody = z.object({
   request: id.describe('The id that was returned when the sign-in email was requested.'),
   code: z
     .string('The code is missing.')
-    .transform((text) => text.replace(/\s/g, ''))
+    .transform((text) => withAsciiSigns(text).replace(/\s/g, ''))
     .pipe(z.string().regex(/^\d{6}$/, 'The code has 6 digits.'))
     .describe('The six-digit code from the sign-in email. Spaces are ignored.'),
   name: newPersonName,

@@ -1,5 +1,6 @@
 import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { countUnconfirmedSubscribers } from '#lib/people/subscriptions/store'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
 import {
@@ -80,7 +81,7 @@ async function readPeoplePage(
   const order =
     sort === 'newest'
       ? Prisma.sql`"since" DESC, "email"`
-      : Prisma.sql`"role" <> 'organizer', lower(coalesce(nullif("name", ''), "email")), "id"`
+      : Prisma.sql`"role" <> 'organizer', ${alphabeticalSql(`coalesce(nullif("name", ''), "email")`)}, "id"`
   const people = await db().$queryRaw<(ListedPerson & { found: number })[]>`
     WITH matches AS (
       SELECT "id", "name", "email", "role", ${since} AS "since", "nameHidden", "tags", "subscribed", "source", "importedFrom",

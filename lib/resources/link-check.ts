@@ -1,6 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { type FetchLimits, fetchExternalPage } from '#lib/http/fetch-external-page'
 import { enqueueJob } from '#lib/jobs/queue'
 import { ok, type Result } from '#lib/result'
@@ -126,5 +127,5 @@ async function listDeadLinks(tx: Tx, offset: number, limit: number): Promise<Dea
     SELECT r."id", r."title", c."url", c."problem"
     FROM "LinkCheck" c JOIN "Resource" r ON r."id" = c."resourceId" AND r."url" = c."url"
     WHERE c."problem" IS NOT NULL AND c."checkedAt" IS NOT NULL
-    ORDER BY c."problem" <> ALL(${deadProblems}::text[]), lower(r."title"), r."id" LIMIT ${limit} OFFSET ${offset}`
+    ORDER BY c."problem" <> ALL(${deadProblems}::text[]), ${alphabeticalSql('r."title"')}, r."id" LIMIT ${limit} OFFSET ${offset}`
 }

@@ -3,7 +3,11 @@ import { label, prose } from '#lib/text'
 import type { ManagedResource, ResourceKind } from './view.ts'
 
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
-export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & { url: string; by: string | null }
+export type Suggestion = Omit<ManagedResource, 'slug' | 'url'> & {
+  url: string
+  by: string | null
+  mayBePrivate?: boolean
+}
 
 /** A folder of bookmarks, or a file of links, with the number of its waiting suggestions. */
 export type SuggestionFolder = { name: string; count: number }

@@ -180,12 +180,17 @@ export async function getSuggestions(
 async function listSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput, limit: number): Promise<Suggestion[]> {
   const rows = await tx.suggestion.findMany({
     where,
-    omit: { personId: true, createdAt: true, folder: true },
+    omit: { personId: true, createdAt: true },
     include: { person: { select: { name: true } } },
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
     take: limit,
   })
-  return rows.map(({ person, kind, ...row }) => ({ ...row, kind: resourceKindOf(kind), by: person?.name ?? null }))
+  return rows.map(({ person, kind, folder, ...row }) => ({
+    ...row,
+    ...(!person && folder === null && { mayBePrivate: true }),
+    kind: resourceKindOf(kind),
+    by: person?.name ?? null,
+  }))
 }
 
 async function countSuggestions(tx: Tx, where: Prisma.SuggestionWhereInput = {}): Promise<number> {
@@ -200,7 +205,11 @@ async function findSuggestionByUrl(tx: Tx, url: string): Promise<Suggestion | nu
 }
 
 /** Adds a member's suggestion. The caller checks for duplicates. */
-async function addSuggestion(tx: Tx, personId: string, fields: Omit<Suggestion, 'id' | 'by'>): Promise<void> {
+async function addSuggestion(
+  tx: Tx,
+  personId: string,
+  fields: Omit<Suggestion, 'id' | 'by' | 'mayBePrivate'>,
+): Promise<void> {
   await tx.suggestion.create({ data: { ...fields, id: newId(), personId } })
 }
 

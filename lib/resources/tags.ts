@@ -2,8 +2,10 @@ import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { searchText } from '#lib/text'
+import { byName } from '#lib/unicode'
 import { libraryEditRefusal } from './commands-library-pages.ts'
 import { mayEditLibrary } from './policy.ts'
 import type { TagInput } from './schema-tags.ts'
@@ -92,18 +94,20 @@ async function readTag(tx: Tx, name: string): Promise<TagView | null> {
 export async function listCommonTags(tx: Tx, limit: number): Promise<Omit<TagItem, 'stage'>[]> {
   return tx.$queryRaw`
     SELECT * FROM (SELECT "key", "name", "uses" FROM "Tag" WHERE "uses" > 0 ORDER BY "uses" DESC, "key" LIMIT ${limit}) common
-    ORDER BY "key"`
+    ORDER BY ${alphabeticalSql('"key"')}`
 }
 
 /** One page of all tags, sorted by name. */
 async function listTags(tx: Tx, skip: number, take: number): Promise<TagItem[]> {
-  return (await tx.tag.findMany({ select: itemColumns, orderBy: { key: 'asc' }, skip, take })).map(withStage)
+  const rows = await tx.$queryRaw<TagItem[]>`
+    SELECT "key", "name", "stage", "uses" FROM "Tag" ORDER BY ${alphabeticalSql('"key"')}, "key" LIMIT ${take} OFFSET ${skip}`
+  return rows.map(withStage)
 }
 
 /** The tags that have a stage on the adoption curve, sorted by name. */
 async function listTagsOnAdoptionCurve(tx: Tx): Promise<TagItem[]> {
   const where = { stage: { not: null } }
-  return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).map(withStage)
+  return (await tx.tag.findMany({ where, select: itemColumns, orderBy: { key: 'asc' } })).sort(byName).map(withStage)
 }
 
 type TagFields = { definition: string; source: string | null; stage: CurveStage | null }

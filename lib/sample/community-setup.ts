@@ -3,7 +3,9 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { processBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { loadSiteLanguage } from '#lib/db/site-language'
 import { env } from '#lib/env'
+import { defaultLanguage, languages } from '#lib/language'
 import { log } from '#lib/log'
 import {
   createSession,
@@ -60,7 +62,7 @@ export async function setUpCommunity(
   const welcome = await getSetupFormData(actor, local)
   if (!welcome.ok) return welcome
   const { organizer, backupFolder } = welcome.value
-  const { name, ownName, timeZone, tagline } = input
+  const { name, ownName, timeZone, tagline, language = defaultLanguage } = input
   const email = organizer?.email ?? input.email
   if (!email)
     return fail('invalid', 'invalid', 'Check the marked field.', { fields: { email: ['Enter your email address.'] } })
@@ -69,7 +71,7 @@ export async function setUpCommunity(
   const backup = backupFolder ? await backUpSample() : ok(null)
   if (!backup.ok) return backup
 
-  return transaction(async (tx) => {
+  const started = await transaction(async (tx) => {
     await lockFirstOrganizerCreation(tx)
     const still = await getSetupFormData(actor, local, tx)
     if (!still.ok) return still
@@ -93,6 +95,8 @@ export async function setUpCommunity(
         name,
         timeZone,
         ...(tagline && { tagline }),
+        language,
+        hourCycle: languages[language].hourCycle,
         notesHidden: true,
         accent: customAccentOf(input.accent),
         hosts: ownName,
@@ -107,6 +111,8 @@ export async function setUpCommunity(
     await recordAuditEntry(tx, { kind: 'member', id }, { act: 'settings-saved', subject: 'site' })
     return ok({ sessionId: organizer ? null : await createSession(tx, id, userAgent, now) })
   })
+  await loadSiteLanguage()
+  return started
 }
 
 async function backUpSample(): Promise<Result<null>> {

@@ -1,7 +1,7 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { personName } from '#lib/people/schema'
-import { accent } from '#lib/site/schema'
+import { accent, language } from '#lib/site/schema'
 import { checkbox, emailAddress, label, optional, prose } from '#lib/text'
 
 /** The form that sets up a new community. `email` is omitted if the organizer is already signed in. */
@@ -12,6 +12,7 @@ export const newCommunity = z.object({
   email: optional(emailAddress),
   /** Whether the organizer’s address becomes the public contact address. */
   isContact: checkbox,
+  language: language.optional(),
   timeZone,
   accent,
 })

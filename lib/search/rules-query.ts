@@ -164,7 +164,7 @@ export function parseSearchQuery(text: string): Result<Query> {
       days[field] = found
     } else if (field) marks.push(`${groups.not ? '!' : ''}${kindOrTagTsqueryOf(field, found)}`)
     else if (groups.not) {
-      excludedRuns.push(...runs.map((run) => `!${unspacedTextTerm(run).pairs}`))
+      excludedRuns.push(...runs.map((run) => `!${unspacedTextTerm(run).within}`))
       if (list.length > 0) without.push(phraseOf(list))
     } else if (groups.phrase === undefined) sentence.push(found)
     else {

@@ -88,9 +88,9 @@ export function findRecurringTopics(discussed: readonly DiscussedTitle[], most: 
     }
   }
   // Imported minutes repeat headings such as "Questions" or "Any other business", which no one proposed.
-  const heldHere = new Set(discussed.flatMap(({ meetingId, isImported }) => (isImported ? [] : meetingId)))
+  const notImported = new Set(discussed.flatMap(({ meetingId, isImported }) => (isImported ? [] : meetingId)))
   return groups
-    .filter(({ meetings }) => meetings.size > 1 && [...meetings].some((id) => heldHere.has(id)))
+    .filter(({ meetings }) => meetings.size > 1 && [...meetings].some((id) => notImported.has(id)))
     .toSorted((a, b) => b.meetings.size - a.meetings.size)
     .slice(0, most)
     .map(({ title }) => title)

@@ -1,5 +1,6 @@
 // Turns typed words into queries for the search index. The SQL function `search_words` builds the index to match.
 
+import { fold, hasRightToLeft, splitWords, unspacedScripts } from '#lib/unicode'
 import { isCommonWord } from './rules-title-similarity.ts'
 
 /** Metadata tokens of the search index (`marks`), such as `kind:paper`, and the score for having one (`worth`). */
@@ -12,8 +13,8 @@ export type Term = {
   /** Queries for `to_tsquery`: `whole` matches the whole word, `start` matches it as a prefix. */
   whole: string
   start: string
-  /** For scripts without spaces, such as Japanese: a `tsquery` text that matches the word's pairs of characters. */
-  pairs: string
+  /** A `tsquery` text that finds the word within others: in a compound, or by its pairs of characters in Japanese. */
+  within: string
   /** Metadata tokens, such as `kind:paper` for “paper”, that can match instead of the word, best first. */
   hints: readonly Hint[]
   /** Date tokens that raise the score but don't count as a match, such as the month before the one that was typed. */
@@ -28,20 +29,13 @@ export type Term = {
 }
 
 export const emptyTerm: Term = {
-  ...{ typed: '', whole: '', start: '', pairs: '' },
+  ...{ typed: '', whole: '', start: '', within: '' },
   ...{ hints: [], near: null, spelled: [], needle: null, plain: null, initials: null },
 }
 
-const letters: Readonly<Record<string, string>> = { ø: 'o', ł: 'l', đ: 'd', ı: 'i', ß: 'ss', æ: 'ae', œ: 'oe' }
-
 /** Lowercases text and drops accents and punctuation, as the SQL function `search_fold` does for the index. */
 export function normalizeSearchText(text: string): string {
-  return text
-    .toWellFormed()
-    .normalize('NFKD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .toLowerCase()
-    .replace(/[øłđıßæœ]/g, (letter) => letters[letter] ?? letter)
+  return fold(text.toWellFormed())
     .replaceAll('c++', 'cplusplus ')
     .replaceAll('c#', 'csharp ')
     .replace(/[^\p{L}\p{M}\p{N}]+/gu, ' ')
@@ -56,10 +50,6 @@ export function wordsOf(text: string): string[] {
 export function anyWordQuery(words: readonly string[], end = ''): string {
   return `(${words.map((word) => `'${word}'${end}`).join(' | ')})`
 }
-
-/** A character of Thai, Lao, Burmese, Khmer, Japanese, Chinese or Korean, as in the SQL function `search_words`. */
-export const unspacedScripts =
-  '[\\u0e00-\\u0eff\\u1000-\\u109f\\u1780-\\u17ff\\u3005\\u3041-\\u3096\\u30a1-\\u30fa\\u30fc-\\u30ff\\u3400-\\u9fff\\uac00-\\ud7af\\u{20000}-\\u{3134f}]'
 
 const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')
 
@@ -77,7 +67,7 @@ const particle = /^(?:\p{Script=Hiragana}{1,2}|[的了和是在吗])$/u
  */
 export function splitUnspacedWords(run: string): string[] {
   const words = ['']
-  for (const { segment } of new Intl.Segmenter('en', { granularity: 'word' }).segment(run)) {
+  for (const segment of splitWords(run)) {
     if (particle.test(segment)) words.push('')
     else words.push(segment.length === 1 ? `${words.pop()}${segment}` : segment)
   }
@@ -92,7 +82,7 @@ export function splitUnspacedWords(run: string): string[] {
 export function unspacedTextTerm(run: string): Term {
   const characters = [...run]
   const pairs = characters.slice(1).map((character, at) => `'${characters[at]}${character}'`)
-  return { ...emptyTerm, typed: run, needle: run, pairs: `(${pairs.join(' & ') || `'${run}':*`})` }
+  return { ...emptyTerm, typed: run, needle: run, within: `(${pairs.join(' & ') || `'${run}':*`})` }
 }
 
 /** A word of a search. `key` is its normalized form, with `_` for punctuation inside it, as in `vue_js`. */
@@ -133,11 +123,15 @@ const synonyms = [
   ['typescript', 'ts'],
 ]
 
+/** Whether a word is long enough to be found within others. The SQL function `search_parts` indexes those. */
+export const mayBeWithinWords = (word: string): boolean => word.length >= (hasRightToLeft(word) ? 3 : 4)
+
 /** A word in its American and British spellings, and its usual short or long form. */
 function spellingsOf(word: string): string[] {
   const others = spellings.map(([one, other]) => word.replace(one, other))
   const same = word === 'go' ? ['golang'] : (synonyms.find((list) => list.includes(word)) ?? [])
-  return [...new Set([word, ...others, ...same])]
+  const withoutArabicArticle = word.replace(/^\u0627\u0644(?=.{3})/, '')
+  return [...new Set([word, ...others, ...same, withoutArabicArticle])]
 }
 
 /**
@@ -161,6 +155,7 @@ export function searchTermOfWord({ key, typed, isName }: Word): Term {
     typed,
     whole: either((word) => anyWordQuery(spellingsOf(word))),
     start: either(startOf),
+    within: mayBeWithinWords(joined) ? `'in:${joined}':*` : '',
     spelled: [...parts, joined].flatMap(spellingsOf),
     needle: isName && /\W/.test(typed) ? typed : null,
     plain: isName ? null : joined,

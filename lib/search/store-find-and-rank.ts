@@ -88,8 +88,8 @@ export async function compileQuery(
            tsvector_to_array(to_tsvector('english', ${spelled})) AS "stems"`
   const compiled = all.map((term, at) => ({
     ...term,
-    words: anyOf([row?.starts[at] ?? '', term.pairs]),
-    wholeWords: anyOf([row?.wholes[at] ?? '', term.pairs]),
+    words: anyOf([row?.starts[at] ?? '', term.within]),
+    wholeWords: anyOf([row?.wholes[at] ?? '', term.within]),
   }))
   return {
     phrases: '',

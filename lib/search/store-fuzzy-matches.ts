@@ -66,7 +66,7 @@ async function findTypoCorrections(tx: Tx, word: string): Promise<string[]> {
   const near = await filterIndexedWords(tx, typoCandidates(word))
   if (near.length > 0) return near
   const similar = await tx.$queryRaw<{ word: string }[]>`
-    SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, string_to_table("names", ' ') word
+    SELECT DISTINCT word FROM (SELECT "names" FROM "SearchItem" WHERE "names" %> ${word} LIMIT 50) s, unnest(string_to_array("names", ' ')) word
     WHERE word_similarity(${word}, word) >= 0.5 AND word ~ '^[[:alnum:]]+$'`
   return similar.map((row) => row.word)
 }

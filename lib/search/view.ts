@@ -1,6 +1,7 @@
 import { paths } from '#lib/paths'
+import { hasRightToLeft, spacedWord, unspacedScripts } from '#lib/unicode'
 import type { ItemKind } from './rules-searchable-kinds.ts'
-import { normalizeSearchText, unspacedScripts } from './rules-words.ts'
+import { mayBeWithinWords, normalizeSearchText } from './rules-words.ts'
 import type { Excerpt, SearchResult } from './schema.ts'
 
 /** A row of the index, with the event that a topic or notes belong to. */
@@ -121,12 +122,18 @@ export function createHighlightMatcher(
   const starts = stems.map((stem) => (stem.length > 3 ? stem.replace(/i$/, '') : stem))
   const isMatch = (folded: string) =>
     starts.some((start) => (start.length > 2 ? folded.startsWith(start) : folded === start))
+  const isWithin = (folded: string) =>
+    (folded.length >= 9 || hasRightToLeft(folded)) &&
+    starts.some((start) => mayBeWithinWords(start) && folded.includes(start))
   const phrases = initials.map((letters) => [...letters].map((letter) => `${letter}\\p{L}*`).join('[ -]'))
   const literal = [...needles.map((needle) => needle.replace(/[.+]/g, '\\$&')), ...phrases].join('|') || '(?!)'
   // Each character of a script without spaces is its own piece, so that a match can begin at any of them.
-  const pieces = new RegExp(`(${literal})|${unspacedScripts}|(?:(?!${unspacedScripts})[\\p{L}\\p{M}\\p{N}])+`, 'giu')
+  const pieces = new RegExp(`(${literal})|${unspacedScripts}|${spacedWord}`, 'giu')
   return (text) =>
     [...text.matchAll(pieces)]
-      .filter(([piece, needle]) => needle !== undefined || isMatch(normalizeSearchText(piece)))
+      .filter(
+        ([piece, needle]) =>
+          needle !== undefined || [isMatch, isWithin].some((test) => test(normalizeSearchText(piece))),
+      )
       .map(({ 0: piece, index }) => ({ index, length: piece.length }))
 }

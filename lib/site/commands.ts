@@ -1,6 +1,8 @@
 import type { Actor } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { readDatabaseTime, transaction } from '#lib/db/client'
+import { loadSiteLanguage } from '#lib/db/site-language'
+import { siteLanguage } from '#lib/language'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { checkPicture } from '#lib/site/pictures/rules'
@@ -29,20 +31,22 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
 export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly('change site settings')
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...given } = input
-  const { contactEmail = null, accent: color, extensions = [], noThumbLimit, ...row } = given
+  const { contactEmail = null, accent: color, extensions = [], noThumbLimit, language = siteLanguage(), ...row } = given
   const accent = customAccentOf(color)
   row.ladder = [...row.ladder, ...extensions]
   if (noThumbLimit) row.romanVoteSeconds = 0
   const texts = renderTexts({ about, format, problems, credits, call, conduct, privacy, imprint })
   if (!texts.ok) return texts
-  return transaction(async (tx) => {
+  const saved = await transaction(async (tx) => {
     if ((await store.lockSite(tx)) !== revision)
       return editConflict('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
-    await store.saveSite(tx, { ...row, contactEmail, accent }, await readDatabaseTime(tx))
+    await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
   })
+  await loadSiteLanguage()
+  return saved
 }
 
 /** Replaces the logo, unless it has changed since the version `seen`. Resize `bytes` with `prepareLogo` first. */

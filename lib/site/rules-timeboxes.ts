@@ -1,8 +1,12 @@
+import { withAsciiSigns } from '#lib/unicode'
+
 const timeboxPattern = /^(\d{1,2})(?::([0-5]\d))?$/
 
 /** Parses a list of timeboxes into seconds: "5, 3, 1:30" is 5 minutes, 3 minutes, and 1 minute 30. Null if it is invalid. */
 export function parseTimeboxes(text: string): number[] | null {
-  const parts = text.split(/[\s,;]+/).filter((part) => part !== '')
+  const parts = withAsciiSigns(text)
+    .split(/[\s,;]+/)
+    .filter((part) => part !== '')
   const read = parts.map((part) => timeboxPattern.exec(part))
   if (read.some((match) => match === null)) return null
   return read.map((match) => Number(match?.[1]) * 60 + Number(match?.[2] ?? 0))

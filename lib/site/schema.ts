@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
+import { languageCodes } from '#lib/language'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
 import { defaultAccent } from './rules-accent-color.ts'
 import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board-defaults.ts'
@@ -37,6 +38,8 @@ export const accent = optional(
     .regex(/^#[\da-f]{6}$/, `Choose a color, like ${defaultAccent}.`),
 )
 
+export const language = z.enum(languageCodes, 'Choose a language.')
+
 export const siteSettings = z
   .object({
     revision: revisionNumber,
@@ -47,6 +50,7 @@ export const siteSettings = z
     tagline: prose('The tagline', 200, 'one').default(''),
     frequency: prose('How often you meet', 60, 'one').default(''),
     timeZone,
+    language: language.optional(),
     hourCycle: z.enum(['h12', 'h23'], 'Choose a time format.').default('h12'),
     contactEmail: optional(emailAddress),
     topics: topicLines.default([]),

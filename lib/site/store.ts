@@ -2,6 +2,7 @@ import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { asPrismaJson } from '#lib/db/json'
 import { env } from '#lib/env'
+import { languageOf } from '#lib/language'
 import { paths } from '#lib/paths'
 import {
   type BoardDefaults,
@@ -26,6 +27,7 @@ const columns = {
   frequency: true,
   timeZone: true,
   hourCycle: true,
+  language: true,
   contactEmail: true,
   topics: true,
   logoType: true,
@@ -51,9 +53,10 @@ export async function readSite(tx: Tx): Promise<SiteView | null> {
   const row = await tx.site.findUnique({ where: { id: siteId }, select: columns })
   if (!row) return null
   const { name, stage, headline, hosts, accent, tagline, frequency, timeZone, hourCycle, ...rest } = row
-  const { contactEmail, topics, logoType, logoVersion, revision, ...board } = rest
+  const { contactEmail, topics, logoType, logoVersion, revision, language, ...board } = rest
   return {
     ...{ name, stage, headline, hosts, accent, tagline, frequency, timeZone, hourCycle, contactEmail, topics },
+    language: languageOf(language),
     logoVersion: logoType === null ? null : logoVersion,
     mailLogo: logoType === null ? null : env().siteUrl + paths.logo(logoVersion, 'banner'),
     revision,

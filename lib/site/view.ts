@@ -1,5 +1,6 @@
 import type { Root } from 'hast'
 import type { HourCycle } from '#lib/date-format'
+import { defaultLanguage, type Language } from '#lib/language'
 import type { BoardDefaults } from './schema-board-defaults.ts'
 
 export type { BoardDefaults } from './schema-board-defaults.ts'
@@ -24,6 +25,7 @@ export type SiteView = {
   timeZone: string
   /** The 12- or 24-hour format for times rendered on the server and in emails. Browsers use their own setting. */
   hourCycle: HourCycle
+  language: Language
   contactEmail: string | null
   topics: string[]
   logoVersion: number | null
@@ -74,6 +76,7 @@ export const defaultSite: SiteView = {
   frequency: '',
   timeZone: 'UTC',
   hourCycle: 'h12',
+  language: defaultLanguage,
   contactEmail: null,
   topics: [],
   logoVersion: null,

@@ -6,7 +6,7 @@ import { OwnSite } from '#tests/support/own-site'
 
 let site: OwnSite
 
-test.use({ timezoneId: 'Asia/Calcutta' })
+test.use({ timezoneId: 'Asia/Calcutta', locale: 'en-IN' })
 test.beforeAll(async () => {
   site = await OwnSite.start('welcome')
 })
@@ -23,6 +23,7 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
   await page.getByRole('link', { name: 'Start your own community' }).click()
   const zone = page.getByRole('combobox', { name: 'Time zone' })
   await expect(zone).toHaveValue('Asia/Kolkata')
+  await expect(page.getByLabel('Language')).toHaveValue('en-IN')
   await page.getByLabel('Community name').fill(' ')
   await page.getByLabel('What you’re about').fill('Oolong & <queues>.')
   await page.getByLabel('Your name').fill('Tara Rao')
@@ -56,6 +57,9 @@ test('a visitor turns the sample into their own community', async ({ page }) => 
 
   await page.goto(`${site.url}/organize/settings`)
   await expect(zone).toHaveValue('America/Los_Angeles')
+  await expect(page.locator('html')).toHaveAttribute('lang', 'en-IN')
+  await page.getByLabel('Language').selectOption('en-GB')
+  await expect(page.getByLabel('Time format')).toHaveValue('h23')
   await expect(page.getByRole('button', { name: 'Orange' })).toHaveAttribute('aria-pressed', 'true')
   await page.getByLabel('Headline').fill('Tea first, then questions.')
   await page.getByLabel('Accent color').fill('#ffee00')

@@ -2,6 +2,7 @@ import { Client } from 'pg'
 import { afterAll, beforeEach, inject } from 'vitest'
 import type { Hub } from '#lib/board/live/broadcaster-registry'
 import { readEnv, setEnv } from '#lib/env'
+import { defaultLanguage, setSiteLanguage } from '#lib/language'
 import type { listener } from '#lib/realtime/postgres-listener'
 import { emptyTables } from '#tests/support/rows'
 
@@ -27,6 +28,7 @@ afterAll(closeBoards)
 /** Empties the worker's database. */
 export async function resetDatabase(): Promise<void> {
   await (await resetter()).query(emptyTables)
+  setSiteLanguage(defaultLanguage)
 }
 
 /** Closes what streams have opened. The next file opens its own, as a new process would. */

@@ -36,6 +36,10 @@ const kinds = {
   'another script': () =>
     oneOf('分散システム入門。', 'Встреча № 5', 'Größe & Çay', 'नमस्ते दुनिया', 'ΟΔΟΣ İzmir', 'สวัสดีครับ'),
   'right to left': () => oneOf('קפה עם ד״ר לוי', 'لقاء Node.js ٢٫٠؟', 'می‌خواهم قهوه'),
+  'marks and joined words': () =>
+    oneOf('Docker في الإنتاج مُحَمَّد', 'שֶׁהַמַּעֲרֶכֶת', 'Обʼєктне сховище Ґанни', 'प्रिया शर्मा', 'Datenbankmigration'),
+  'signs of other keyboards': () =>
+    oneOf('第１２回「東京」＠渋谷', 'Agile ≠ Scrum → ₹1', '„Folien“ »hier«', '和食｜洋食（注意）'),
   // Each of these grows in a slug, a URL or a header.
   'the longest allowed': (max: number) => oneOf('Щ', '東京 ', 'a🎉', 'W').map((text) => filled(text, max)),
 }

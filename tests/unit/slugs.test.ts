@@ -7,7 +7,7 @@ it.each([
   ['GROẞE FRAGEN', 'grosse-fragen'],
   ['Łódź, Ørsted & æther', 'lodz-orsted-aether'],
   ['Встреча', 'vstrecha'],
-  ['你好 世界', 'ni-hao-shi-jie'],
+  ['你好 世界', ''],
   ['Cafe\u0301', 'cafe'],
   ['Don’t panic #42', 'dont-panic-42'],
   ['🎉', ''],

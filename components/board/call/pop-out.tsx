@@ -14,6 +14,7 @@ import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { Current } from '#lib/board/model/state'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { shareableTitleOf } from './due-alerts.ts'
 
@@ -106,7 +107,7 @@ function ProposeOrVote(): ReactNode {
 
 function PopOutHeading({ children }: { children: string }): ReactNode {
   return (
-    <h1 dir="auto" title={children} className="heading">
+    <h1 dir={directionOf(children)} title={children} className="heading">
       {children}
     </h1>
   )

@@ -8,6 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 
 /** Lists the discussed topics, any other topic with takeaways or decisions, and the action items. */
 export function BoardOutcomeList(): ReactNode {
@@ -43,7 +44,7 @@ type OutcomeGroupProps = { title: string; table?: string; lines: readonly LineVi
 function OutcomeGroup({ title, table, lines }: OutcomeGroupProps): ReactNode {
   return (
     <li className="wrap-anywhere">
-      <p dir="auto" className="font-semibold">
+      <p dir={directionOf(title)} className="font-semibold">
         {title}
       </p>
       {table ? <p className="fact">{table}</p> : null}

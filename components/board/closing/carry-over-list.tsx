@@ -7,6 +7,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
 import type { TopicView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
@@ -71,7 +72,7 @@ function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }
   return (
     <li className={dropped ? 'stayed-topic dropped' : 'stayed-topic'}>
       <div>
-        <p dir="auto" className={hidden ? 'stayed-title hidden-words' : 'stayed-title'}>
+        <p dir={directionOf(title)} className={hidden ? 'stayed-title hidden-words' : 'stayed-title'}>
           {title}
         </p>
         <p className="fact text-muted">

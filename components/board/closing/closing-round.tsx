@@ -13,6 +13,7 @@ import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
@@ -86,7 +87,7 @@ function Takeaway({ takeaway: { id, text, authorId, hidden }, own, children }: T
   const place = `line ${id}`
   return (
     <StickyNote as="li" seed={id} className="takeaway">
-      <p dir="auto" className={hidden ? 'hidden-words' : undefined}>
+      <p dir={directionOf(text)} className={hidden ? 'hidden-words' : undefined}>
         <TextWithLinks text={text} />
       </p>
       {hidden ? <HiddenByModeratorNotice id={id} /> : null}

@@ -6,6 +6,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { UrlFromNote } from '#lib/board/queries-urls-in-notes'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 
 type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }
 
@@ -24,7 +25,7 @@ export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNo
       rows={addresses.map(({ url, text, topic, event }) => ({
         key: url,
         cells: [
-          <span key="text" dir="auto" className="wrap-anywhere">
+          <span key="text" dir={directionOf(text)} className="wrap-anywhere">
             {text}
           </span>,
           <span key="topic" dir="auto" className="wrap-anywhere">

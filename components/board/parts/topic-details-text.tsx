@@ -2,6 +2,7 @@
 
 import { lazy, type ReactNode, Suspense } from 'react'
 import { useAfterHydration } from '#components/board/live/use-after-hydration.ts'
+import { directionOf } from '#lib/unicode'
 import { TextWithLinks } from './text-with-links.tsx'
 
 /** Matches Markdown syntax. For text without any, the parser is not loaded. */
@@ -15,7 +16,7 @@ const LazyMarkdown = lazy(() => import('./topic-details-markdown.tsx').catch(() 
 export function TopicDetailsText({ details, folded = false }: { details: string; folded?: boolean }): ReactNode {
   if (!details) return null
   const plain = (
-    <p dir="auto" className="topic-details">
+    <p dir={directionOf(details)} className="topic-details">
       <TextWithLinks text={details} />
     </p>
   )

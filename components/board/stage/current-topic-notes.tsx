@@ -7,6 +7,7 @@ import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { directionOf } from '#lib/unicode'
 import { PrivateNotesNotice } from './private-notes-notice.tsx'
 import { TimeLeft } from './time-left.tsx'
 
@@ -34,7 +35,12 @@ export function CurrentTopicNotes(): ReactNode {
       <div className="notes-head">
         <h2 id="notes-title">Notes</h2>
         {/* Repeats the topic and the timer, because a phone's keyboard pushes both off the screen. */}
-        <span aria-hidden="true" dir="auto" className="notes-topic fact text-muted" data-title={title} />
+        <span
+          aria-hidden="true"
+          dir={directionOf(title ?? '')}
+          className="notes-topic fact text-muted"
+          data-title={title}
+        />
         <TimeLeft />
       </div>
       {mayWrite ? <BoardNoteForm topicId={topicId} title={title} /> : null}

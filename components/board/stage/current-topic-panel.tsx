@@ -23,6 +23,7 @@ import { cx } from '#components/ui/cx.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { DiscussionActionBar } from './discussion-action-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
@@ -65,7 +66,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
           <AuthorAvatar topic={topic} />
           <span dir="auto">{facts.filter(Boolean).join(' · ')}</span>
         </p>
-        <h2 id="stage" tabIndex={-1} dir="auto" className={topicTitleClassOf(topic)}>
+        <h2 id="stage" tabIndex={-1} dir={directionOf(topic.title)} className={topicTitleClassOf(topic)}>
           {topic.title}
         </h2>
         {topic.hidden ? <HiddenByModeratorNotice id={topic.id} /> : null}
@@ -150,7 +151,7 @@ function NextTopic(): ReactNode {
         {anyDiscussed ? 'Up next' : 'Up first'}
         {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? manualOrderSuffix : ''}
       </p>
-      <h2 id="stage" tabIndex={-1} dir="auto" className={topicTitleClassOf(next)}>
+      <h2 id="stage" tabIndex={-1} dir={directionOf(next.title)} className={topicTitleClassOf(next)}>
         {next.title}
       </h2>
       {next.votes === undefined ? null : <p className="fact text-muted">{formatCount(next.votes, 'vote')}</p>}

@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { directionOf } from '#lib/unicode'
 import { UndoButton } from './undo-button.tsx'
 import { useSecondsUntil } from './use-countdown.ts'
 
@@ -24,7 +25,7 @@ export function LastActionWithUndo(): ReactNode {
     <>
       {act && fresh ? (
         <p className="undo-last">
-          <span dir="auto" className="fact text-muted">
+          <span dir={directionOf(text)} className="fact text-muted">
             {text}
           </span>
           <UndoButton actId={act.id} text={text} variant="quiet" />

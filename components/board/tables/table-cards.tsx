@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { directionOf } from '#lib/unicode'
 
 type Props = {
   eventTitle: string
@@ -18,7 +19,7 @@ export function TableCards({ eventTitle, names, address, code }: Props): ReactNo
       {names.map((name, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a table's place in the list is its number
         <li key={at}>
-          <p dir="auto">{eventTitle}</p>
+          <p dir={directionOf(eventTitle)}>{eventTitle}</p>
           <h2 className="heading-tight">
             Table {at + 1}
             {name ? <bdi>{name}</bdi> : null}

@@ -18,6 +18,7 @@ import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { CarriedOverTopicOrigin } from './carried-over-topic-origin.tsx'
 import { CollapsibleTopicNotes } from './collapsible-topic-notes.tsx'
@@ -57,7 +58,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
   const content = (
     <>
       <div className="topic-head">
-        <h3 dir="auto" id={`topic-${topicId}`} tabIndex={-1} className={titleClass(topic)}>
+        <h3 dir={directionOf(title)} id={`topic-${topicId}`} tabIndex={-1} className={titleClass(topic)}>
           {title}
         </h3>
         <div className="topic-meta">

@@ -4,6 +4,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { CarryQuestions } from '#lib/board/queries-carry-over'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 /**
@@ -42,11 +43,11 @@ export function CarryOverQuestions({
       )}
       {waiting.map(({ boardId, topicId, title, details, anonymous, revealsAuthor }, at) => (
         <div key={topicId} className="grid gap-3">
-          <h3 dir="auto" className="wrap-anywhere text-lead">
+          <h3 dir={directionOf(title)} className="wrap-anywhere text-lead">
             {title}
           </h3>
           {details ? (
-            <p dir="auto" className="wrap-anywhere whitespace-pre-line text-muted">
+            <p dir={directionOf(details)} className="wrap-anywhere whitespace-pre-line text-muted">
               {details}
             </p>
           ) : null}
@@ -75,7 +76,7 @@ export function CarryOverQuestions({
       ))}
       {brought.map(({ id, title, own, by }) => (
         <p key={id} className="wrap-anywhere">
-          <bdi>{title}</bdi>{' '}
+          <bdi dir={directionOf(title)}>{title}</bdi>{' '}
           <span className="text-muted">
             is on the board.
             {own ? (

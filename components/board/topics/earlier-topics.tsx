@@ -10,6 +10,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { EarlierTopic } from '#lib/board/view/topic-origin'
+import { directionOf } from '#lib/unicode'
 import { TopicHistoryText } from './carried-over-topic-origin.tsx'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 
@@ -79,7 +80,7 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
   }
   return (
     <li>
-      <p dir="auto" className="stayed-title">
+      <p dir={directionOf(title)} className="stayed-title">
         {title}
       </p>
       <p className="fact text-muted wrap-anywhere">

@@ -8,6 +8,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
+import { directionOf, fold } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 const maxTopicsWithoutSearch = 7
@@ -25,8 +26,8 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
   const merging = useBoard(({ pending }) =>
     pending.some(({ command }) => command.type === 'merge-topics' && command.topicId === topicId),
   )
-  const sought = typed.trim().toLocaleLowerCase()
-  const found = others.filter(({ title }) => title.toLocaleLowerCase().includes(sought))
+  const sought = fold(typed.trim())
+  const found = others.filter(({ title }) => fold(title).includes(sought))
   const into = found.find(({ id }) => id === chosen)
 
   async function merge(event: FormEvent): Promise<void> {
@@ -82,7 +83,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
         {found.map(({ id, title, votes }) => (
           <label key={id}>
             <input type="radio" name="into" value={id} checked={chosen === id} onChange={() => choose(id)} />
-            <span dir="auto" className="min-w-0 flex-1 wrap-anywhere">
+            <span dir={directionOf(title)} className="min-w-0 flex-1 wrap-anywhere">
               {title}
             </span>
             {votes === undefined ? null : <span className="fact text-muted">{formatCount(votes, 'vote')}</span>}

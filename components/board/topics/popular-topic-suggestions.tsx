@@ -4,6 +4,7 @@ import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { isSameTopic } from '#lib/search/rules-title-similarity'
+import { directionOf } from '#lib/unicode'
 import { useFrequentTopics } from './frequent-topics-context.tsx'
 
 const maxSuggestions = 5
@@ -26,7 +27,7 @@ export function PopularTopicSuggestions({ onPropose }: { onPropose: (title: stri
           <li key={title}>
             <button
               type="button"
-              dir="auto"
+              dir={directionOf(title)}
               className="frequent-topic"
               aria-label={`Propose ${title}`}
               // Ignore the second click of a double click: by then, the next suggestion has moved under the pointer.

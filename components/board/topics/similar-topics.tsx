@@ -8,6 +8,7 @@ import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
 import type { SimilarTopics as Found } from '#lib/notes/schema-similar-topics'
+import { directionOf } from '#lib/unicode'
 
 type SimilarOnBoard = Found['here'][number]
 type Callbacks = { onVoted: () => void; onLeave: (() => void) | undefined }
@@ -45,7 +46,7 @@ export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: Si
             <li key={`${href} ${title}`}>
               <span className="fact text-muted">{kind === 'library' ? 'In the library' : whenDiscussedText(when)}</span>
               {/* Opens in a new tab, so that the user's draft stays open. */}
-              <a dir="auto" href={href} target="_blank" rel="noopener" className="wrap-anywhere">
+              <a dir={directionOf(title)} href={href} target="_blank" rel="noopener" className="wrap-anywhere">
                 {title}
                 <span className="sr-only">, opens in a new tab</span>
               </a>

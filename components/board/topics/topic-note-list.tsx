@@ -12,6 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { urlsOfLine } from '#lib/board/view/extract-urls'
 import type { LineView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
 import { BoardNoteForm } from './board-note-form.tsx'
@@ -64,7 +65,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
     <li className={line.pending ? 'line pending' : 'line'}>
       <span className={`line-kind fact line-${line.kind}`}>{noteKindLabels[line.kind]}</span>
       <div className="line-body">
-        <p dir="auto" className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
+        <p dir={directionOf(line.text)} className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
           <TextWithLinks text={line.text} whole={line.kind === 'link'} />{' '}
           {line.kind === 'action' ? <OwnerAndDueDateLabel line={line} /> : null}
           {author ? (

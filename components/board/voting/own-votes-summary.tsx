@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
@@ -29,7 +30,7 @@ export function OwnVotesSummary(): ReactNode {
       <summary>Your votes: {all}</summary>
       <ul>
         {receipt.map(({ id, title, votes }) => (
-          <li key={id} dir="auto" className="wrap-anywhere">
+          <li key={id} dir={directionOf(title)} className="wrap-anywhere">
             {title} <span className="fact text-muted">{formatCount(votes, 'vote')}</span>
           </li>
         ))}

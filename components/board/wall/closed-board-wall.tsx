@@ -7,6 +7,7 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { FittedPages } from './auto-fit-pages.tsx'
 import { useWhereToTakePart } from './how-to-join.tsx'
 import { KeysHint } from './keys-hint.tsx'
@@ -96,11 +97,12 @@ function TakeawayCards({ cards, view }: { cards: readonly TakeawayCard[]; view: 
         <li key={id} className="wall-takeaway">
           {title ? (
             <h3>
-              {table ? <strong className="wall-table">{tableLabelOf(view, table)}</strong> : null} <bdi>{title}</bdi>
+              {table ? <strong className="wall-table">{tableLabelOf(view, table)}</strong> : null}{' '}
+              <bdi dir={directionOf(title)}>{title}</bdi>
             </h3>
           ) : null}
           {lines.map((line) => (
-            <p key={line.id} dir="auto">
+            <p key={line.id} dir={directionOf(line.text)}>
               {line.text}
             </p>
           ))}

@@ -13,6 +13,7 @@ import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { formatTime } from '#lib/date-format'
+import { directionOf } from '#lib/unicode'
 import { ClosedBoardWall } from './closed-board-wall.tsx'
 import { DiscussionWall } from './discussion.tsx'
 import { HowToJoin, useIsOnline } from './how-to-join.tsx'
@@ -67,7 +68,7 @@ export function Wall({ event: first, address, table: asked, action }: Props): Re
       {online ? howToJoin : null}
       <header className="wall-head">
         {tableLabel ? <strong className="wall-table">{tableLabel}</strong> : null}
-        <h1 dir="auto">{event.title}</h1>
+        <h1 dir={directionOf(event.title)}>{event.title}</h1>
         <span>
           <span>
             <EventTimeStatus event={event} />

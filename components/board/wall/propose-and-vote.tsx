@@ -10,6 +10,7 @@ import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { FittedPages } from './auto-fit-pages.tsx'
 import { useWhereToTakePart } from './how-to-join.tsx'
@@ -50,7 +51,7 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
           className="wall-pitch"
         >
           <StickyNote seed={pitched.id}>
-            <h3 dir="auto" className="heading-tight">
+            <h3 dir={directionOf(pitched.title)} className="heading-tight">
               {pitched.title}
             </h3>
             <TopicDetailsText details={pitched.details} />

@@ -13,6 +13,7 @@ import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { ColumnHeading, discussedTopicsOf } from './topic-columns.tsx'
 
@@ -59,7 +60,7 @@ function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): Reac
         <p>{people === 1 ? '1 person' : `${people} people`}</p>
       </div>
       <AutoFitPages className="wall-tile-topic">
-        <p dir="auto" className="heading text-wrap">
+        <p dir={directionOf(title ?? '')} className="heading text-wrap">
           {title ?? (people > 0 ? 'Choosing a topic' : 'No one’s here yet')}
         </p>
       </AutoFitPages>

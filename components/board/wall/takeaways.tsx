@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { fetchBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { ColumnHeading } from './topic-columns.tsx'
 
@@ -55,7 +56,7 @@ export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] 
     <AutoFitPages heading={<ColumnHeading title="Latest takeaways" />} className="wall-list">
       <ul>
         {takeaways.map(({ id, text }) => (
-          <li key={id} dir="auto" className="wall-takeaway">
+          <li key={id} dir={directionOf(text)} className="wall-takeaway">
             {text}
           </li>
         ))}

@@ -16,6 +16,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { useWhereToTakePart } from './how-to-join.tsx'
 
@@ -28,7 +29,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
   return (
     <section className="wall-vote">
       <AutoFitPages className="wall-vote-topic">
-        <p dir="auto">{title}</p>
+        <p dir={directionOf(title)}>{title}</p>
       </AutoFitPages>
       <h2 className={cx('heading-tight wall-question', result && won === null && 'long')}>
         {result ?? 'Another sip?'}

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
+import { directionOf } from '#lib/unicode'
 
 /** The title lengths at which the font gets one step smaller, and two steps smaller. */
 const [long, longest] = [60, 150]
@@ -20,7 +21,10 @@ export function fontShrinkStepsOf(title: string): 0 | 1 | 2 {
 /** A title for the projector. A long one gets smaller instead of being cut. */
 export function WallTitle({ title }: { title: string }): ReactNode {
   return (
-    <h3 dir="auto" className={cx('heading-tight wall-title', ['', 'long', 'longest'][fontShrinkStepsOf(title)])}>
+    <h3
+      dir={directionOf(title)}
+      className={cx('heading-tight wall-title', ['', 'long', 'longest'][fontShrinkStepsOf(title)])}
+    >
       {title}
     </h3>
   )

@@ -8,6 +8,7 @@ import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#compon
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { BoardView, TopicView } from '#lib/board/view/view'
+import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 
@@ -22,7 +23,7 @@ const maxEdges = 8
 export function TopicNote({ topic: { id, title, votes, status } }: { topic: TopicView }): ReactNode {
   return (
     <StickyNote as="li" seed={id}>
-      <p dir="auto" className="heading text-wrap">
+      <p dir={directionOf(title)} className="heading text-wrap">
         {title}
       </p>
       {votes && status === 'open' ? <CountDots filled={votes} label={formatCount(votes, 'vote')} /> : null}

@@ -6,6 +6,7 @@ import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { peopleCountText } from '#lib/events/seats/view'
+import { formatNumber } from '#lib/wording'
 
 /** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */
 export function ConfirmChange({
@@ -119,7 +120,7 @@ function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): R
             <bdi>{name}</bdi>
           </Fragment>
         ))}
-        {more > 0 ? `, and ${more.toLocaleString('en-US')} more` : null}
+        {more > 0 ? `, and ${formatNumber(more)} more` : null}
       </p>
     </details>
   )

@@ -1,10 +1,11 @@
 import { createElement, type ReactNode } from 'react'
+import { perLanguage } from '#lib/language'
 import { formatCount } from '#lib/wording'
 
 /** How many names the summary shows. The rest are collapsed. */
 const maxShownNames = 2
 
-const listFormat = new Intl.ListFormat('en-US')
+const listFormat = perLanguage((language) => new Intl.ListFormat(language))
 
 /** The guests who chose to show their names, and how many others are going: "Ana, Bo, and 12 others are going." */
 export function GuestNames({ names, going }: { names: readonly string[]; going: number }): ReactNode {
@@ -31,7 +32,7 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
 
 /** Joins names into a list, each in a `<bdi>` for its text direction. Spreading avoids keys, as names can repeat. */
 function joinNames(names: readonly string[]): ReactNode {
-  const parts = listFormat.formatToParts(names)
+  const parts = listFormat().formatToParts(names)
   return createElement(
     'span',
     null,

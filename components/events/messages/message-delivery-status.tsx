@@ -5,6 +5,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
+import { formatNumber } from '#lib/wording'
 
 const deliveryStatusLabels = {
   sent: 'Sent',
@@ -20,10 +21,10 @@ export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNod
   const { counts, rows, page, pages } = outcome
   const { sent, waiting, failed, dropped } = counts
   const numbers = [
-    `${sent.toLocaleString('en-US')} sent`,
-    `${waiting.toLocaleString('en-US')} waiting`,
-    `${failed.toLocaleString('en-US')} failed`,
-    ...(dropped > 0 ? [`${dropped.toLocaleString('en-US')} not needed anymore`] : []),
+    `${formatNumber(sent)} sent`,
+    `${formatNumber(waiting)} waiting`,
+    `${formatNumber(failed)} failed`,
+    ...(dropped > 0 ? [`${formatNumber(dropped)} not needed anymore`] : []),
   ]
   return (
     <>

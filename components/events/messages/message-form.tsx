@@ -8,7 +8,7 @@ import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
-import { formatCount } from '#lib/wording'
+import { formatCount, formatNumber } from '#lib/wording'
 import { audienceLabels } from './message-labels.ts'
 
 const scope = 'message'
@@ -80,7 +80,7 @@ export function MessageForm({
               key={`${each} ${typed[each]}`}
               scope={scope}
               name={each}
-              label={`${audienceLabels[each].label} (${counts[each].toLocaleString('en-US')})`}
+              label={`${audienceLabels[each].label} (${formatNumber(counts[each])})`}
               hint={audienceLabels[each].hint}
               errors={failure?.fields?.[each]}
               defaultChecked={typed[each] === 'on'}
@@ -109,7 +109,7 @@ export function MessageForm({
             <option value="">Choose a tag</option>
             {tags.map(({ tag, count }) => (
               <option key={tag} value={tag}>
-                {`${tag} (${count.toLocaleString('en-US')})`}
+                {`${tag} (${formatNumber(count)})`}
               </option>
             ))}
           </Select>

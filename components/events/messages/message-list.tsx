@@ -7,6 +7,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
+import { formatNumber } from '#lib/wording'
 import { messageStateLabels } from './message-labels.ts'
 
 type Props = {
@@ -42,7 +43,7 @@ export function MessageList({ eventId, timeZone, messages, nextId }: Props): Rea
               {messageStateLabels[state]}
             </Badge>,
             <Timestamp key="when" at={at} zone={timeZone} />,
-            mailed > 0 ? mailed.toLocaleString('en-US') : '–',
+            mailed > 0 ? formatNumber(mailed) : '–',
           ],
         }))}
       />

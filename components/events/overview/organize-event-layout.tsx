@@ -3,6 +3,7 @@ import { EventNav, type EventPageKey } from '#components/layout/organize-nav.tsx
 import { Page } from '#components/layout/page.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
+import { directionOf } from '#lib/unicode'
 import { EventStatusLine } from './event-status-line.tsx'
 
 /** The layout of an event’s pages in Organize: navigation, title and status. The overview renders its own title. */
@@ -32,7 +33,7 @@ export function OrganizeEventLayout({
       <SuccessNotice done={done} />
       {room === 'overview' ? null : (
         <header className="mb-4 grid gap-1 sm:mb-6 sm:gap-2">
-          <h1 dir="auto" className="heading-tight text-title wrap-anywhere">
+          <h1 dir={directionOf(event.title)} className="heading-tight text-title wrap-anywhere">
             {event.title}
           </h1>
           <p className="text-muted">

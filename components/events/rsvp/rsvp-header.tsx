@@ -3,6 +3,7 @@ import { CoverTint, EventCover } from '#components/events/event-cover.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 
 type Props = { kicker: string; event: EventView; children?: ReactNode }
 
@@ -15,7 +16,10 @@ export function RsvpHeader({ kicker, event, children }: Props): ReactNode {
         <EventCover event={event} shape="square" decorative />
         <div>
           <p className="eyebrow mb-1">{kicker}</p>
-          <h1 dir="auto" className="line-clamp-2 text-lead leading-tight wrap-anywhere sm:line-clamp-3 sm:text-title">
+          <h1
+            dir={directionOf(event.title)}
+            className="line-clamp-2 text-lead leading-tight wrap-anywhere sm:line-clamp-3 sm:text-title"
+          >
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
           </h1>
         </div>

@@ -18,6 +18,7 @@ import { freedSeatsText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { directionOf } from '#lib/unicode'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ConfirmRsvpPage } from './confirm-rsvp.tsx'
@@ -136,7 +137,7 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       )}
       {link.heldTopics.map((title) => (
         <p key={title} className="wrap-anywhere">
-          <q dir="auto">{title}</q>{' '}
+          <q dir={directionOf(title)}>{title}</q>{' '}
           {link.state === 'to-approve' ? 'goes on the board once you’re approved.' : 'isn’t on the board yet.'}
         </p>
       ))}

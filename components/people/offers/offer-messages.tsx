@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
+import { directionOf } from '#lib/unicode'
 
 type Props = { messages: readonly OfferMessage[]; zone: string; children?: (message: OfferMessage) => ReactNode }
 
@@ -14,7 +15,7 @@ export function OfferMessages({ messages, zone, children }: Props): ReactNode {
           <p className="fact text-muted">
             <bdi>{message.by ?? 'A deleted account'}</bdi>, <Timestamp at={message.at} zone={zone} />
           </p>
-          <p dir="auto" className="whitespace-pre-line wrap-anywhere">
+          <p dir={directionOf(message.text)} className="whitespace-pre-line wrap-anywhere">
             {message.text}
           </p>
           {children?.(message)}

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
-import { formatCount } from '#lib/wording'
+import { formatCount, formatNumber } from '#lib/wording'
 
 /**
  * Shows who has yet to confirm a subscription. People whom an organizer asked are listed by email address. People who
@@ -17,7 +17,7 @@ export function UnconfirmedSubscribers({
     <>
       {asked.count > 0 ? (
         <details className="fold mb-6">
-          <summary>Asked, but not confirmed yet: {asked.count.toLocaleString('en-US')}</summary>
+          <summary>Asked, but not confirmed yet: {formatNumber(asked.count)}</summary>
           <ul className="text-fine wrap-anywhere md:columns-3">
             {asked.emails.map((email) => (
               <li key={email}>{email}</li>

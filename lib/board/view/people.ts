@@ -1,6 +1,7 @@
 import { type Board, type Id, isRemovedByModerator, type Participant } from '#lib/board/model/state'
 import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
+import { byName } from '#lib/unicode'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { PersonView } from './schemas.ts'
 
@@ -38,9 +39,6 @@ function peopleUnderChathamHouse(participants: readonly Participant[], kind: Vie
   const { people, removed, ...counts } = buildParticipantViews(shown, kind, seated)
   return { ...counts, people: people.toSorted(byName), removed: removed.toSorted(byName) }
 }
-
-const alphabet = new Intl.Collator('en')
-const byName = (a: PersonView, b: PersonView) => alphabet.compare(a.name, b.name)
 
 function buildParticipantViews(participants: readonly Participant[], kind: ViewKind, seated: boolean): People {
   const people = participants.filter((participant) => participant.removedAt === null)

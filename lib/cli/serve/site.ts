@@ -81,6 +81,7 @@ export async function connectAndMigrateDatabase(lifecycle: Lifecycle): Promise<E
     () => import('#lib/db/client'),
     (client) => client.disconnect(),
   )
+  await (await import('#lib/db/site-language')).loadSiteLanguage()
   return env
 }
 

@@ -2,7 +2,7 @@ import { isEndedByOrganizer, type RsvpState } from '#lib/events/guests/rules'
 import { noSuchEvent } from '#lib/events/rules'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { fail, ok, type Result } from '#lib/result'
-import { normalizeSearchText } from '#lib/search/rules-words'
+import { normalizeSearchText, wordsOf } from '#lib/search/rules-words'
 
 /**
  * The time from which check-in grants a seat even if the event is full: when the waitlist closes, so that no one who
@@ -37,8 +37,6 @@ export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fai
 
 /** Whether the text has every typed word, ignoring accents, apostrophes, hyphens and spaces: "obrien" finds O’Brien. */
 export function containsAllSearchWords(text: string, typed: string): boolean {
-  // Remove the apostrophes in names like Kaʻiulani separately, because Unicode counts them as letters.
-  const wordsOf = (any: string) => normalizeSearchText(any).replace(/[ʹ-ʿ]/g, '').split(' ')
   const letters = wordsOf(text).join('')
   return wordsOf(typed).every((word) => letters.includes(word))
 }

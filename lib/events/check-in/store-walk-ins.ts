@@ -2,6 +2,7 @@ import { db, type Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import type { SeatMode } from '#lib/events/schema'
 import { newId } from '#lib/ids'
+import { byName } from '#lib/unicode'
 
 /** In SQL: how many people came to the event `e` without an RSVP or email address. Each takes a seat in person. */
 export const walkIns: Prisma.Sql = Prisma.sql`(SELECT count(*)::int FROM "WalkIn" w WHERE w."eventId" = e."id")`
@@ -27,11 +28,9 @@ export async function createWalkInRsvp(
 
 /** The people who came without an RSVP or email address, sorted by name. */
 export async function listWalkIns(eventId: string): Promise<{ name: string; cameAt: Date }[]> {
-  return db().walkIn.findMany({
-    where: { eventId },
-    select: { name: true, cameAt: true },
-    orderBy: [{ name: 'asc' }, { id: 'asc' }],
-  })
+  return (
+    await db().walkIn.findMany({ where: { eventId }, select: { name: true, cameAt: true }, orderBy: { id: 'asc' } })
+  ).sort(byName)
 }
 
 type Key = { eventId: string; personId: string }

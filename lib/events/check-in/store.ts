@@ -1,5 +1,6 @@
 import type { Actor } from '#lib/auth/actor'
 import { db, type Tx } from '#lib/db/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { guestStateSql } from '#lib/events/guests/store-guest-state-sql'
 import { joinPersonVisibleToViewerSql } from '#lib/events/guests/store-names'
 import type { CheckInGuest } from './view.ts'
@@ -18,7 +19,7 @@ export async function listCheckInGuests(eventId: string, viewer: Actor): Promise
       UNION ALL
       SELECT w."id", w."name", NULL, 'going', 0, true, false, false, true, 'going'
         FROM "WalkIn" w WHERE w."eventId" = ${eventId}::uuid) g
-     ORDER BY g."status", lower(g."name"), g."personId"`
+     ORDER BY g."status", ${alphabeticalSql('g."name"')}, g."personId"`
 }
 
 /**

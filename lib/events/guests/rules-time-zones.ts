@@ -1,6 +1,6 @@
 import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
 import { localDateOf } from '#lib/dates'
-import { formatCount } from '#lib/wording'
+import { formatCount, formatNumber } from '#lib/wording'
 
 export type ZoneCount = { timeZone: string; guests: number }
 
@@ -41,11 +41,11 @@ export function describeStartForGuests(
   const named = known.slice(0, maxZones).map(({ timeZone, guests }, index) => {
     const day = localDateOf(startsAt, timeZone)
     const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
-    const who = index === 0 ? formatCount(guests, 'guest') : guests.toLocaleString('en-US')
+    const who = index === 0 ? formatCount(guests, 'guest') : formatNumber(guests)
     return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOfTimeZone(timeZone)} for ${who}`
   })
   const rest = countGuests(known.slice(maxZones))
-  const more = rest === 0 ? [] : [`and other time zones for ${rest.toLocaleString('en-US')}`]
+  const more = rest === 0 ? [] : [`and other time zones for ${formatNumber(rest)}`]
   const sentence = `${[...named, ...more].join(', ')}.`
   const night = atNight === 0 ? [] : [`That’s at night for ${formatCount(atNight, 'guest')}.`]
   return [sentence.charAt(0).toUpperCase() + sentence.slice(1), ...night]

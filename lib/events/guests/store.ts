@@ -1,6 +1,7 @@
 import type { Actor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { guestAttended, hasCheckIns } from '#lib/events/check-in/store-attendance'
 import { isStillComing } from '#lib/events/reminders/store'
 import { hasSimilarNameSql, personMatchesSql } from '#lib/search/store'
@@ -24,11 +25,12 @@ const columns = Prisma.sql`p."id", p."name", p."email", r."status"::text AS "sta
   ${isStillComing} AS "stillComing",
   CASE WHEN e."separateSeats" THEN coalesce(r."mode", 'in-person') END AS "mode"`
 
-const orders: Record<GuestSort, Prisma.Sql> = {
-  order: Prisma.sql`r."status", r."awaitsApproval", r."queuedAt", r."id"`,
-  name: Prisma.sql`lower(p."name"), r."id"`,
-  latest: Prisma.sql`r."createdAt" DESC, r."id"`,
-}
+const orderSql = (sort: GuestSort): Prisma.Sql =>
+  ({
+    order: Prisma.sql`r."status", r."awaitsApproval", r."queuedAt", r."id"`,
+    name: Prisma.sql`${alphabeticalSql('p."name"')}, r."id"`,
+    latest: Prisma.sql`r."createdAt" DESC, r."id"`,
+  })[sort]
 
 function guestListFilterSql(eventId: string, show: GuestListFilter): Prisma.Sql {
   if (show === 'all') return Prisma.sql`true`
@@ -58,7 +60,7 @@ export async function listGuestsPage(
   const guests = await db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${person} JOIN "Event" e ON e."id" = r."eventId"
      WHERE r."eventId" = ${eventId}::uuid AND ${guestListFilterSql(eventId, show)} AND ${where}
-     ORDER BY ${orders[sort]} LIMIT ${pageSize} OFFSET ${before}`
+     ORDER BY ${orderSql(sort)} LIMIT ${pageSize} OFFSET ${before}`
   const unconfirmed = await countUnconfirmedRsvps(eventId)
   return { guests, page: at, pages, found, similar: isSimilar && found > 0, counts, unconfirmed, before }
 }
@@ -97,7 +99,7 @@ export async function listAllGuests(eventId: string, viewer: Actor): Promise<Man
   return db().$queryRaw<ManagedGuest[]>`
     SELECT ${columns} FROM "Rsvp" r ${joinPersonVisibleToViewerSql(viewer)}
       JOIN "Event" e ON e."id" = r."eventId"
-     WHERE r."eventId" = ${eventId}::uuid ORDER BY ${orders.order}`
+     WHERE r."eventId" = ${eventId}::uuid ORDER BY ${orderSql('order')}`
 }
 
 /** The RSVPs that wait for approval, oldest first. */

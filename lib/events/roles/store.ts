@@ -1,6 +1,7 @@
 import { db, type Tx } from '#lib/db/client'
 import type { Event, Rsvp } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { agreedToBeNamed, isNameVisible } from '#lib/events/guests/store-names'
 import { type EventRole, eventRoles, filterRestorableRoles, type WantedRoles } from './rules.ts'
 
@@ -32,7 +33,7 @@ async function listRoleHolders(tx: Tx, eventId: string): Promise<RoleHolderRow[]
         SELECT "role", "personId", "role" IN ('moderator', 'host') AND NOT "accepted", "createdAt"
           FROM "EventRole" WHERE "eventId" = ${eventId}::uuid) h
       JOIN "Person" p ON p."id" = h."personId"
-     ORDER BY array_position(${[...eventRoles]}::text[], h."role"), h."createdAt" NULLS FIRST, p."name", p."id"`
+     ORDER BY array_position(${[...eventRoles]}::text[], h."role"), h."createdAt" NULLS FIRST, ${alphabeticalSql('p."name"')}, p."id"`
 }
 
 export async function readWantedRoleCounts(

@@ -1,4 +1,5 @@
 import { db, type Tx } from '#lib/db/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { sqlInterval } from '#lib/events/reminders/store'
 import type { RsvpWithEmail } from '#lib/events/seats/store-rsvps'
 
@@ -60,7 +61,7 @@ export async function listSeriesForMember(personId: string): Promise<Listed[]> {
      WHERE g."personId" IS NOT NULL OR EXISTS (
        SELECT 1 FROM "Event" e
         WHERE e."seriesId" = s."id" AND e."status" = 'published' AND e."overAt" > clock_timestamp())
-     ORDER BY s."title", s."id" LIMIT 100`
+     ORDER BY ${alphabeticalSql('s."title"')}, s."id" LIMIT 100`
 }
 
 /** The ids of events that start within this many ms and have guests whose invitation was delayed. */

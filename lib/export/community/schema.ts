@@ -7,6 +7,7 @@ import { eventRoles } from '#lib/events/roles/rules'
 import { eventModes, maxLinksLength, seatModes } from '#lib/events/schema'
 import { type EachSetting, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { maxEventsAhead } from '#lib/events/series/rules'
+import { languageOf } from '#lib/language'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { resourceKindOrder } from '#lib/resources/view'
 import { type EntryKind, entryKinds } from '#lib/resources/view-library-page'
@@ -85,6 +86,7 @@ export const siteRecord = z.object({
   frequency: shortText,
   timeZone,
   hourCycle: z.enum(['h12', 'h23']),
+  language: z.string().optional().transform(languageOf),
   contactEmail: email.nullable(),
   topics: list,
   ...exportedBoardRules,

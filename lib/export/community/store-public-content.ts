@@ -1,5 +1,6 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
+import { alphabeticalSql } from '#lib/db/site-language'
 import { queryAllRows, queryInBatches } from './store.ts'
 import type { EventItem, EventRow, PageItem, PageRow, ResourceRow, TagRow } from './view-static-pages.ts'
 
@@ -59,13 +60,13 @@ export function listPages(tx: Tx, shown: Visibility): AsyncGenerator<PageRow[]> 
 /** All resources, by title. */
 export function listResources(tx: Tx): Promise<ResourceRow[]> {
   const query = Prisma.sql`
-    SELECT "id", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" ORDER BY lower("title"), "id"`
+    SELECT "id", "title", "url", "kind", "author", "year", "line", "tags" FROM "Resource" ORDER BY ${alphabeticalSql('"title"')}, "id"`
   return queryAllRows(tx, query)
 }
 
 /** The tags that have a definition or a stage on the technology adoption curve. */
 export function listTags(tx: Tx): Promise<TagRow[]> {
   const query = Prisma.sql`
-    SELECT "name", "definition", "source", "stage" FROM "Tag" WHERE "definition" <> '' OR "stage" IS NOT NULL ORDER BY "key"`
+    SELECT "name", "definition", "source", "stage" FROM "Tag" WHERE "definition" <> '' OR "stage" IS NOT NULL ORDER BY ${alphabeticalSql('"key"')}`
   return queryAllRows(tx, query)
 }

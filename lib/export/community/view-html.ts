@@ -1,7 +1,10 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
+import { siteLanguage } from '#lib/language'
+import { withDirections } from '#lib/markdown/direction'
 import { pictureIdOf } from '#lib/markdown/links'
+import { directionOf } from '#lib/unicode'
 import { picturePathOf } from './schema.ts'
 import {
   type Item,
@@ -62,8 +65,8 @@ export function renderPageHtml(staticPage: StaticPage, layout: PageLayout, files
       'main',
       [
         cover ? renderPicture(cover, up) : null,
-        h('h1', { dir: 'auto' }, title),
-        lead ? h('p.lead', { dir: 'auto' }, lead) : null,
+        h('h1', { dir: directionOf(title) }, title),
+        lead ? h('p.lead', { dir: directionOf(lead) }, lead) : null,
         known.length > 0
           ? h(
               'dl',
@@ -81,7 +84,7 @@ export function renderPageHtml(staticPage: StaticPage, layout: PageLayout, files
       ...layout.smallPrint.map((other) => link(`${other.path}.html`, other.title)),
     ]),
   ])
-  return `<!doctype html>\n${toHtml(h('html', { lang: 'en' }, [head, body]))}\n`
+  return `<!doctype html>\n${toHtml(h('html', { lang: siteLanguage() }, [head, body]))}\n`
 }
 
 function renderSection(section: Section, context: Context): ElementContent[] {
@@ -93,7 +96,7 @@ function renderSection(section: Section, context: Context): ElementContent[] {
       ),
     ]
   if ('pictures' in section) return section.pictures.map((picture) => renderPicture(picture, context.up))
-  const { tree } = section.text
+  const tree = withDirections(section.text.tree)
   const shift = (section.heading ? 3 : 2) - topHeadingLevelOf(tree)
   return tree.children.flatMap((node) => adaptNodeForStaticSite(node, shift, context))
 }

@@ -7,7 +7,7 @@ import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
 import { entryKinds } from '#lib/resources/view-library-page'
 import { curveStages } from '#lib/resources/view-tags'
 import type { SiteTextKey, SiteTexts, SiteView } from '#lib/site/view'
-import { formatCount } from '#lib/wording'
+import { formatCount, formatNumber } from '#lib/wording'
 import type { RecordOf } from './schema.ts'
 
 // The content of the static site's pages. Each page becomes an HTML file and a Markdown file.
@@ -233,7 +233,7 @@ export function staticLibraryLists(
     if (rows.length === 0) return []
     const path = `library/${name}`
     const sheets = paginate(path, title, rows, (some) => [{ items: some.map(itemOf) }])
-    return [{ item: { title, path, facts: rows.length.toLocaleString('en-US') }, sheets }]
+    return [{ item: { title, path, facts: formatNumber(rows.length) }, sheets }]
   }
   const byKind = Map.groupBy(resources, ({ kind }) => kind)
   const categories = [

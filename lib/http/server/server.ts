@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { setTimeout as wait } from 'node:timers/promises'
 import next from 'next'
+import { loadSiteLanguage } from '#lib/db/site-language'
 import { env } from '#lib/env'
 import { closeRateLimiters } from '#lib/http/rate-limits'
 import { hasReceivedAllNotifications, listen, stopListening } from '#lib/realtime/notify-and-listen'
@@ -62,10 +63,9 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   // Bypass Next for busy routes only in production. In development, it must see every request to reload changed code.
   const routes = options.dev ? app.getRequestHandler() : withRoutesBypassingNext(app.getRequestHandler())
   const handler = withStaticFiles(routes, options.builds)
-  server.on(
-    'request',
-    makeRequestHandler(options.dev, listPublicFilePaths(), handler, options.dev ? undefined : createPageCache(origin)),
-  )
+  const cache = options.dev ? undefined : createPageCache(origin)
+  followSiteLanguage(cache)
+  server.on('request', makeRequestHandler(options.dev, listPublicFilePaths(), handler, cache))
   if (options.dev) server.on('upgrade', app.getUpgradeHandler())
   if (options.takesOver) {
     await waitForIdleEventLoop()
@@ -90,6 +90,16 @@ function createPageCache(origin: string): PageCache {
   const drop = () => cache.invalidate()
   listen('quorum_pages', drop, drop)
   return cache
+}
+
+/** Switches to the language that another process has saved. A failed read is repeated when the database is back. */
+function followSiteLanguage(cache: PageCache | undefined): void {
+  const load = () =>
+    loadSiteLanguage().then(
+      () => cache?.invalidate(),
+      () => setTimeout(load, 1000).unref(),
+    )
+  listen('quorum_language', load, load)
 }
 
 function withStaticFiles(handler: Handler, builds: string | undefined): Handler {

@@ -3,6 +3,7 @@ import { recurrenceDays } from '#lib/calendar/recurrence'
 import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { formatNumber } from '#lib/wording'
 
 class EndlessRuleError extends Error {}
 
@@ -28,7 +29,7 @@ export async function expandRecurrence(
   const { BYHOUR: hours = [], BYMINUTE: minutes = [] } = written.parts
   if (!/^(?:DAI|WEEK|MONTH|YEAR)LY$/.test(written.freq) || hours.length > 1 || minutes.length > 1)
     return 'repeats more often than daily'
-  const tooMany = `has more than ${limits.dates.toLocaleString('en-US')} dates`
+  const tooMany = `has more than ${formatNumber(limits.dates)} dates`
   const rule = written.clone()
   for (const part of ['BYHOUR', 'BYMINUTE', 'BYSECOND'] as const) delete rule.parts[part]
   rule.interval = Math.min(rule.interval, 1000)

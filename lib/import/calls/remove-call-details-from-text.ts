@@ -1,3 +1,4 @@
+import { findDay } from '#lib/import/find-dates-and-times'
 import { findUrls } from '#lib/markdown/urls'
 import { classifyUrl } from './classify-video-call-url.ts'
 
@@ -184,12 +185,14 @@ function parseLinesAndSentences(markdown: string): Line[] {
   })
 }
 
-/** Splits a line into sentences, but not within a link, emphasis or a table row, or after an ordinal: "14. März". */
+/** Splits a line into sentences, but not within a link, emphasis or a table row, or a date such as "14. März". */
 function sentencesOf(line: string): string[] {
   const sentences: string[] = []
   let isOpen = false
-  for (const part of line.startsWith('|') ? [line] : line.split(/(?<=[.!?] |。)(?<!(?:^|[ (])\d{1,3}\. )(?=\P{Ll})/u)) {
-    const sentence: string = (isOpen ? sentences.pop() : '') + part
+  for (const part of line.startsWith('|') ? [line] : line.split(/(?<=[.!?] |。)(?=\P{Ll})/u)) {
+    const number = /\b\d\d?\. $/.exec(sentences.at(-1)?.slice(-5) ?? '')?.[0]
+    const continuesDate = number && (/^\d/.test(part) || findDay(`${number}${part.split(' ', 1)} 2000`))
+    const sentence: string = (isOpen || continuesDate ? sentences.pop() : '') + part
     const count = (marks: RegExp) => sentence.match(marks)?.length ?? 0
     isOpen = sentence.length < 2000 && [/\*\*/g, /`/g, /[[\]]/g, /[()]/g].some((marks) => count(marks) % 2 === 1)
     sentences.push(sentence)

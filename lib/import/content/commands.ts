@@ -52,14 +52,14 @@ function importedKeyOf(item: Item): string {
 export async function importItems(
   tx: Tx,
   plan: Plan,
-  options: ImportOptions & { siteZone: string; itemsOfRelease4?: readonly Item[] },
+  options: ImportOptions & { siteZone: string; legacyItems?: readonly Item[] },
   onProgress: (progress: Progress) => void,
 ): Promise<Result<Comparison>> {
   const { dryRun, eventId = null } = options
   // Work on a copy, since the transaction may be retried and needs the unchanged plan.
   const verdicts = plan.verdicts.map((verdict) => ({ ...verdict, item: { ...verdict.item } }))
   const problems: Problem[] = []
-  const known = await findImportedUnderOtherKeys(tx, plan, options, options.itemsOfRelease4 ?? [])
+  const known = await findImportedUnderOtherKeys(tx, plan, options, options.legacyItems ?? [])
   for (const verdict of verdicts)
     if (verdict.outcome === 'new' && known.has(verdict.item.key)) verdict.outcome = 'known'
   const eventTargets = await markAlreadyExistingItems(tx, verdicts, problems)

@@ -1,5 +1,5 @@
 import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
-import type { ExportedItem, Item, Verdict } from '#lib/import/planned-item-types'
+import type { ExportedItem, Item, PlannedEvent, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -36,18 +36,12 @@ export async function decideItemsToImport(
   await extractCallDetails(wanted, { now, mode: options.mode, secrets }, problems)
   const leftOut = unpublishPrivateItems(wanted, privateFiles, { asDrafts: options.draft ?? false, now }, problems)
   assignUniqueTitles(all.filter((item) => item.kind === 'entry'))
-  unifyKeysOfSameMeetings(all.filter((item) => item.kind === 'event'))
-  const eventsByFile = Map.groupBy(
-    all.filter((item) => item.kind === 'event'),
-    ({ file }) => file,
-  )
-  const mainEventOf = (item: Item) =>
-    item.kind === 'event'
-      ? eventsByFile.get(decisions.get(item.file)?.sameMeetingAs ?? '/')?.find(({ date }) => date === item.date)
-      : undefined
-  for (const item of all) {
-    const main = mainEventOf(item)
-    if (main) Object.assign(item, { key: main.key, title: main.title })
+  const events = all.filter((item) => item.kind === 'event')
+  unifyKeysOfSameMeetings(events)
+  const byFile = new Map<string | undefined, PlannedEvent>(events.map((event) => [event.file, event]))
+  for (const event of events) {
+    const main = byFile.get(decisions.get(event.file)?.sameMeetingAs)
+    if (main?.date === event.date) Object.assign(event, { key: main.key, title: main.title })
   }
   await resolveFileLinks(
     all,

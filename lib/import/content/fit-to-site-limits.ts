@@ -5,6 +5,7 @@ import type { EventDetails, Item, PlannedEvent } from '#lib/import/planned-item-
 import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'
+import { formatNumber } from '#lib/wording'
 
 /** Thrown for an item that can't be brought within the site's limits. */
 class UnusableItemError extends Error {}
@@ -18,7 +19,7 @@ class ItemFitter {
 
   truncate(text: string, what: string, most: number): string {
     if (text.length <= most) return text
-    this.changes.push(`We cut its ${what} at ${most.toLocaleString('en-US')} characters.`)
+    this.changes.push(`We cut its ${what} at ${formatNumber(most)} characters.`)
     return `${truncateText(text, most - 1).trimEnd()}…`
   }
 
@@ -45,9 +46,7 @@ class ItemFitter {
 
   markdown(text: string, most: number = limits.text): string {
     if (text.length > most)
-      throw new UnusableItemError(
-        `It has more than ${most.toLocaleString('en-US')} characters. Split it, and import the parts.`,
-      )
+      throw new UnusableItemError(`It has more than ${formatNumber(most)} characters. Split it, and import the parts.`)
     if (isTooSlowToParse(text))
       throw new UnusableItemError('It has too many nested brackets, quotes, lists, or emphasis.')
     return cleanText(text)

@@ -36,6 +36,7 @@ import {
   tooManyBytes,
 } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { formatNumber } from '#lib/wording'
 
 export type SiteContext = { now: Date; timeZone: string }
 
@@ -47,7 +48,7 @@ export type Content = {
   files: Report['files']
   sets: SetRow[]
   rooms: Report['rooms']
-  unconfirmedLinks: number
+  unconfirmedLinkCount: number
   decisions: Map<string, FileDecision>
   /** The files that are left out with their set, or by default. */
   leftOutFiles: Set<string>
@@ -58,26 +59,25 @@ export type Content = {
   privateFiles: Map<string, string>
 }
 
+export const emptyContent = (): Content => ({
+  ...{ items: [], problems: [], questions: [], files: [], sets: [], rooms: [], unconfirmedLinkCount: 0 },
+  ...{ pictures: new Map(), privateFiles: new Map(), decisions: new Map(), leftOutFiles: new Set(), hashes: new Map() },
+})
+
 /** Matches repository files, such as a license or a template, that are not about the community. */
 const repositoryFile =
-  /(?:^|\/)(?:(?:contributing|licen[cs]e|copying|changelog|\w*[-_]?template)\.\w+|(?:package|package-lock|tsconfig)\.json|robots\.txt)$|(?:^|\/)_?(?:templates|layouts|includes)\//i
+  /(?:^|\/)(?:(?:contributing|licen[cs]e|copying|changelog|\w*[-_]?template)\.\w+|(?:package|package-lock|tsconfig)\.json|(?:robots|ads|humans|security)\.txt|404\.\w+)$|(?:^|\/)_?(?:templates|layouts|includes|sass|vendor|fonts)\//i
+
+const urlWithCredentials = /^[^/]*\/\/[^/]*@|[?&#][\w-]{0,20}(?:token|secret|auth|key|session(?:id)?|signature)=/i
 
 export async function readFilesIntoItems(
   source: Source,
   options: ImportOptions,
   site: SiteContext,
   onProgress: (progress: Progress) => void,
-  asInRelease4 = false,
+  useLegacyRules = false,
 ): Promise<Content> {
-  const content: Content = {
-    items: [],
-    problems: [...source.problems],
-    questions: [],
-    files: [],
-    pictures: new Map(),
-    privateFiles: new Map(),
-    ...{ sets: [], rooms: [], unconfirmedLinks: 0, decisions: new Map(), leftOutFiles: new Set(), hashes: new Map() },
-  }
+  const content = { ...emptyContent(), problems: [...source.problems] }
   const { texts, orders, zones } = await decodeTextFiles(source, content)
   // Ambiguous dates and times use the date order or time zone of the other files, if those all agree.
   const dayFirst = options.dates ? options.dates === 'day-first' : (onlyValueOf(orders) ?? null)
@@ -86,11 +86,11 @@ export async function readFilesIntoItems(
   const counts = Object.fromEntries(itemKinds.map((kind) => [kind, 0])) as Report['added']
   const inVault = (file: string) => source.vaults.some((vault) => isWithinPath(file, vault))
   const outlines: Outline[] = []
-  for (const { file, text } of asInRelease4 ? [] : texts) {
+  for (const { file, text } of useLegacyRules ? [] : texts) {
     await yieldIfBusy()
     if (!inVault(file) && isMarkdownOrText(file || '.txt', text)) outlines.push(outlineOf(file, text, dayFirst))
   }
-  if (!asInRelease4) Object.assign(content, await decideSets(outlines, options))
+  if (!useLegacyRules) Object.assign(content, await decideSets(outlines, options))
   for (const [at, { file, text }] of texts.entries()) {
     const decided = content.decisions.get(file) ?? {}
     await yieldIfBusy()
@@ -99,7 +99,7 @@ export async function readFilesIntoItems(
     const asked = new Set<Question['name']>()
     const reading: ReaderContext = {
       ...{ file, root: source.name ?? '', now: site.now, dayFirst, timeZone: zone ?? site.timeZone },
-      ...{ inVault: inVault(file), decided, asInRelease4 },
+      ...{ inVault: inVault(file), decided, useLegacyRules },
       find: (target) => (content.pictures.has(target) ? target : find(target, file)),
       warn: (line, message) => void content.problems.push({ file, line, message }),
       markPrivate: (reason) => void content.privateFiles.set(file, reason),
@@ -114,15 +114,8 @@ export async function readFilesIntoItems(
       },
     }
     const chosen = chosenKindOf(file, options, decided.set)
-    const {
-      items = [],
-      as = null,
-      mayBePrivate,
-    } = (await formatOf(source.name === null && !formatOf(file, text) ? '.txt' : file, text)?.read(
-      text,
-      reading,
-      chosen,
-    )) ?? {}
+    const format = formatOf(source.name === null && !formatOf(file, text) ? '.txt' : file, text)
+    const { items = [], as, mayBePrivate } = (await format?.read(text, reading, chosen)) ?? {}
     if (as) content.files.push({ file, as })
     const reason = chosen ? undefined : decided.leftOutBecause
     if (reason || options.skip?.some((path) => path.includes('*') && isWithinPath(file, path, decided.set))) {
@@ -135,14 +128,16 @@ export async function readFilesIntoItems(
         hash('sha256', `${(findDateInPath(file) ?? findMonth(file))?.dates} ${baseNameOf(file)} ${text}`),
       )
     const links = mayBePrivate ? items.filter((item) => item.kind === 'resource') : []
-    content.unconfirmedLinks += links.length
-    if (!options.publicLinks) for (const link of links) link.status ??= 'suggested'
+    content.unconfirmedLinkCount += links.length
+    for (const link of links)
+      if (urlWithCredentials.test(link.url ?? '')) link.status = 'draft'
+      else if (!options.publicLinks) link.status ??= 'suggested'
     if (items.length === 0 && content.problems.length === problemsBefore)
       reading.warn(null, 'We found nothing to import in this file.')
     for (const item of items) {
       content.items.push(item)
       if (++counts[item.kind] <= limits.items[item.kind]) continue
-      const most = `${limits.items[item.kind].toLocaleString('en-US')} ${kindNames[item.kind].many}`
+      const most = `${formatNumber(limits.items[item.kind])} ${kindNames[item.kind].many}`
       throw new UnreadableError(
         source.name ?? file,
         `This has more than ${most}. Split it, and import each part.`,
@@ -155,7 +150,7 @@ export async function readFilesIntoItems(
   for (const set of content.sets) {
     const byKind = Map.groupBy(bySet.get(set.path) ?? [], ([, kind]) => kind)
     set.kind = maxBy([...byKind], ([, files]) => files.length)?.[0] ?? null
-    set.isAsked &&= set.kind !== null
+    set.isKindUncertain &&= set.kind !== null
   }
   const urls = countFilesByValue(outlines, ({ file, topUrls }) => (kinds.get(file) === 'notes' ? topUrls : []))
   content.rooms = [...urls].flatMap(([url, count]) =>
@@ -192,7 +187,8 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
         : text.trim()
           ? passwordsOrHistoryRefusalOf(text)
           : 'This file is empty.'
-    if (message) problems.push({ file, line: null, message })
+    // Refused files come first among the remarks.
+    if (message) problems.splice(text?.trim() ? 0 : problems.length, 0, { file, line: null, message })
     if (message || !text) continue
     texts.push({ file, text: stripVTControlCharacters(text) })
     if (textFile.test(file) || source.name === null)

@@ -35,7 +35,8 @@ export async function findImportedUnderOtherKeys(
   const in2020 = ({ key }: Item) => key.replace(/^event:(\d{4})(?=-\d\d-(?:0\d|\d0):.*\1)/, 'event:2020')
   const oldKeysOf = (item: Item) => [in2020(item), ...(byOrigin.get(originOf(item)) ?? []).map(({ key }) => key)]
   // With `as`, the organizer can import a text once more as another kind.
-  const newKeysOf = (item: Item) => fileKeysOf(item, plan).slice(chosenKindOf(item.file, options) ? 1 : 0)
+  const newKeysOf = (item: Item) =>
+    fileKeysOf(item, plan).slice(chosenKindOf(item.file, options, plan.decisions.get(item.file)?.set) ? 1 : 0)
   const known = (await findImportedKeys(tx, items.flatMap(oldKeysOf), true)).union(
     await findImportedKeys(tx, items.flatMap(newKeysOf)),
   )

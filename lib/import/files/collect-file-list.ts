@@ -1,5 +1,6 @@
 import type { Problem, Source, SourceFile } from '#lib/import/planned-item-types'
 import { formatMegabytes, limits } from '#lib/import/view'
+import { formatNumber } from '#lib/wording'
 import { UnreadableError } from './unreadable-file-errors.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */
@@ -42,7 +43,7 @@ export class FileListing {
   }
 
   tooManyFilesError(): UnreadableError {
-    return this.tooLargeError(`This has more than ${limits.files.toLocaleString('en-US')} files.`)
+    return this.tooLargeError(`This has more than ${formatNumber(limits.files)} files.`)
   }
 
   tooLargeError(what: string): UnreadableError {

@@ -27,10 +27,10 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
     if (zip.entryCount > 3 * limits.files) throw listing.tooManyFilesError()
     const entries = await Array.fromAsync(zip.eachEntry())
     // Windows writes names in its own code page. Together, they show which one.
-    const oldNames = entries.filter(hasOldName).flatMap(({ fileNameRaw }) => [fileNameRaw, Buffer.alloc(1)])
+    const oldNames = entries.filter(hasNonUtf8Name).flatMap(({ fileNameRaw }) => [fileNameRaw, Buffer.alloc(1)])
     const decoded = oldNames[0] ? (await decodeOldEncoding(Buffer.concat(oldNames), 'cp850')).split('\0') : []
     for (const entry of entries) {
-      const path = ((hasOldName(entry) && decoded.shift()) || unicodeNameOf(entry))
+      const path = ((hasNonUtf8Name(entry) && decoded.shift()) || unicodeNameOf(entry))
         .replaceAll('\\', '/')
         .replace(/^\.\//, '')
       if (path === '[Content_Types].xml') return null
@@ -49,7 +49,7 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
 }
 
 /** Many programs write names in UTF-8 without setting the UTF-8 flag. The field 0x7075 repeats a name in UTF-8. */
-const hasOldName = ({ fileNameRaw, extraFields }: Entry) =>
+const hasNonUtf8Name = ({ fileNameRaw, extraFields }: Entry) =>
   !isUtf8(fileNameRaw) && !extraFields.some(({ id }) => id === 0x7075)
 
 const unicodeNameOf = ({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry) =>

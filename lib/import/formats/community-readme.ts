@@ -68,7 +68,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
   const [top] = root.children
   const isName = !ofFile && top !== undefined && !siteSectionOfHeading(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (popFrontMatterField(data, 'title')?.text ?? '')
-  if (name) addText('name', name, top?.line ?? 1)
+  if (name && !name.includes('{{')) addText('name', name, top?.line ?? 1)
   const community = name || 'Meetup'
 
   /** Extracts events, resources and topics from a block, and returns what remains as site text. */

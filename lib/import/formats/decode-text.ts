@@ -3,7 +3,7 @@ import { isUtf8 } from 'node:buffer'
 const windows = new TextDecoder('windows-1252')
 const windowsCharacters = windows.decode(Uint8Array.from({ length: 256 }, (_, byte) => byte))
 
-/** Decodes text, and normalizes line ends to LF. Null if the bytes are not text. `warn` hears of a guessed encoding. */
+/** Decodes text, and normalizes line ends to LF. Null if the bytes are not text. Warns if the encoding was guessed. */
 export async function decodeText(bytes: Buffer, warn?: (message: string) => void): Promise<string | null> {
   const text = (decodeUnicode(bytes) ?? (await decodeOldEncoding(bytes, 'windows-1252', warn))).replace(
     /\r{1,2}\n?/g,
@@ -32,7 +32,7 @@ function decodeUnicode(bytes: Buffer): string | null {
 const oldEncodings = `windows-1250 windows-1251 windows-1252 windows-1253 windows-1254 windows-1255 windows-1256
   windows-1257 cp874 macroman cp850 cp852 cp866 koi8-r cp932 euc-jp gb18030 big5 cp949`.split(/\s+/)
 
-/** Without one of these, a text is right as Western European. The detector would read "Hélène" as the Czech "Hélčne". */
+/** Detection is skipped unless this matches, since the detector misreads "Hélène" as Czech. */
 const unusualInWesternText = /[^\p{ASCII}à-åç-ëí-ïñ-öùúüß’‘“”„–—…€«»°\u00A0]|\P{ASCII}{3}|õ(?!e)|\w[“”„…]\w/iu
 
 /** Detects and decodes an old encoding. A few letters prove little, so `usual` wins unless another is clearly likelier. */

@@ -28,8 +28,10 @@ export function isLinkList(document: Document): boolean {
     some.reduce((sum, { runs }) => sum + Math.max(40, trimmedTextOf(runs).length), 0)
   const isAwesome = /^awesome\b/i.test(document.root.children[0]?.title ?? '')
   // A meeting's report repeats lines such as "Photo" and "Slides" under each talk.
-  const differ = new Set(links.map(({ runs }) => trimmedTextOf(runs))).size > links.length / 2
-  return links.length >= 2 && (differ || isAwesome) && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
+  const hasDistinctLabels = new Set(links.map(({ runs }) => trimmedTextOf(runs))).size > links.length / 2
+  return (
+    links.length >= 2 && (hasDistinctLabels || isAwesome) && lengthOf(links) > (isAwesome ? 0.2 : 0.6) * lengthOf(lines)
+  )
 }
 
 /** Reads the resources in a list of links, such as an "awesome" list. The headings above a link become its tags. */

@@ -77,6 +77,7 @@ export function resourceOf({ title: written, description = '', tags, ...listed }
     ...listed,
     kind: 'resource',
     url: listed.url && unwrapUrl(listed.url),
+    // The key has the link as written, as in earlier imports.
     key: `resource:${listed.url ?? `${type}:${title.toLowerCase()}`}`,
     title,
     status: listed.status ?? (listed.url && isGenericLinkText(named) ? 'suggested' : undefined),

@@ -28,7 +28,7 @@ import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { FileDecision, FoundDate, Link, PlannedEvent, ReaderContext } from '#lib/import/planned-item-types'
 import { labelKeyOf } from '#lib/import/sets/file-outline'
 import { withLabelsAndAttendance } from '#lib/import/sets/labels-and-attendance'
-import { withPlainTimes } from '#lib/import/sets/rank-sources'
+import { normalizeTimes } from '#lib/import/sets/rank-sources'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
@@ -74,7 +74,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const { data, blocks, reading, root } = document
   const { decided } = reading
   const found = decided.day?.written
-    ? { ...decided.day, written: decided.day.written, text: withPlainTimes(decided.day.text) }
+    ? { ...decided.day, written: decided.day.written, text: normalizeTimes(decided.day.text) }
     : dateOfFile(document)
   const inPath = findDateInPath(`${reading.root}/${reading.file}`)
   const date = found && resolveDate(found.written, found.line, reading, inPath)
@@ -100,8 +100,14 @@ export function readMeeting(document: Document): PlannedEvent | null {
     decided.set && decided.day?.source.startsWith('field:') && /\d:(?!00|15|30|45)\d\d:\d\d/.test(found.text)
   const facts = {
     date: isStamp ? undefined : found,
-    time: decided.time ? { ...decided.time, text: withPlainTimes(decided.time.text) } : time,
-    place: decided.place ?? place,
+    time: decided.time ? { ...decided.time, text: normalizeTimes(decided.time.text) } : time,
+    // A long line goes on with other facts, such as "Public transport: …".
+    place: decided.place
+      ? {
+          ...decided.place,
+          text: decided.place.text.replace(/(?<=.{30}),? (?:\p{Lu}\p{L}+ )?\p{L}+: (?!<?http).*/u, ''),
+        }
+      : place,
   }
   for (const line of [decided.day, decided.time, decided.title, decided.place])
     data.delete(line?.source.split('field:')[1] ?? '')
@@ -190,7 +196,7 @@ function meetingTitleOf(
   text: string,
   date: string,
   found: FoundDate,
-  { asInRelease4 }: ReaderContext,
+  { useLegacyRules }: ReaderContext,
   community = '',
 ): Title {
   const name = community || 'Meetup'
@@ -206,13 +212,20 @@ function meetingTitleOf(
   const when = found.onlyMonth ? `in ${formatMonthAndYear(date)}` : `on ${formatLongDate(date)}`
   // Of a heading that is mostly a date and a time, only a word between the two is left, such as "ab".
   const isLeftover =
-    !asInRelease4 && written && /^(?:\p{Ll}{1,4} ?){1,2}$/u.test(title) && text.length >= 3 * title.length
-  return isGenericTitle(title) || isLeftover
-    ? { title: `${name} ${when}`, hasPlaceholderTitle: name === 'Meetup' }
-    : { title }
+    !useLegacyRules && written && /^(?:\p{Ll}{1,4} ?){1,2}$/u.test(title) && text.length >= 3 * title.length
+  if (!isGenericTitle(title) && !isLeftover) return { title }
+  // An item's key doesn't follow the site's language.
+  const american = new Date(date).toLocaleDateString('en-US', {
+    timeZone: 'UTC',
+    year: 'numeric',
+    month: 'long',
+    day: found.onlyMonth ? undefined : 'numeric',
+  })
+  const keyTitle = `${name} ${found.onlyMonth ? 'in' : 'on'} ${american}`
+  return { title: `${name} ${when}`, keyTitle, hasPlaceholderTitle: name === 'Meetup' }
 }
 
-type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'>
+type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'> & { keyTitle?: string }
 
 type EventParts = Title & {
   date: string
@@ -228,7 +241,18 @@ type EventParts = Title & {
 
 function plannedEventOf(
   document: Document,
-  { title, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: EventParts,
+  {
+    title,
+    keyTitle = title,
+    hasPlaceholderTitle,
+    date,
+    line,
+    onlyMonth,
+    facts,
+    blocks,
+    isAnnouncement,
+    without,
+  }: EventParts,
 ): PlannedEvent {
   const { reading } = document
   const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
@@ -238,7 +262,16 @@ function plannedEventOf(
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
   const edges = blocks.filter((_, at) => at < heading || heading < 0 || at > last + 1)
-  const linked = new Map(edges.slice(0, 20).map((block) => [block, onlyLinkIn(block, document)]))
+  const isIntroduced = (block: RootContent) =>
+    textOf(blocks.slice(0, blocks.indexOf(block)).findLast((above) => !onlyLinkIn(above, document)) ?? block).endsWith(
+      ':',
+    )
+  const linked = new Map(
+    edges
+      .slice(0, 20)
+      .filter((block) => !isIntroduced(block))
+      .map((block) => [block, onlyLinkIn(block, document)]),
+  )
   const links = [...linked.values()].flatMap((link) => link ?? [])
   // Remove from the text the event's links and generic `<summary>` labels such as "Meeting Notes".
   const text = blocks.filter(
@@ -258,7 +291,7 @@ function plannedEventOf(
   const where = locationOf(title, facts.place?.text.replace(/ \(map\)$/i, '') ?? '', isSummary ? whole : lead)
   return {
     kind: 'event',
-    key: `event:${date}:${title.toLowerCase()}:${when.startTime ?? ''}`,
+    key: `event:${date}:${keyTitle.toLowerCase()}:${when.startTime ?? ''}`,
     file: reading.file,
     line,
     title,

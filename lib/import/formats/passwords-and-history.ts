@@ -1,27 +1,36 @@
 import { passcodeWord } from '#lib/import/calls/remove-call-details-from-text'
 
-const passwordField = new RegExp(`^(?!pin$)(?:(?:login|encrypted)[_ ]?)?${passcodeWord}$|^card_?number$`, 'iu')
+const passwordField = new RegExp(
+  `^(?!pin$|meeting|conference|webinar)(?:(?:login|encrypted)[_ ]?)?${passcodeWord}$|^card_?number$`,
+  'iu',
+)
 const visitField = /^(?:time_usec|navigatedtourl|titleurl|(?:last[_ ]?)?visit(?:ed)?[_ ]?(?:count|time|date|on)\w*)$/i
 
-/** Why a file with saved passwords or a browsing history is refused; null for others. Browsers translate file names. */
+/** Why a file with saved passwords or a browsing history is refused; null for others. File names vary by language. */
 export function passwordsOrHistoryRefusalOf(text: string): string | null {
   const start = text.slice(0, 200_000).trimStart()
-  const firstUrl = start.search(/https?:/i)
-  if (firstUrl < 0) return null
-  const linesAboveUrls = start.slice(0, firstUrl).split('\n', 20).slice(0, -1)
-  const fields = /^(?:\[\s*)?\{\s*"/.test(start)
-    ? (start.match(/(?<=")[\w ]{3,30}(?="\s*:)/g) ?? [])
-    : linesAboveUrls
-        .map((line) => line.split(/[,;\t]|\b\|\b/))
-        .filter(isHeader)
-        .flat()
-  const has = (field: RegExp) => fields.some((name) => field.test(name.replaceAll('"', '').trim()))
-  if (has(passwordField)) return 'This file has saved passwords, so we read nothing of it.'
+  const fields = fieldNamesOf(start).map((name) => name.replaceAll('"', '').trim())
+  const has = (field: RegExp) => fields.some((name) => field.test(name))
+  if (has(passwordField) && /https?:|www\./i.test(start))
+    return 'This file has saved passwords, so we import nothing of it.'
   // The class marks an entry in Google Takeout's "My Activity".
-  const isHistory = has(visitField) || start.includes('class="outer-cell mdl-cell')
-  return isHistory ? 'This file is a browsing history, so we read nothing of it.' : null
+  const isHistory = (has(visitField) && !has(/^e-?mail/i)) || start.includes('class="outer-cell mdl-cell')
+  return isHistory ? 'This file is a browsing history, so we import nothing of it.' : null
 }
 
-/** Tells a table's header from a sentence with commas: one of its cells names the column of URLs. */
-const isHeader = (cells: string[]) =>
-  cells.length > 1 && cells.some((cell) => /^\S{0,20}(?:ur[li]|web ?site|link)"?$/i.test(cell.trim()))
+/** The keys of JSON, the labels of a text that is only logins, or the cells of what may be a table's header. */
+function fieldNamesOf(text: string): string[] {
+  if (/^(?:\[\s*)?\{\s*"/.test(text)) return text.match(/(?<=")[\w ]{3,30}(?="\s*:)/g) ?? []
+  const lines = text.split('\n', 20).filter((line) => /\p{L}/u.test(line))
+  const labels = lines.flatMap((line) => /^[\p{L} ]{3,30}(?=:(?: |$))/u.exec(line) ?? [])
+  if (labels.length >= 0.7 * lines.length && labels.some((label) => /^(?:login|user)/i.test(label))) return labels
+  const rows = lines.map((line) => line.split(/[,;\t]|\b\|\b/))
+  return rows
+    .filter(
+      (cells, at) =>
+        cells.length > 1 &&
+        (rows[at + 1]?.length ?? 0) > 1 &&
+        cells.every((cell) => /^[\p{L}\w "()]{0,30}$/u.test(cell)),
+    )
+    .flat()
+}

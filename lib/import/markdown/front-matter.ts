@@ -13,9 +13,9 @@ const unfencedPattern = /^(?:\.\. )?title: .*(?:\n(?:\.\. )?[\w-]{1,30}:.*){2,30
 /** Splits YAML or Hugo's TOML front matter from a text. Empty lines replace it, so that line numbers stay correct. */
 export function splitFrontMatter(
   text: string,
-  reading: Pick<ReaderContext, 'warn' | 'asInRelease4'>,
+  reading: Pick<ReaderContext, 'warn' | 'useLegacyRules'>,
 ): { data: FrontMatter; body: string } {
-  const header = reading.asInRelease4 ? undefined : unfencedPattern.exec(text)?.[0]
+  const header = reading.useLegacyRules ? undefined : unfencedPattern.exec(text)?.[0]
   const [all = header, before = '', fence, inside = header?.replace(/^\.\. /gm, '') ?? ''] =
     new RegExp(frontMatterPattern).exec(text) ?? []
   const source = fence === '+++' ? tomlToYaml(inside) : inside
@@ -31,11 +31,7 @@ export function splitFrontMatter(
       firstLine + (error.linePos?.[0].line ?? 1) - 1,
       'The front matter isn’t valid YAML here, so we read it line by line.',
     )
-  // Aliases are not resolved, since a missing or nested one would throw.
-  const pairs =
-    error || header || /[:,[-] *\*\w/.test(source)
-      ? lines.flatMap(parseKeyValueLine)
-      : Object.entries<unknown>(document.toJS({ maxAliasCount: 20 }) ?? {})
+  const pairs = (error || header ? null : entriesOf(document)) ?? lines.flatMap(parseKeyValueLine)
   const data: FrontMatter = new Map()
   for (const [name, value] of pairs) {
     const line =
@@ -46,11 +42,20 @@ export function splitFrontMatter(
       )
     // Site generators print these values as HTML.
     const values = stringValuesIn(value, 0).map((one) =>
-      reading.asInRelease4 ? one : decodeHTMLStrict(one).replaceAll('\u00A0', ' '),
+      reading.useLegacyRules ? one : decodeHTMLStrict(one).replaceAll('\u00A0', ' '),
     )
     if (values.length > 0) data.set(name.toLowerCase(), { name, values, line })
   }
   return { data, body: all.replace(/.+/g, '') + text.slice(all.length) }
+}
+
+/** Null if an alias can't be resolved, as in `title: *nix`. */
+function entriesOf(document: ReturnType<typeof parseDocument>): [string, unknown][] | null {
+  try {
+    return Object.entries(document.toJS({ maxAliasCount: 20 }) ?? {})
+  } catch {
+    return null
+  }
 }
 
 /** Converts flat TOML to YAML. A repeated key, such as `title` in a menu entry, doesn't replace the first one. */

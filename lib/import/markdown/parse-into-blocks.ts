@@ -1,9 +1,11 @@
 import type { Link, RootContent } from 'mdast'
+import remarkCjkFriendly from 'remark-cjk-friendly/parseOnly'
 import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 import { isTooSlowToParse } from '#lib/markdown/limits'
+import { withUrlEndsMarked } from '#lib/markdown/urls'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html-to-markdown.ts'
 import {
   hasInlineChildren,
@@ -25,6 +27,7 @@ const parser = unified()
   .data('micromarkExtensions', [{ disable: { null: ['emailAutolink'] } }])
   .use(remarkParse)
   .use(remarkGfm, { singleTilde: false })
+  .use(remarkCjkFriendly)
   .freeze()
 
 const maxChunkLength = 40_000
@@ -59,7 +62,7 @@ export function parseHtml(piece: TextChunk, context: Context): RootContent[] {
 
 /** Parses Markdown into blocks, converting HTML to Markdown nodes and reference links to inline links. */
 export function parseMarkdown(piece: TextChunk, context: Context): RootContent[] {
-  const { text, line } = piece
+  const [text, { line }] = [withUrlEndsMarked(piece.text), piece]
   if (text.length > maxChunkLength || isTooSlowToParse(text)) return fallBackToCodeBlock(piece, context)
   // Append dummy link definitions, since the parser treats `[label]` as a link only if the same chunk defines it.
   const labels = [...text.matchAll(/\[([^[\]\n]{1,200})\]/g)].map(([, label = '']) => normalizeLinkLabel(label))

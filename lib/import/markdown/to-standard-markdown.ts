@@ -27,7 +27,7 @@ export function toStandardMarkdown(text: string, reading: ReaderContext): string
     .replace(/^\{% ?highlight (\w+) [^%\n]*%\}$/gm, '```$1')
     .replace(/^\{% ?endhighlight ?%\}$/gm, '```')
   const markdown = mapOutsideCode(fenced, (part, first) =>
-    withoutTemplateTags(reading.asInRelease4 ? part : fromOlderMarkdown(part), first, reading)
+    withoutTemplateTags(reading.useLegacyRules ? part : fromOlderMarkdown(part), first, reading)
       .replace(/\{: ?[.#:\w][^{}\n]{0,100}\}|^\[\[?_?TOC_?\]\]?$/gim, '')
       .replace(/\] \((?=https?:)/g, '](')
       // Percent-encode an opening parenthesis in a link's URL if it has no closing one.
@@ -75,7 +75,11 @@ export function withoutTemplateTags(written: string, firstLine: number, reading:
     seen = at
     const video = /youtube.*?["' ]([\w-]{11})["' ]/i.exec(tag)?.[1]
     if (video) return `https://www.youtube.com/watch?v=${video}`
-    if (!/^\{%-? ?(?:end)?raw/.test(tag)) reading.warn(line, `We left out the template tag ${tag.replace(/\s+/g, ' ')}`)
+    if (!/^\{%-? ?(?:end)?raw/.test(tag))
+      reading.warn(
+        line,
+        `We left out the template tag ${tag.replace(/\s+/g, ' ').replace(/ [\w-]+=.*(?= \S+$)/, ' …')}`,
+      )
     return lineBreaksOf(tag)
   })
 }

@@ -1,9 +1,10 @@
 import { posix } from 'node:path'
 import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
+import { findDay } from '#lib/import/find-dates-and-times'
 import { factLabels } from '#lib/import/formats/meeting-dates'
 import { maxBy } from '#lib/import/formats/rules-table-rows'
 import { baseNameOf } from '#lib/import/markdown/parse-into-sections'
-import { type Candidate, type Fact, type FileDecision, facts, type TextKind } from '#lib/import/planned-item-types'
+import { type Fact, type FactLine, type FileDecision, facts, type TextKind } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { maxListedRows, type SetRow } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
@@ -23,7 +24,7 @@ import {
 
 /** Whether `path` names this file, its set, or a folder around either. An empty `path` names every file. */
 export const isWithinPath = (file: string, path: string, set = file): boolean =>
-  path === '' || [file, set].some((own) => `${own}/`.startsWith(path.endsWith('/') ? path : `${path}/`))
+  path === '' || [file, set].some((own) => `${own}/`.startsWith(`${path.replace(/^\.\/|\/$/g, '')}/`))
 
 export const chosenKindOf = (file: string, { as }: ImportOptions, set?: string): TextKind | undefined =>
   as?.findLast(({ path }) => isWithinPath(file, path, set))?.kind
@@ -39,16 +40,17 @@ export async function decideSets(outlines: readonly Outline[], options: ImportOp
     sets.push(decideSet(path, files, options))
   }
   const countDays = ({ files }: FileSet) => files.filter(({ decided }) => decided.day).length
-  const guessed = sets.filter(({ path }) => (chosenKindOf(path, options) ?? 'notes') === 'notes')
+  const possibleMeetings = sets.filter(({ path }) => (chosenKindOf(path, options) ?? 'notes') === 'notes')
   for (const set of sets.toSorted((a, b) => countDays(b) - countDays(a)))
-    if ((set.kind === 'notes' || set.isAsked) && !set.notesOf && hasOneFileName(set))
-      attachOtherFilesInFolders(set, guessed)
+    if ((set.kind === 'notes' || set.isKindUncertain) && !set.notesOf && hasOneFileName(set))
+      attachOtherFilesInFolders(set, possibleMeetings)
   if (sets.some(({ kind }) => kind === 'notes'))
     for (const { isIndex, decided } of all)
       if (isIndex) decided.leftOutBecause = 'This is only an index, so we left it out.'
   for (const { path, fact, source } of options.from ?? []) {
     const named = all.filter(({ file, decided }) => isWithinPath(file, path, decided.set))
     const message = `No text here has its ${fact} in “${source}”. A dry run lists the sets and their sources.`
+    if (named.length === 0) throw new UnreadableError(path, 'No text has this path. A dry run lists the sets.')
     if (!named.some((file) => chosenLineOf(file, fact, source))) throw new UnreadableError(path, message)
   }
   const decisions = new Map(all.map(({ file, decided }) => [file, decided]))
@@ -68,6 +70,7 @@ function groupIntoSets(files: readonly DecidedFile[]): [string, DecidedFile[]][]
   return [...Map.groupBy(files, pathOf)].filter(([, own]) => own.length >= minFiles)
 }
 
+const naturalOrder = new Intl.Collator('en', { numeric: true })
 const hasOneFileName = ({ path }: FileSet) => !posix.basename(path).includes('*')
 const shareOf = <T>(all: readonly T[], test: (one: T) => unknown) => all.filter(test).length / all.length
 
@@ -81,10 +84,10 @@ function attachOtherFilesInFolders(meetings: FileSet, sets: readonly FileSet[]):
   )
   const beside = inside.filter((set) => hasOneFileName(set) && posix.dirname(set.path) === posix.dirname(meetings.path))
   const notes = maxBy(beside, ({ count }) => count)
-  for (const set of meetings.isAsked ? [] : inside.filter((one) => one !== notes))
+  for (const set of meetings.isKindUncertain ? [] : inside.filter((one) => one !== notes))
     for (const { decided } of set.files) decided.leftOutBecause = 'This seems to be a working file, so we left it out.'
   if (!notes) return
-  Object.assign(notes, { notesOf: meetings.path, isAsked: false, facts: [], disagreements: [] })
+  Object.assign(notes, { notesOf: meetings.path, isKindUncertain: false, facts: [], disagreements: [] })
   for (const file of notes.files) {
     const meeting = meetingOf(file)
     const { day, time } = meeting?.decided ?? {}
@@ -101,9 +104,10 @@ function attachOtherFilesInFolders(meetings: FileSet, sets: readonly FileSet[]):
 }
 
 /** The line of a source that the organizer chose. The source `none` gives an empty line. */
-function chosenLineOf({ sources }: Outline, fact: Fact, source: string): Candidate | undefined {
+function chosenLineOf({ sources }: Outline, fact: Fact, source: string): FactLine | undefined {
   const line = source === 'none' ? { source, text: '', line: null, written: null, day: '' } : sources.get(source)
-  return fact === 'day' && !line?.day ? undefined : line
+  const lacksFact = fact === 'day' ? !line?.day : fact === 'time' && line?.text && !timesIn(line.text)
+  return lacksFact ? undefined : line
 }
 
 /** The facts that the option `from` decides. A choice for the file itself wins. */
@@ -119,8 +123,8 @@ function decideSingleFile(file: Outline, options: ImportOptions): FileDecision {
   const day = dayOfSingleFile(file)
   const place = file.sources.values().find(({ source }) => factLabels.place.test(nameOfSource(source)))
   const times = day && timesIn(day.text)
-  const isPost = file.hasFrontMatter && times && (place || times.end)
-  return { day, place, ...(isPost && { kind: 'notes', isAnnouncement: true }), ...chosenFactsOf(file, options) }
+  const announcesEvent = file.hasFrontMatter && times && (place || times.end)
+  return { day, place, ...(announcesEvent && { kind: 'notes', isAnnouncement: true }), ...chosenFactsOf(file, options) }
 }
 
 function decideSet(path: string, files: DecidedFile[], options: ImportOptions): FileSet {
@@ -136,11 +140,17 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
   const attendees = recurring('checked', 2).size > 0 ? recurring('boxes', minFiles) : undefined
   const byDay = Map.groupBy(files, (file) => linesOf(file, 'day')[0]?.day)
   const disagreements: SetRow['disagreements'] = []
-  for (const file of files) {
+  let previousDay = ''
+  for (const file of files.toSorted((a, b) => naturalOrder.compare(a.file, b.file))) {
     const { decided } = file
+    // A file that names no year at all follows the one before it.
+    const best = file.sources.get(ranked.day[0] ?? '')
+    const written =
+      best && !best.day && previousDay && findDay(/^\d\d?\/\d\d?/.exec(best.text)?.[0] ?? best.text, previousDay)
+    if (written) Object.assign(best, { written, day: written.dates[0] })
     const [lines, [time]] = [linesOf(file, 'day'), linesOf(file, 'time')]
     const [first = decided.day] = lines
-    // A line that was copied from an earlier file repeats that file's day.
+    // Two files with one day suggest that one was copied from the other. Prefer a later day that no file has.
     const corrected = first && byDay.get(first.day)?.[1] && lines.find(({ day }) => day > first.day && !byDay.has(day))
     Object.assign(
       decided,
@@ -148,13 +158,23 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
       chosenFactsOf(file, options, path),
     )
     if (!decided.day) continue
-    const { day, source } = decided.day
-    // A file that is named after an earlier day than the minutes is the invitation.
+    const { day } = decided.day
+    previousDay = day
+    // A file that is named after an earlier day than the minutes is their invitation, if the names share a word.
     const minutes = (dayOf(file, 'name') || day) < day && byDay.get(day)?.find((one) => dayOf(one, 'name') === day)
-    if (minutes) Object.assign(decided, { sameMeetingAs: minutes.file, isAnnouncement: true })
-    const rivals = lines.filter((line) => !(file.hasFrontMatter && ranked.posted.has(line.source)))
-    const choices = new Map([...rivals, decided.day].map((line) => [line.day, { source: line.source, day: line.day }]))
-    if (choices.size > 1) disagreements.push({ file: file.file, source, options: [...choices.values()] })
+    const sharesWord =
+      minutes &&
+      baseNameOf(minutes.file)
+        .match(/\p{L}{4,}/gu)
+        ?.some((word) => file.file.includes(word))
+    if (sharesWord) Object.assign(decided, { sameMeetingAs: minutes.file, isAnnouncement: true })
+    else if (minutes) Object.assign(decided, { day: file.sources.get('name') }, chosenFactsOf(file, options, path))
+    const otherDayLines = lines.filter((line) => !(file.hasFrontMatter && ranked.posted.has(line.source)))
+    const choices = new Map(
+      [...otherDayLines, decided.day].map((line) => [line.day, { source: line.source, day: line.day }]),
+    )
+    if (choices.size > 1)
+      disagreements.push({ file: file.file, source: decided.day.source, options: [...choices.values()] })
   }
   const days = [...new Set(files.flatMap(({ decided }) => decided.day?.day ?? []))]
   const commonest = commonestWeekdayOf(days)
@@ -165,13 +185,17 @@ function decideSet(path: string, files: DecidedFile[], options: ImportOptions): 
     hasFrontMatter && /^(?:name|field:date)$/.test(day?.source ?? '')
   const hasWeekday = weekday !== null && shareOf(files, isPostingDay) < 0.5
   const hasTimes = shareOf(files, ({ decided: { time } }) => time && time.source !== 'field:date') >= 0.5
-  const areMeetings = isDated && (hasWeekday || hasTimes || shareOf(files, (file) => dayOf(file, 'title')) >= 0.6)
-  for (const { decided, hasFrontMatter, month } of areMeetings ? files : []) {
-    const isNews = hasFrontMatter && ranked.posted.has(decided.day?.source ?? '')
-    if ((decided.day || month) && !isNews) decided.kind = 'notes'
+  const hasChoice = shareOf(files, (file) => Object.keys(chosenFactsOf(file, options, path)).length) >= 0.5
+  const areMeetings =
+    isDated && (hasWeekday || hasChoice || hasTimes || shareOf(files, (file) => dayOf(file, 'title')) >= 0.6)
+  for (const file of areMeetings ? files : []) {
+    const { decided, hasFrontMatter, month } = file
+    const hasOnlyPostingDay =
+      hasFrontMatter && ranked.posted.has(decided.day?.source ?? '') && !chosenFactsOf(file, options, path).day
+    if ((decided.day || month) && !hasOnlyPostingDay) decided.kind = 'notes'
   }
   const kind = chosenKindOf(path, options) ?? (areMeetings ? 'notes' : null)
-  const row = { path, files, count: files.length, kind, notesOf: null, isAsked: isDated && !kind, weekday }
+  const row = { path, files, count: files.length, kind, notesOf: null, isKindUncertain: isDated && !kind, weekday }
   return {
     ...row,
     facts: facts.map((fact) => factRowOf(files, fact)),

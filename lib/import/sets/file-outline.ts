@@ -5,7 +5,7 @@ import { type SourceLine, unrelatedDateLabel } from '#lib/import/formats/meeting
 import { splitFrontMatter } from '#lib/import/markdown/front-matter'
 import { removeHiddenContent } from '#lib/import/markdown/hidden-content'
 import { baseNameOf } from '#lib/import/markdown/parse-into-sections'
-import type { Candidate } from '#lib/import/planned-item-types'
+import type { FactLine } from '#lib/import/planned-item-types'
 import { findUrls } from '#lib/markdown/urls'
 
 /** What the decisions for a set need of a file. It comes from lines, as the syntax trees of a set may not fit in memory. */
@@ -36,7 +36,7 @@ export function outlineOf(file: string, text: string, dayFirst: boolean | null) 
     const words = withoutMarkup(raw.slice(0, 3000))
     return /[\p{L}\d]/u.test(words) ? { raw, text: words, line: at + 1, isHeading } : []
   })
-  const sources = new Map<string, Candidate>()
+  const sources = new Map<string, FactLine>()
   const add = (source: string, { text, line }: SourceLine, written = findDay(text)) => {
     if (!sources.has(source)) sources.set(source, { source, text, line, written, day: '' })
   }
@@ -72,7 +72,7 @@ export function outlineOf(file: string, text: string, dayFirst: boolean | null) 
     !sources.get('name')?.day &&
     !month &&
     !data.has('date')
-  // Below the second heading, a link with words leads to a person or a subject.
+  // Below the second heading, only a visible URL may be the call's link. Links with words name speakers or topics.
   const topLines = lines
     .slice(0, 10)
     .filter(({ line, text }) => line < (subtitle?.line ?? Infinity) || text.includes('/'))

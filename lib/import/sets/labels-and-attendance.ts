@@ -39,10 +39,12 @@ function withoutAttendanceBoxes(list: List, attendees: ReadonlySet<string>): Lis
     (item) => typeof item.checked === 'boolean' && attendees.has(labelKeyOf(textOf(item))),
   )
   if (known.length < 0.6 * list.children.length) return list
+  // "Order pizza" recurs in a checklist, but is no name.
+  const areNames = known.filter((item) => /^\p{L}+ \p{Ll}/u.test(textOf(item))).length < known.length / 2
   const plain = structuredClone(list)
   for (const item of plain.children) {
     if (item.checked === false && item.children[0]?.type === 'paragraph')
-      item.children[0].children.push(textNode(' (absent)'))
+      item.children[0].children.push(textNode(areNames ? ' (absent)' : ' (not checked)'))
     item.checked = null
   }
   return plain

@@ -1,7 +1,7 @@
 import { findTimes } from '#lib/import/find-dates-and-times'
 import { factLabels, unrelatedDateLabel } from '#lib/import/formats/meeting-dates'
 import { technicalKey } from '#lib/import/markdown/front-matter'
-import type { Candidate, Fact } from '#lib/import/planned-item-types'
+import type { Fact, FactLine } from '#lib/import/planned-item-types'
 import type { Outline } from './file-outline.ts'
 
 /** The fewest files that show a pattern. */
@@ -21,19 +21,19 @@ export function commonestWeekdayOf(days: readonly string[]): { weekday: number; 
 }
 
 /** Rewrites times such as 18h30 and 13:00〜17:00 for `findTimes`. */
-export const withPlainTimes = (text: string): string =>
+export const normalizeTimes = (text: string): string =>
   text
     .normalize('NFKC')
     .replace(/\b(\d\d?)[h時](\d\d)\b/g, '$1:$2')
     .replace(/ ?[〜~] ?/g, ' - ')
     .replace(/(?<=\d)\.(?=\d\d ?[ap]m)/gi, ':')
 
-export const timesIn = (text: string) => findTimes(withPlainTimes(text), '2000-01-01')
+export const timesIn = (text: string) => findTimes(normalizeTimes(text), '2000-01-01')
 
 const hasWords = /^(?!true$|false$|<?http).*\p{L}/u
 
 /** What a line would give as each fact; empty if nothing. Only quarter hours count, as other times are those of posting. */
-export const factValueOf: Record<Fact, (candidate: Candidate) => string> = {
+export const factValueOf: Record<Fact, (candidate: FactLine) => string> = {
   day: ({ day }) => day,
   time: ({ text }) => /^(?!00:00)\d\d:(?:00|15|30|45)/.exec(timesIn(text)?.start ?? '')?.[0] ?? '',
   title: ({ text, source }) => (source !== 'text' && text.length <= 120 && hasWords.test(text) ? text : ''),
@@ -57,6 +57,7 @@ const isUnrelated = (source: string) =>
 
 /** The sources of the day and time of a set's meetings, best first. `posted` are those of the day of posting. */
 export function rankSources(files: readonly Outline[]): { day: string[]; time: string[]; posted: Set<string> } {
+  // Meetings have different dates, but usually the same weekday.
   const scoreOf = (days: string[]) =>
     new Set(days).size / files.length + commonestWeekdayOf(days).share * Math.min(0.5, days.length / files.length)
   const isCommon = ({ count }: { count: number }) => count >= files.length / 2
@@ -70,23 +71,25 @@ export function rankSources(files: readonly Outline[]): { day: string[]; time: s
       const later = differing.flatMap(([one, other]) => (isSoonAfter(one, other) ? one : []))
       if (later.length < Math.max(minFiles, 0.6 * differing.length)) continue
       // If most files name the day of another file, one source means the previous or the next meeting.
-      const areOthers = new Set(later).intersection(new Set(values)).size >= values.length / 2
-      if (areOthers) ofOtherMeetings.add(namesOwnDay(late) ? early : late)
+      const namesOtherMeetings = new Set(later).intersection(new Set(values)).size >= values.length / 2
+      if (namesOtherMeetings) ofOtherMeetings.add(namesOwnDay(late) ? early : late)
       else if (/^(?:name|field:)/.test(early) && !isUnrelated(late)) posted.add(early)
     }
   const usable = (all: typeof days) =>
-    all.flatMap(({ source }) => (ofOtherMeetings.has(source) && !namesOwnDay(source) ? [] : source))
+    all.flatMap(({ source }) =>
+      (ofOtherMeetings.has(source) && !namesOwnDay(source)) || /:next/.test(source) ? [] : source,
+    )
   const penaltyOf = (source: string) => Number(posted.has(source)) + 2 * Number(isUnrelated(source))
   const day = usable(days).sort((a, b) => penaltyOf(a) - penaltyOf(b))
   const times = sourcesOfFact(files, 'time').filter(({ source }) => penaltyOf(source) === 0)
-  // A label may have grown over the years, as from "Start" to "Start time".
+  // Also accept a rare label that begins with a common one, such as "Start time" for "Start".
   const time = usable(times).filter((source) => times.some((one) => isCommon(one) && source.startsWith(one.source)))
   const bonusOf = (source: string) => Number(source === day[0]) + 2 * Number(factLabels.time.test(nameOfSource(source)))
   return { day, time: time.sort((a, b) => bonusOf(b) - bonusOf(a)), posted }
 }
 
 /** The day of a file without a set, where `dateOfFile` would take the day of posting, only the month, or nothing. */
-export function dayOfSingleFile(outline: Outline): Candidate | undefined {
+export function dayOfSingleFile(outline: Outline): FactLine | undefined {
   const dated = [...outline.sources.values()].filter(({ day, source }) => day && !isUnrelated(source))
   const posted = dayOf(outline, 'field:date')
   const isOnlyDay = new Set(dated.map(({ day }) => day)).size === 1

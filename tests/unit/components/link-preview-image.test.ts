@@ -2,7 +2,8 @@ import { inflateSync } from 'node:zlib'
 import sharp from 'sharp'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { eventPreviewContent, notesPreviewContent } from '#components/events/link-preview-content.ts'
-import { type LinkPreviewContent, LinkPreviewImage, toDrawableText } from '#components/ui/link-preview-image.tsx'
+import { isInSiteFonts, type LinkPreviewContent, LinkPreviewImage } from '#components/ui/link-preview-image.tsx'
+import { canDrawText, drawText } from '#lib/images/draw-text'
 import { renderPreviewPng } from '#lib/images/link-preview'
 
 const facts: LinkPreviewContent = {
@@ -38,7 +39,7 @@ async function draw(change: Partial<LinkPreviewContent>): Promise<Buffer> {
 }
 
 const everything = Array.from({ length: 0x2200 }, (_, at) => String.fromCodePoint(at))
-  .filter((sign) => /\S/.test(sign) && toDrawableText(sign) === sign)
+  .filter((sign) => /\S/.test(sign) && isInSiteFonts(sign))
   .join(' ')
 
 describe('a link preview', () => {
@@ -125,14 +126,37 @@ function idat(png: Buffer): Buffer {
   return Buffer.concat(parts)
 }
 
-describe('the text of a link preview', () => {
-  it.each([
-    ['☕️ Coffee', 'Coffee'],
-    ['© Ærøskøbing  – “x”', '© Ærøskøbing – “x”'],
-    ['Zürich', 'Zürich'],
-    ['Привет', null],
-    ['hello мир', null],
-    ['☕️', null],
-    ['', null],
-  ])('%j is shown as %j', (text, expected) => expect(toDrawableText(text)).toBe(expected))
+describe('a text that the site’s fonts lack', () => {
+  it.each(['Кава про черги: Її, Щ', 'Καφές Ξ', 'Agile ≠ Scrum → ₹1 ≤ №', 'I ❤️ ☕'])(
+    'can be drawn on any server: %s',
+    async (text) => {
+      expect([isInSiteFonts(text), await canDrawText(text)]).toEqual([false, true])
+    },
+  )
+
+  it.each(['\u0378', '\u{50000}'])('is not drawn with a character that no font has', async (character) => {
+    expect(await canDrawText(`Tea ${character}`)).toBe(false)
+  })
+
+  it('keeps its signs, and stays text', async () => {
+    const pictureOf = async (title: string) =>
+      Buffer.from(
+        await renderPreviewPng(
+          LinkPreviewImage({ ...facts, title }, {}, { drawable: new Set([title]), draw: drawText }),
+        ),
+      )
+    expect((await pictureOf('<b>A & ≠ B')).equals(await pictureOf('<b>A & → B'))).toBe(false)
+    expect(asked).toEqual([])
+  })
+
+  it('fits its lines, however long it is', async () => {
+    const { width, height } = await drawText('Щ'.repeat(300), {
+      size: 30,
+      bold: true,
+      color: '#000',
+      width: 400,
+      lines: 2,
+    })
+    expect([width <= 402, height <= 78]).toEqual([true, true])
+  })
 })

@@ -56,7 +56,7 @@ it.each([
   ['Lunch? Yes | No', 'Will you stay for lunch? Yes | No', true],
   ['Any allergy?', 'Do you have food allergies?', true],
   ['Any dietary needs?', 'Dietary restrictions?', true],
-  ['Lunch? Vegan | Meat', 'What will you eat? Meat | Vegan', true],
+  ['Lunch? Vegan | Meat', 'What will you eat? Meat | Vegan', false],
   ['Do you need step-free access? Yes | No', 'May we publish photos of you? Yes | No', false],
   ['Coming by car? Yes | No', 'Coming by bike? Yes | No', false],
   ['Photos? Yes | No', 'Do you mind photos? Yes | No', false],

@@ -9,6 +9,8 @@ const bookmarks = {
 it.each([
   ['a.csv', `Title,URL,Username,Password,Notes\nBank,${url},ana@example.org,x,y`, 'saved passwords'],
   ['a.txt', `"url";"Benutzer";"Passwort"\n"${url}";"ana";"x"`, 'saved passwords'],
+  ['a.csv', 'Title,Login URL,Login Password\nBank,www.example.org,x', 'saved passwords'],
+  ['a.txt', `Website URL: ${url}\nLogin: ana\nPassword: x`, 'saved passwords'],
   ['a.csv', `name,login_uri,login_password\nBank,${url},x`, 'saved passwords'],
   ['a.json', JSON.stringify({ items: [{ login: { uris: [{ uri: url }], password: 'x' } }] }), 'saved passwords'],
   ['a.json', JSON.stringify({ history: [{ url, title: 'Bank', time_usec: 1 }] }), 'browsing history'],
@@ -33,6 +35,15 @@ it.each([bookmarks, { 'a.csv': `url,title\n${url},Cups` }, { 'a.json': JSON.stri
     expect([await statusWith(false), await statusWith(true)]).toEqual([['suggested'], [undefined]])
   },
 )
+
+it('holds back a link with a token, and reads people with a last visit', async () => {
+  expect(
+    (await readFiles({ 'a.csv': `url,title\n${url}?access_token=1,Cups` }, { publicLinks: true })).all('resource'),
+  ).toMatchObject([{ status: 'draft' }])
+  expect(
+    (await readFiles({ 'a.csv': `Name,Email,Website,Last visit date\nAna,a@example.org,${url},2024` })).rows,
+  ).toMatchObject([{ name: 'Ana' }])
+})
 
 const entryOf = async (...lines: string[]) =>
   (await readFiles({ 'a.ics': calendarOf(['UID:1', 'DTSTART:20240302T180000Z', 'LOCATION:Room 4', ...lines]) })).all(

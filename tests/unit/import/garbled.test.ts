@@ -56,6 +56,7 @@ it.each([
   ['10<sup>6</sup> and H<sub>2</sub>O', '10⁶ and H₂O'],
   ['2<sup>n+1</sup> on the 1<sup>st</sup>', '2^(n+1) on the 1st'],
   ['5%<sup><a href="#note">1</a></sup>', '5%[1]'],
+  ['We met in room 12. Join at https://meet.jit.si/tee', 'We met in room 12.'],
   ['Gut. Am 14. März unter https://meet.jit.si/tee', 'Gut.'],
 ])('writes %s as %s', async (text, notes) => {
   expect((await readFiles({ '2023-03-14.md': `# Tea\n\n${text}` })).all('event')).toMatchObject([{ notes }])
@@ -70,4 +71,10 @@ it('reads Instapaper’s tags', async () => {
 
 it('reads front matter whose value looks like a YAML alias', async () => {
   expect((await readFiles({ 'a.md': '---\ntitle: *nix\n---\nText.' })).all('entry')).toMatchObject([{ title: '*nix' }])
+})
+
+it('keeps the tag “private” below a title with stars', async () => {
+  expect(
+    (await readFiles({ 'a.md': '---\ntitle: "Hi, *all*"\ntags:\n  - private\n---\nText.' })).all('entry'),
+  ).toMatchObject([{ status: 'draft' }])
 })

@@ -57,7 +57,7 @@ describe('the day of a set', () => {
 describe('choices for a set', () => {
   it('are listed with their coverage and examples', async () => {
     const [set] = (await readFiles(posts)).sets
-    expect(set).toMatchObject({ path: '_posts/*.md', count: 6, kind: 'notes', weekday: 2, isAsked: false })
+    expect(set).toMatchObject({ path: '_posts/*.md', count: 6, kind: 'notes', weekday: 2, isKindUncertain: false })
     expect(set?.facts[0]?.options).toContainEqual({ source: 'field:kiedy', count: 6, examples: tuesdays.slice(0, 3) })
   })
 
@@ -101,7 +101,7 @@ describe('choices for a set', () => {
     expect(await readFiles(blog)).toMatchObject({
       found: { events: 0 },
       questions: [],
-      sets: [{ kind: 'page', isAsked: true }],
+      sets: [{ kind: 'page', isKindUncertain: true }],
     })
   })
 })

@@ -16,7 +16,7 @@ import { getDeadLinkReport } from '#lib/resources/link-check'
 import { deadProblems } from '#lib/resources/view-link-check'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
-import { formatCount } from '#lib/wording'
+import { formatCount, formatNumber } from '#lib/wording'
 import { switchCheck } from './actions.ts'
 
 export const metadata: Metadata = { title: 'Organize: dead links', robots: { index: false } }
@@ -34,7 +34,7 @@ export default async function DeadLinksPage({
   )
   const isRunning = checked < total
   const lead = isRunning
-    ? `Checked ${checked.toLocaleString('en')} of ${formatCount(total, 'link')} so far. You can leave this page.`
+    ? `Checked ${formatNumber(checked)} of ${formatCount(total, 'link')} so far. You can leave this page.`
     : lastAt && `We checked ${formatCount(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
   return (
     <Page className="group/organize">

@@ -58,7 +58,7 @@ it('shows long titles in a smaller font, by the width of their characters, witho
   const proposed = act(withTopics(), by('mo'), { type: 'propose', id: 'long', title: long, details: '' })
   const discussing = act(proposed, by('mo'), { type: 'set-phase', phase: 'discussing' })
   expect(wall(act(discussing, by('mo'), { type: 'start-topic', topicId: 'long' }))).toContain(
-    `<h3 dir="auto" class="heading-tight wall-title long">${long}</h3>`,
+    `<h3 dir="ltr" class="heading-tight wall-title long">${long}</h3>`,
   )
   expect(wall(discussing)).toContain('class="heading-tight wall-title">Tea</h3>')
 })

@@ -18,6 +18,7 @@ import { decodePathParam, paths } from '#lib/paths'
 import { getNextEventAcceptingTopics, getResourcePage } from '#lib/resources/mentions/queries'
 import { resourceKinds } from '#lib/resources/view'
 import { pageNumber } from '#lib/text'
+import { directionOf } from '#lib/unicode'
 
 type Props = PageProps<'/resources/item/[slug]'>
 
@@ -73,7 +74,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
               </div>
             </div>
             {line ? (
-              <p dir="auto" className="font-prose text-lead wrap-anywhere">
+              <p dir={directionOf(line)} className="font-prose text-lead wrap-anywhere">
                 {line}
               </p>
             ) : null}

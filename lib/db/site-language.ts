@@ -1,0 +1,25 @@
+import { Prisma } from '#lib/db/generated/client'
+import { languageOf, setSiteLanguage, siteLanguage } from '#lib/language'
+import { db } from './client.ts'
+
+// On `globalThis`, because our server and Next's bundles each load their own copy of this module.
+const shared = globalThis as { quorumHasIcu?: boolean; quorumLanguageRead?: Promise<unknown> }
+
+/** Makes the stored language that of this process. Reads take turns, so that an earlier one never wins. */
+export function loadSiteLanguage(): Promise<void> {
+  const read = Promise.resolve(shared.quorumLanguageRead).then(async () => {
+    const [row] = await db().$queryRaw<{ language: string | null; hasIcu: boolean }[]>`
+      SELECT (SELECT "language" FROM "Site") AS "language", to_regcollation('"und-x-icu"') IS NOT NULL AS "hasIcu"`
+    shared.quorumHasIcu = row?.hasIcu ?? false
+    setSiteLanguage(languageOf(row?.language ?? undefined))
+  })
+  shared.quorumLanguageRead = read.catch(() => undefined)
+  return read
+}
+
+/** An SQL expression that sorts a text as the site's language does. A PostgreSQL without ICU only ignores case and accents. */
+export function alphabeticalSql(expression: string): Prisma.Sql {
+  return Prisma.raw(
+    shared.quorumHasIcu ? `(${expression}) COLLATE "${siteLanguage()}-x-icu"` : `search_fold(${expression})`,
+  )
+}

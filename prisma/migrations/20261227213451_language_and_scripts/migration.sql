@@ -1,0 +1,124 @@
+-- AlterTable
+ALTER TABLE "Site" ADD COLUMN     "language" TEXT NOT NULL DEFAULT 'en-US';
+
+CREATE OR REPLACE FUNCTION public.language_changed()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM pg_notify('quorum_language', '');
+  RETURN NULL;
+END $function$;
+
+CREATE OR REPLACE FUNCTION public.search_fold(given text)
+ RETURNS text
+ LANGUAGE plpgsql
+ IMMUTABLE PARALLEL SAFE STRICT
+ SET search_path TO 'pg_catalog'
+AS $function$
+DECLARE
+  -- PostgreSQL's patterns have no Unicode properties. tests/integration/search/scripts.test.ts compares these with lib/unicode.ts.
+  marks CONSTANT text :=
+    '[\u0300-\u036f\u0483-\u0487\u0591-\u05bd\u05bf\u05c1-\u05c2\u05c4-\u05c5\u05c7\u0610-\u061a\u0640\u064b-\u065f\u0670\u06d6-\u06dc'
+    '\u06df-\u06e4\u06e7-\u06e8\u06ea-\u06ed\u0711\u0730-\u074a\u07a6-\u07b0\u07eb-\u07f3\u0818-\u0819\u0897-\u089f\u08ca-\u08e1'
+    '\u08e3-\u08ff\u093c\u094d\u0951-\u0954\u09bc\u09cd\u0a3c\u0a4d\u0abc\u0acd\u0afd-\u0aff\u0b3c\u0b4d-\u0b55\u0bcd\u0c3c\u0c4d'
+    '\u0cbc\u0ccd\u0d3b-\u0d3c\u0d4d\u0dca\u0e3a\u0e47-\u0e4c\u0e4e\u0eba\u0ec8-\u0ecc\u0f18-\u0f19\u0f35\u0f37\u0f39\u0f3e-\u0f3f'
+    '\u0f82-\u0f84\u0f86-\u0f87\u0fc6\u1037\u1039-\u103a\u1063-\u1064\u1069-\u106d\u1087-\u108d\u108f\u109a-\u109b\u135d-\u135f'
+    '\u1714-\u1715\u1734\u17c9-\u17d3\u17dd\u1939-\u193b\u1a60\u1a75-\u1a7f\u1ab0-\u1aeb\u1b34\u1b44\u1b6b-\u1b73\u1baa-\u1bab'
+    '\u1be6\u1bf2-\u1bf3\u1c36-\u1c37\u1cd0-\u1cd2\u1cd4-\u1ce8\u1ced\u1cf4\u1cf7-\u1cf9\u1dc0-\u1dff\u20d0-\u20f0\u2cef-\u2cf1'
+    '\u302a-\u302f\ua66f\ua67c-\ua67d\ua6f0-\ua6f1\ua806\ua82c\ua8c4\ua8e0-\ua8f1\ua92b-\ua92d\ua953\ua9b3\ua9c0\ua9e5\uaa7b-\uaa7d'
+    '\uaabf\uaac1\uaaf6\uabec-\uabed\ufb1e\ufe00-\ufe2f\U000e0100-\U000e01ef]';
+  signs CONSTANT text :=
+    '[\u0080-\u00bf\u00d7\u00f7\u02b9-\u02bf\u02c2-\u02c5\u02d2-\u02eb\u02ed\u02ef-\u02ff\u0375\u03f6\u0482\u055a-\u055f\u0589-\u05c6'
+    '\u05f3-\u061f\u066a-\u066d\u06d4\u06dd-\u06de\u06e9\u06fd-\u06fe\u0700-\u070f\u07f6-\u07f9\u07fe-\u07ff\u0830-\u083e\u085e'
+    '\u0888\u0890-\u0891\u08e2\u0964-\u0965\u0970\u09f2-\u09f3\u09fa-\u09fb\u09fd\u0a76\u0af0-\u0af1\u0b70\u0bf3-\u0bfa\u0c77\u0c7f'
+    '\u0c84\u0d4f\u0d79\u0df4\u0e3f\u0e4f\u0e5a-\u0e5b\u0f01-\u0f1f\u0f34-\u0f3d\u0f85\u0fbe-\u0fda\u104a-\u104f\u109e-\u109f\u10fb'
+    '\u1360-\u1368\u1390-\u1399\u1400\u166d-\u166e\u1680\u169b-\u169c\u16eb-\u16ed\u1735-\u1736\u17d4-\u17d6\u17d8-\u17db\u1800-\u180a'
+    '\u180e\u1940-\u1945\u19de-\u19ff\u1a1e-\u1a1f\u1aa0-\u1aa6\u1aa8-\u1aad\u1b4e-\u1b4f\u1b5a-\u1b7f\u1bfc-\u1bff\u1c3b-\u1c3f'
+    '\u1c7e-\u1c7f\u1cc0-\u1cd3\u200b-\u212e\u213a-\u214d\u214f\u218a-\u244a\u2500-\u2775\u2794-\u2bff\u2ce5-\u2cea\u2cf9-\u2cfc'
+    '\u2cfe-\u2cff\u2d70\u2e00-\u2e2e\u2e30-\u3004\u3008-\u3020\u3030\u3037\u303d-\u303f\u30a0\u30fb\u3190-\u3191\u31c0-\u31ef'
+    '\u327f\u4dc0-\u4dff\ua490-\ua4c6\ua4fe-\ua4ff\ua60d-\ua60f\ua673\ua67e\ua6f2-\ua716\ua720-\ua721\ua789-\ua78a\ua828-\ua82b'
+    '\ua836-\ua839\ua874-\ua877\ua8ce-\ua8cf\ua8f8-\ua8fa\ua8fc\ua92e-\ua92f\ua95f\ua9c1-\ua9cd\ua9de-\ua9df\uaa5c-\uaa5f\uaa77-\uaa79'
+    '\uaade-\uaadf\uaaf0-\uaaf1\uab5b\uab6a-\uab6b\uabeb\ue000-\uf8ff\ufbb2-\ufe46\ufeff-\ufffd\U0001f000-\U0001faff]+';
+BEGIN
+  IF octet_length(given) > length(given) THEN
+    given := translate(lower(regexp_replace(regexp_replace(normalize(given, NFKD), marks, '', 'g'), signs, ' ', 'g')),
+      U&'øłđðıς\0649\06cc\06a9\0629\0671\0660\0661\0662\0663\0664\0665\0666\0667\0668\0669\06f0\06f1\06f2\06f3\06f4\06f5\06f6\06f7\06f8\06f9',
+      U&'olddiσ\064a\064a\0643\0647\0627' || '01234567890123456789');
+    given := replace(replace(replace(replace(given, 'ß', 'ss'), 'æ', 'ae'), 'œ', 'oe'), 'þ', 'th');
+  END IF;
+  RETURN trim(regexp_replace(replace(replace(lower(given), 'c++', 'cplusplus '), 'c#', 'csharp '),
+    '[\u0001-\u002f\u003a-\u0040\u005b-\u0060\u007b-\u007f]+', ' ', 'g'));
+END $function$;
+
+CREATE OR REPLACE FUNCTION public.search_parts(folded text)
+ RETURNS tsvector
+ LANGUAGE plpgsql
+ IMMUTABLE PARALLEL SAFE STRICT
+ SET search_path TO 'pg_catalog'
+AS $function$
+DECLARE
+  prefixes CONSTANT text := U&'\0648\0641\0628\0643\0644\0627\05d5\05e9\05d4\05d1\05dc\05db\05de';
+  words text[] := string_to_array(folded, ' ');
+  english int := cardinality(array_positions(words, 'the') || array_positions(words, 'and') || array_positions(words, 'with'));
+  shortest int := CASE WHEN 50 * english > cardinality(words) THEN 15 ELSE 9 END;
+  parts text[] := '{}';
+  word text;
+BEGIN
+  FOREACH word IN ARRAY words LOOP
+    CONTINUE WHEN length(word) > 50 OR (length(word) < shortest AND ascii(word) < 1488);
+    IF ascii(word) BETWEEN 1488 AND 1791 THEN
+      FOR skipped IN 1..least(4, length(word) - length(ltrim(word, prefixes)), length(word) - 3) LOOP
+        parts := parts || substr(word, skipped + 1);
+      END LOOP;
+    ELSIF length(word) >= shortest AND word !~ '\d' THEN
+      FOR skipped IN 3..length(word) - 4 LOOP parts := parts || substr(word, skipped + 1); END LOOP;
+    END IF;
+  END LOOP;
+  RETURN CASE WHEN parts = '{}' THEN '' ELSE '''in:' || array_to_string(parts, ''':1 ''in:') || ''':1' END::tsvector;
+END $function$;
+
+CREATE OR REPLACE FUNCTION public.search_words(given text, weight "char")
+ RETURNS tsvector
+ LANGUAGE plpgsql
+ IMMUTABLE PARALLEL SAFE
+ SET search_path TO 'pg_catalog', 'public'
+AS $function$
+DECLARE
+  unspaced CONSTANT text :=
+    '[\u0e00-\u0eff\u1000-\u109f\u1780-\u17ff\u3005\u3041-\u3096\u30a1-\u30fa\u30fc-\u30ff\u3400-\u9fff\uac00-\ud7af\U00020000-\U0003134f]+';
+  composed text := normalize(coalesce(given, ''), NFKC);
+  spaced text := regexp_replace(composed, unspaced, ' ', 'g');
+  folded text := search_fold(concat_ws(' ', composed, nullif(spaced, composed), search_names(spaced)));
+  words tsvector := to_tsvector('simple', folded) || to_tsvector('english', folded);
+BEGIN
+  IF spaced <> composed THEN
+    words := words || (SELECT string_agg(DISTINCT quote_literal(pair) || ':1', ' ')::tsvector
+      FROM regexp_matches(composed, unspaced, 'g') run,
+           LATERAL (SELECT letter || lead(letter, 1, '') OVER (ORDER BY nth) AS pair
+                      FROM unnest(string_to_array(run[1], NULL)) WITH ORDINALITY AS letters(letter, nth)) pairs);
+  END IF;
+  RETURN setweight(words, weight) || search_parts(search_fold(spaced));
+END $function$;
+
+CREATE TRIGGER language_changed AFTER INSERT OR UPDATE OF language ON public."Site" FOR EACH STATEMENT EXECUTE FUNCTION language_changed();
+
+-- Indexes what is stored again, since words are folded and split differently.
+SELECT search_keep(search_item(stored)) FROM "Event" stored;
+SELECT search_keep(search_item(stored)) FROM "Topic" stored;
+SELECT search_keep(search_item(stored)) FROM "NotesTopic" stored;
+SELECT search_keep(search_item(stored)) FROM "Notes" stored;
+SELECT search_keep(search_item(stored)) FROM "Entry" stored;
+SELECT search_keep(search_item(stored)) FROM "Resource" stored;
+SELECT search_keep(search_item(stored)) FROM "Person" stored;
+SELECT search_keep(search_item(stored)) FROM "Tag" stored;
+SELECT search_site();
+
+-- Markdown is rendered differently now, so a job renders the stored texts again. A new database has neither texts nor a queue.
+DO $$ BEGIN
+  IF to_regnamespace('graphile_worker') IS NOT NULL THEN
+    PERFORM graphile_worker.add_job('render-texts', job_key := 'render-texts', priority := -1);
+  END IF;
+END $$;
+
+REINDEX INDEX "Person_name_folded_idx";

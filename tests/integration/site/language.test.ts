@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import { db } from '#lib/db/client'
+import { alphabeticalSql } from '#lib/db/site-language'
+import { siteRecord } from '#lib/export/community/schema'
+import { siteLanguage } from '#lib/language'
+import { saveSiteSettings } from '#lib/site/commands'
+import { siteSettings } from '#lib/site/schema'
+import { compareText } from '#lib/unicode'
+import { aMember, valued } from '#tests/support/factories'
+
+const save = async (fields: object) =>
+  valued(
+    await saveSiteSettings(
+      await aMember('Olga', 'organizer'),
+      siteSettings.parse({ revision: 0, name: 'Tea', timeZone: 'UTC', ...fields }),
+    ),
+  )
+
+it('switches before the save returns, and stays if a form doesn’t send it', async () => {
+  await save({ language: 'en-GB' })
+  expect(siteLanguage()).toBe('en-GB')
+  await save({ revision: 1 })
+  expect(await db().site.findFirst()).toMatchObject({ language: 'en-GB', revision: 2 })
+})
+
+it('is American for an export that names none', () => {
+  expect([undefined, 'en-IN'].map((code) => siteRecord.shape.language.parse(code))).toEqual(['en-US', 'en-IN'])
+})
+
+it('sorts names alike in SQL and TypeScript', async () => {
+  await save({ language: 'en-IN' })
+  const names = ['Álvaro', 'bruno', 'Özlem', 'Zélia', 'Євгенія', 'Ірина', 'Ярослав']
+  const rows = await db().$queryRaw<
+    { name: string }[]
+  >`SELECT name FROM unnest(${names.toReversed()}::text[]) name ORDER BY ${alphabeticalSql('name')}`
+  expect([rows.map(({ name }) => name), names.toReversed().sort(compareText)]).toEqual([names, names])
+})

@@ -1,0 +1,42 @@
+import { afterEach, expect, it } from 'vitest'
+import { dateTileOf, formatEventTime, formatTimeInput } from '#lib/date-format'
+import { languages, setSiteLanguage, suggestLanguage } from '#lib/language'
+import { formatNumber, joinWithAnd } from '#lib/wording'
+
+afterEach(() => setSiteLanguage('en-US'))
+
+const event = {
+  startsAt: new Date('2027-01-14T18:00Z'),
+  endsAt: new Date('2027-01-14T19:00Z'),
+  timeZone: 'UTC',
+  hasTime: true,
+}
+
+it.each([
+  ['en-US', 'Thursday, January 14, 2027, 6:00 – 7:00\u00a0PM UTC', '100,000', 'a, b, and c'],
+  ['en-GB', 'Thursday 14 January 2027, 18:00 – 19:00 UTC', '100,000', 'a, b and c'],
+  ['en-IN', 'Thursday, 14 January 2027, 6:00 – 7:00\u00a0pm UTC', '1,00,000', 'a, b and c'],
+  ['en-AU', 'Thursday 14 January 2027, 6:00 – 7:00\u00a0pm UTC', '100,000', 'a, b and c'],
+] as const)('writes dates, numbers and lists in %s', (language, ...expected) => {
+  setSiteLanguage(language)
+  expect([
+    formatEventTime(event, languages[language].hourCycle, true),
+    formatNumber(100_000),
+    joinWithAnd(['a', 'b', 'c']),
+  ]).toEqual(expected)
+  expect([dateTileOf(event.startsAt, 'UTC'), formatTimeInput(event.startsAt, 'UTC')]).toEqual([
+    { month: 'Jan', day: '14' },
+    '18:00',
+  ])
+})
+
+it('suggests the language whose dates and clock are closest to the browser’s', () => {
+  expect(['en', 'en-GB', 'hi-IN', 'uk', 'ja', 'en-NZ'].map(suggestLanguage)).toEqual([
+    'en-US',
+    'en-GB',
+    'en-IN',
+    'en-GB',
+    'en-GB',
+    'en-AU',
+  ])
+})
