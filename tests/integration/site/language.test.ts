@@ -11,7 +11,7 @@ import { aMember, valued } from '#tests/support/factories'
 const save = async (fields: object) =>
   valued(
     await saveSiteSettings(
-      await aMember('Olga', 'organizer'),
+      await aMember(`Olga${Object.keys(fields)}`, 'organizer'),
       siteSettings.parse({ revision: 0, name: 'Tea', timeZone: 'UTC', ...fields }),
     ),
   )
