@@ -51,7 +51,7 @@ function cachedDateFormatter(
 }
 
 /** Formats a day with our own commas. Those of Node and browsers differ outside the US, which would break hydration. */
-function formatDayParts(at: Date, timeZone: string, options: Intl.DateTimeFormatOptions): string {
+function formatWithFixedCommas(at: Date, timeZone: string, options: Intl.DateTimeFormatOptions): string {
   const format = cachedDateFormatter(timeZone, options)
   if (siteLanguage() === 'en-US') return format.format(at)
   const { afterWeekday } = languages[siteLanguage()]
@@ -63,7 +63,7 @@ function formatDayParts(at: Date, timeZone: string, options: Intl.DateTimeFormat
 
 /** Formats a date as "December 10, 2026". This file's examples are those of American English. */
 export function formatDate(at: Date, timeZone: string): string {
-  return formatDayParts(at, timeZone, { month: 'long', day: 'numeric', year: 'numeric' })
+  return formatWithFixedCommas(at, timeZone, { month: 'long', day: 'numeric', year: 'numeric' })
 }
 
 /** `h12` is "6:00 PM", `h23` is "18:00". */
@@ -71,12 +71,12 @@ export type HourCycle = 'h12' | 'h23'
 
 /** Formats a date as "Thursday, December 10, 2026". */
 export function formatDay(at: Date, timeZone: string): string {
-  return formatDayParts(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' })
+  return formatWithFixedCommas(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric', year: 'numeric' })
 }
 
 /** Formats a date as "Thursday, December 10". Upcoming events need no year. */
 export function formatUpcomingDay(at: Date, timeZone: string): string {
-  return formatDayParts(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric' })
+  return formatWithFixedCommas(at, timeZone, { weekday: 'long', month: 'long', day: 'numeric' })
 }
 
 const farAheadMs = 300 * 24 * 3600_000
@@ -131,7 +131,7 @@ export function formatTimeInput(at: Date, timeZone: string): string {
 
 /** Formats an instant for tables: "Thu, Dec 10, 2026, 6:00 PM". Omits the time if `hourCycle` is null. */
 export function formatTimestamp(at: Date, timeZone: string, hourCycle: HourCycle | null): string {
-  const day = formatDayParts(at, timeZone, { weekday: 'short', month: 'short', day: 'numeric', year: 'numeric' })
+  const day = formatWithFixedCommas(at, timeZone, { weekday: 'short', month: 'short', day: 'numeric', year: 'numeric' })
   return hourCycle ? `${day}, ${formatTime(at, timeZone, hourCycle)}` : day
 }
 
@@ -199,12 +199,13 @@ const referenceDate = new Date('2026-01-01T00:00:00Z')
 /** A zone's generic name, such as "Pacific Time". Zones without one, such as UTC, get their standard name. */
 export function zoneName(timeZone: string): string {
   const generic = formatZoneName(timeZone, 'longGeneric')
-  return generic.startsWith('GMT') ? formatZoneName(timeZone, 'long') : generic
+  return /^(?:GMT|UTC)/.test(generic) ? formatZoneName(timeZone, 'long') : generic
 }
 
 /** A short zone name to put after a time, such as "PT". Without a common abbreviation it is the city: "(Kolkata)". */
 export function shortZoneName(timeZone: string): string {
-  const generic = formatZoneName(timeZone, 'shortGeneric')
+  // Other languages' abbreviations, such as CET, would be read as winter time.
+  const generic = formatZoneName(timeZone, 'shortGeneric', 'en-US')
   if (generic === 'GMT+0') return 'UTC'
   return /^[A-Z]+$/.test(generic) || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
 }
@@ -220,7 +221,11 @@ export function cityOfTimeZone(timeZone: string): string {
   return currentZoneName(timeZone).split('/').at(-1)?.replaceAll('_', ' ') ?? timeZone
 }
 
-function formatZoneName(timeZone: string, timeZoneName: 'longGeneric' | 'shortGeneric' | 'long'): string {
-  const part = cachedDateFormatter(timeZone, { timeZoneName }).formatToParts(referenceDate)
+function formatZoneName(
+  timeZone: string,
+  timeZoneName: 'longGeneric' | 'shortGeneric' | 'long',
+  language = siteLanguage(),
+): string {
+  const part = cachedDateFormatter(timeZone, { timeZoneName }, language).formatToParts(referenceDate)
   return part.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
 }

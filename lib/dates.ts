@@ -2,6 +2,7 @@ import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
 import { currentZoneName, formatDay, formatTime, zoneAbbreviationAt } from './date-format.ts'
+import { fold } from './unicode.ts'
 import { joinWithOr } from './wording.ts'
 import { zonePlaces } from './zone-places.ts'
 
@@ -77,10 +78,8 @@ export function formatWithOffset(instant: string, timeZone: string): string {
 /** A time zone in a form's list: its name, and other search terms, such as cities and old names. */
 export type ZoneOption = { value: string; words: string; aliases?: string[] }
 
-const withoutAccents = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '')
 const normalizeName = (text: string) =>
-  withoutAccents(text)
-    .toLowerCase()
+  fold(text)
     .replace(/[_\s]+/g, ' ')
     .trim()
 const cityPart = (name: string) => normalizeName(name.split('/').at(-1) ?? name)

@@ -1,15 +1,14 @@
 import { slugify } from 'transliteration'
 import { z } from 'zod'
 
+const unspellableLetter = /(?![\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Hangul}\p{sc=Inherited}])[\p{L}\p{M}]/gu
+
 /** Makes a slug: ASCII that is safe in URLs, headers and file names. Empty if the text has no letters or digits that it can spell. */
 export function slugFrom(text: string, max: number): string {
   // Lowercases first, because `slugify` drops some capitals, such as ẞ.
   const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’ʼ]/g, '')
   // The library reads Japanese as Chinese and Ukrainian as Russian, and can't know the vowels of Arabic or Hebrew.
-  const alphabetic = plain.replace(
-    /(?![\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Hangul}\p{sc=Inherited}])[\p{L}\p{M}]/gu,
-    ' ',
-  )
+  const alphabetic = plain.replace(unspellableLetter, ' ')
   const spelled = /[іїєґ]/.test(plain) ? alphabetic.replaceAll('г', 'h').replaceAll('и', 'y') : alphabetic
   const words = slugify(spelled).match(/[a-z\d]+/g) ?? []
   return words.join('-').slice(0, max).replace(/-$/, '')
@@ -20,10 +19,18 @@ export function eventSlugOf({ date, title }: { date: string; title: string }): s
   return [date, slugFrom(title, 50)].filter(Boolean).join('-')
 }
 
-/** The slug of a library page or resource. */
-export const librarySlugOf = (title: string): string => slugFrom(title, 80) || 'entry'
+/** A short hash of the letters that a slug leaves out, so that different titles get different slugs. */
+function suffixOf(title: string): string {
+  const letters = title.normalize('NFKC').match(unspellableLetter)
+  return letters
+    ? `-${letters.reduce((hash, letter) => (hash * 131 + (letter.codePointAt(0) ?? 0)) % 1_679_609, 0).toString(36)}`
+    : ''
+}
 
-export const topicSlugOf = (title: string): string => slugFrom(title, 60) || 'topic'
+/** The slug of a library page or resource. */
+export const librarySlugOf = (title: string): string => (slugFrom(title, 80) || 'entry') + suffixOf(title)
+
+export const topicSlugOf = (title: string): string => (slugFrom(title, 60) || 'topic') + suffixOf(title)
 
 /** Returns the slug to try at an attempt: `tea` for attempt 1, then `tea-2`, `tea-3` and so on. */
 export const numberedSlug = (wanted: string, attempt: number): string =>

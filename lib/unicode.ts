@@ -42,7 +42,7 @@ function asciiDigitOf(digit: string): string {
   return String(value % 10)
 }
 
-/** Turns what other keyboards type for ASCII into ASCII: full-width signs, and their digits and commas. */
+/** Replaces full-width characters, and the digits and commas of other scripts, with ASCII. */
 export const withAsciiSigns = (text: string): string =>
   text
     .replace(/[\uFF01-\uFF5E\u3000]/g, (sign) => sign.normalize('NFKC'))
@@ -62,7 +62,7 @@ const plainLetters: Readonly<Record<string, string>> = {
   ...{ '\u0649': '\u064A', '\u06CC': '\u064A', '\u06A9': '\u0643', '\u0629': '\u0647', '\u0671': '\u0627' },
 }
 
-/** A text in lower case and without marks, for comparing. The SQL function `search_fold` does the same. */
+/** A text in lower case and without marks, for comparing. The SQL function `search_fold` does this too, and drops punctuation. */
 export const fold = (text: string): string =>
   text
     .normalize('NFKD')
@@ -83,21 +83,22 @@ export const withoutJoinedPrefixes = (word: string): string[] =>
 export const hasRightToLeft = (text: string): boolean =>
   /[\u0590-\u08FF\uFB1D-\uFDFF\uFE70-\uFEFC\u{10800}-\u{10FFF}\u{1E800}-\u{1EFFF}]/u.test(text)
 
-/** Right to left if the first word is, or half of all. `dir="auto"` would turn an Arabic sentence that begins with "Docker". */
+/** Right to left if the first word is, or half of the words. `dir="auto"` gets Arabic that begins with "Docker" wrong. */
 export function directionOf(text: string): 'ltr' | 'rtl' {
   if (!hasRightToLeft(text)) return 'ltr'
   const all = (text.replace(/https?:\S+/g, '').match(/\p{L}[\p{L}\p{M}]*/gu) ?? ['']).map(hasRightToLeft)
   return all[0] || 2 * all.filter(Boolean).length >= all.length ? 'rtl' : 'ltr'
 }
 
-/** Punctuation outside ASCII ends a web address, except what the titles of wiki pages have: dashes, ’ and middle dots. */
-const afterUrl = /(?![\p{ASCII}\p{Pd}’·・])[\p{P}｜＜＞～]/u
+/** Punctuation outside ASCII ends a web address, except what the titles of wiki pages have: dashes, apostrophes and middle dots. */
+const afterUrl = /(?![\p{ASCII}\p{Pd}’·・\u05F3\u05F4])[\p{P}｜＜＞～]/u
 
 /** The web address that a run of characters begins with, without the sentence's punctuation. A bracket that it opened stays. */
 export function leadingUrlOf(run: string): string {
   const [address = ''] = run.split(afterUrl, 1)
   let end = address.length
   let unopened = address.split(')').length - address.split('(').length
-  while (/[.,;:!?'’"\]}–—·・]/.test(address.charAt(end - 1)) || (address[end - 1] === ')' && unopened-- > 0)) end--
+  while (/[.,;:!?'’"\]}–—·・\u05F4]/.test(address.charAt(end - 1)) || (address[end - 1] === ')' && unopened-- > 0))
+    end--
   return address.slice(0, end)
 }

@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { directionOf } from '#lib/unicode'
 
 /** The "While you were away" notice. It stays until the user dismisses it or its lines are no longer true. */
 export function MissedChangesNotice(): ReactNode {
@@ -17,7 +16,7 @@ export function MissedChangesNotice(): ReactNode {
       </h2>
       <ul>
         {missed.map(({ text }) => (
-          <li key={text} dir={directionOf(text)} className="wrap-anywhere">
+          <li key={text} className="wrap-anywhere">
             {text}
           </li>
         ))}

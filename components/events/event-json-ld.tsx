@@ -3,6 +3,7 @@ import { JsonLd } from '#components/ui/json-ld.tsx'
 import { formatWithOffset, localDateOf } from '#lib/dates'
 import { type EventPageView, eventDescriptionExcerptOf } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { comma } from '#lib/unicode'
 
 const attendanceModes = {
   'in-person': 'https://schema.org/OfflineEventAttendanceMode',
@@ -12,7 +13,7 @@ const attendanceModes = {
 
 /** Splits "Corner Café, 12 Main Street". If the name has a digit, it may be a street, so it stays in the address. */
 function splitVenueNameAndAddress(place: string): { name: string; address?: string } {
-  const [name = place, ...rest] = place.split(',')
+  const [name = place, ...rest] = place.split(comma)
   const address = /\d/.test(name) ? place : rest.join(',').trim()
   return { name, ...(address && { address }) }
 }

@@ -4,6 +4,7 @@ import { cityOfTimeZone, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, type Report, textKindLabels } from '#lib/import/view'
+import { compareText } from '#lib/unicode'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; options: ImportOptions; onChange: (part: ImportOptions) => void }
@@ -19,7 +20,7 @@ export function ImportQuestionFields({
   const [dates, zone] = ['dates', 'timeZone'].map((name) => asked.find((question) => question.name === name))
   const cities = zones
     .map((value) => ({ value, city: cityOfTimeZone(value) }))
-    .sort((a, b) => a.city.localeCompare(b.city))
+    .sort((a, b) => compareText(a.city, b.city))
   return (
     <>
       {dates ? (

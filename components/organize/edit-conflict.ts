@@ -1,3 +1,4 @@
+import { cutAtWord } from '#lib/unicode'
 import type { FormValues } from './form-state.ts'
 
 /** An edit conflict: an error message for each field that both editors changed, and the values for the next save. */
@@ -49,5 +50,4 @@ export function mergeConcurrentEdit(
   return { fields, values }
 }
 
-const quoted = (value: string) =>
-  value === '' ? 'empty' : `“${value.length > 160 ? `${value.slice(0, 160)}…` : value}”`
+const quoted = (value: string) => (value === '' ? 'empty' : `“${cutAtWord(value, 160)}”`)

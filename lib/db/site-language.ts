@@ -5,7 +5,7 @@ import { db } from './client.ts'
 // On `globalThis`, because our server and Next's bundles each load their own copy of this module.
 const shared = globalThis as { quorumHasIcu?: boolean; quorumLanguageRead?: Promise<unknown> }
 
-/** Makes the stored language that of this process. Reads take turns, so that an earlier one never wins. */
+/** Loads the stored language into this process. Reads run one at a time, so that a slow one can't overwrite a newer one. */
 export function loadSiteLanguage(): Promise<void> {
   const read = Promise.resolve(shared.quorumLanguageRead).then(async () => {
     const [row] = await db().$queryRaw<{ language: string | null; hasIcu: boolean }[]>`

@@ -106,12 +106,12 @@ const keywordsOf = (text: string) =>
     .filter((word) => !isCommonWord(word))
     .map((word) => word.replace(/(?:ies|[sy])$/, ''))
 
-const englishQuestionWord = /\b(?:yes|you|your|any|anything|what|which|how)\b/i
+const englishQuestionWord = /\b(?:the|does|needs?|with|you|your|any|anything|what|which|how)\b/i
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
  * Whether an edited line is the old question reworded. In doubt, returns false, so that no answer moves to another
- * question. Equal choices prove nothing.
+ * question. Choices aren't compared, because unrelated questions often share them.
  */
 function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   if (isNegative(old.text) !== isNegative(line.text)) return false
@@ -119,7 +119,7 @@ function isRewording(old: WrittenQuestion, line: WrittenQuestion): boolean {
   const shared = fewer.filter((word) => more.includes(word))
   if (shared.length === 0) return false
   // We know negations and small words only in English. Elsewhere, one added word can turn a yes into a no.
-  const isEnglish = englishQuestionWord.test([old.text, line.text, ...old.choices].join(' '))
+  const isEnglish = englishQuestionWord.test(`${old.text} ${line.text}`)
   if (!isEnglish) return shared.length === more.length
   return shared.length >= (old.choices.length + line.choices.length === 0 ? 0.5 : 1) * fewer.length
 }

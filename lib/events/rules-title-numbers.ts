@@ -1,6 +1,6 @@
 // These patterns find a title's number: "#04" anywhere, or digits at the end or before ":" or a dash. The second one
 // skips years, times and versions.
-const hashNumber = /^(?<before>.*[#＃№第])(?<number>\d{1,6})(?<after>(?!\d).*)$/su
+const hashNumber = /^(?<before>.*(?:[#＃第]|№ ?))(?<number>\d{1,6})(?<after>(?!\d).*)$/su
 const trailingNumber =
   /^(?<before>.*(?<![\d.,:/\-–]))(?<!\d)(?!(?:19|20)\d\d(?!\d))(?<number>\d{1,6})(?<after>\s*|\s*:(?!\d).*|\s+[–—-]\s.*)$/su
 
@@ -29,7 +29,7 @@ const placeWord = /\b(?:at|pier|room|suite|floor|hall|building|studio)\b|@/i
  */
 export function editionNumberOf(title: string, titles: readonly string[]): SplitTitle | null {
   const found = splitTitleAtNumber(title)
-  if (!found || /[#＃№第]$/.test(found.before) || countWord.test(found.before)) return found
+  if (!found || /[#＃№第]$|№ $/.test(found.before) || countWord.test(found.before)) return found
   if (placeWord.test(found.before)) return null
   return found.number.startsWith('0') || new Set(numbersWithSamePrefix(found, titles)).size > 1 ? found : null
 }

@@ -41,9 +41,10 @@ async function hasGlyph(character: string): Promise<boolean> {
       .extractChannel('alpha')
       .raw()
       .toBuffer({ resolveWithObject: true })
-  const [{ data, info }, alone] = [await pixelsOf(true), await pixelsOf(false)]
-  if (!data.equals(alone.data)) return true
-  // Either Inter has it, or it is the box: every row with ink then begins and ends in the same columns, around a gap.
+  const [{ data, info }, withoutFallback] = [await pixelsOf(true), await pixelsOf(false)]
+  if (!data.equals(withoutFallback.data)) return true
+  // Either Inter has it, or it is the box: every row with ink then begins and ends in the same columns.
+  // The box's digits make its rows differ, unlike those of a plain bar.
   const rows = Array.from({ length: info.height }, (_, y) =>
     data.subarray(y * info.width, (y + 1) * info.width),
   ).filter((row) => row.some(Boolean))

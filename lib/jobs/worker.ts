@@ -36,7 +36,7 @@ function toGraphileTaskList(workers: Partial<Workers>): TaskList {
       name,
       async (payload: unknown, helpers: JobHelpers) => {
         try {
-          // A worker in a process of its own hears of no change.
+          // A separate worker process doesn't listen for changes of the language.
           await loadSiteLanguage()
           await (work as (given: unknown, attempt: Attempt) => Promise<void>)(payload, attemptOf(helpers))
         } catch (error) {

@@ -76,7 +76,7 @@ export function renderWithProcessor(
   // Check the size again, because `preserveTypedText` has widened tables and replaced references with URLs.
   if (hasTooManyNodes(source)) return tooNestedFailure()
   const tree = processor.runSync(source)
-  return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: dropSourcePositions(tree) })
+  return hasTooManyNodes(tree) ? tooNestedFailure() : ok({ markdown: text, tree: withoutPositionsAndUrlMarks(tree) })
 }
 
 const tooNestedFailure = () =>
@@ -87,7 +87,7 @@ const tooNestedFailure = () =>
   )
 
 /** Removes source positions, which pages do not need and which triple the size, and the marks after URLs. */
-function dropSourcePositions(tree: Root): Root {
+function withoutPositionsAndUrlMarks(tree: Root): Root {
   return JSON.parse(
     JSON.stringify(tree, (key, value) => (key === 'position' ? undefined : value)).replaceAll(urlEndMark, ''),
   ) as Root

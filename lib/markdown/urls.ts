@@ -55,8 +55,12 @@ export const urlEndMark = '\uFEFF'
 /** Marks the end of each bare URL before punctuation outside ASCII, which the Markdown parser would take into the link. */
 export function withUrlEndsMarked(markdown: string): string {
   return findUrls(markdown).reduceRight((text, { at, typed }) => {
-    const end = at + typed.length
-    const isBare = !/(?:\]\(|\]: |<)$/.test(markdown.slice(Math.max(0, at - 3), at)) && !typed.includes('](')
+    const stars = /^[*_~]*/.exec(markdown.slice(at + typed.length, at + typed.length + 5))?.[0] ?? ''
+    const end = at + typed.length + stars.length
+    const isBare =
+      /^(?:https?:|www\.)/i.test(typed) &&
+      !/(?:\]\([^\s)]*|\]: |<)$/.test(markdown.slice(Math.max(0, at - 300), at)) &&
+      !typed.includes('](')
     return isBare && /^[!-~]{0,9}\P{ASCII}/u.test(markdown.slice(end, end + 10))
       ? text.slice(0, end) + urlEndMark + text.slice(end)
       : text

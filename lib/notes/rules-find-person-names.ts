@@ -1,3 +1,4 @@
+import { isCommonWord } from '#lib/search/rules-title-similarity'
 import { charactersOf, fold, splitWords, unspacedScripts, withoutJoinedPrefixes } from '#lib/unicode'
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/))
@@ -51,14 +52,15 @@ function partsOfUnspacedName(run: string): string[] {
   return [run, ...parts, ...(hasShortFamilyName ? letters.slice(0, 1) : [])]
 }
 
-/** What stays of a name when it gets an ending: "Олен" of Олена in "Олену", "Mar" and "k" of Marek in "Marka". */
+/** The stems to which endings are added: "олен" for Олена (Олену), "mark" for Marek (Marka). */
 function stemsOf(word: string): string[] {
   const changed = [
+    word.replace(/і(?=.$)/, 'о'),
     word.replace(/[aeiouyаеиіоуыьяαηο]σ?$/, ''),
     word.replace(/[eео](?=[kclкцл]$)/, ''),
     word.replace(/(?<=.{3})[гкх]а$/, ''),
   ]
-  return [word, ...changed].filter((stem) => stem.length >= 3)
+  return [word, ...changed].filter((stem) => stem.length >= 2)
 }
 
 export type TextRange = { from: number; to: number }
@@ -70,14 +72,15 @@ export type TextRange = { from: number; to: number }
 export function findNameRanges(text: string, names: readonly string[]): TextRange[] {
   const wanted = new Set(names.flatMap(wordsOfName))
   const stems = new Set([...wanted].filter((word) => !commonWords.has(word)).flatMap(stemsOf))
-  const hasEnding = (key: string) =>
+  const isNameWithEnding = (key: string) =>
     wanted.has(key.replace(/s$/, '')) ||
-    [1, 2, 3].some((length) => key.length > 2 * length && stems.has(key.slice(0, -length)))
+    [1, 2, 3].some((length) => key.length >= 2 * length && stems.has(key.slice(0, -length)))
   const places: TextRange[] = []
   for (const { 0: word, index: from } of text.matchAll(anySpacedWord)) {
     const [key, to] = [fold(word), from + word.length]
     const isName =
-      withoutJoinedPrefixes(key).some((rest) => wanted.has(rest)) || (!/^\p{Ll}/u.test(word) && hasEnding(key))
+      withoutJoinedPrefixes(key).some((rest) => wanted.has(rest)) ||
+      (!/^(?!\p{sc=Georgian})\p{Ll}/u.test(word) && !isCommonWord(key) && isNameWithEnding(key))
     if (!isName) continue
     if (!commonWords.has(key) || isUsedAsName(word, text.slice(Math.max(0, from - 20), from), text.slice(to, to + 20)))
       places.push({ from, to })

@@ -1,12 +1,12 @@
 import { formatDay, formatUpcomingDay } from '#lib/date-format'
+import { cutAtWord } from '#lib/unicode'
 import type { NotesEvent } from './view.ts'
 
 // These limits keep a post under LinkedIn's maximum of 3,000 characters.
 const maxTopics = 10
 const maxTopicLength = 160
 
-const shortened = (title: string) =>
-  [...title].length > maxTopicLength ? `${[...title].slice(0, maxTopicLength - 1).join('')}…` : title
+const shortened = (title: string) => ([...title].length > maxTopicLength ? cutAtWord(title, maxTopicLength - 1) : title)
 
 /** A social media post about an event with published notes. It names no one. Uses `excerpt` if there are no topics. */
 export function socialMediaRecapOf(

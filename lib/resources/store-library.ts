@@ -1,6 +1,5 @@
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
-import { alphabeticalSql } from '#lib/db/site-language'
 import { resourceKindOf } from './view.ts'
 import type { LibraryFilters, LibraryItem, LibraryKind, LibrarySort } from './view-library.ts'
 import { isEntryKind } from './view-library-page.ts'
@@ -27,9 +26,10 @@ const pages = (which: Selection) => Prisma.sql`"Entry" WHERE ${libraryFilterSql(
   ${which.drafts ? Prisma.empty : Prisma.sql`AND "status" = 'published'`}`
 
 /** The ORDER BY clause for each sort order. Each has an index on "Resource" (see the migration `library`). */
-const orders: Record<Exclude<LibrarySort, 'title'>, Prisma.Sql> = {
+const orders: Record<LibrarySort, Prisma.Sql> = {
   recent: Prisma.sql`"latest" DESC, "sortTitle", "id"`,
   mentions: Prisma.sql`"mentionCount" DESC, "sortTitle", "id"`,
+  title: Prisma.sql`"sortTitle", "id"`,
   added: Prisma.sql`"createdAt" DESC, "sortTitle", "id"`,
 }
 
@@ -49,8 +49,7 @@ export async function listLibraryItems(
   { offset, limit }: { offset: number; limit: number },
 ): Promise<LibraryItem[]> {
   const { kinds } = which
-  const order = sort === 'title' ? Prisma.sql`${alphabeticalSql('"title"')}, "id"` : orders[sort]
-  const first = Prisma.sql`ORDER BY ${order} LIMIT ${offset + limit}`
+  const first = Prisma.sql`ORDER BY ${orders[sort]} LIMIT ${offset + limit}`
   const rows = await tx.$queryRaw<Row[]>`
     SELECT "id", "slug", "title", "url", "kind", "author", "year", "line", "tags", "revision", "mentionCount", "meetingCount",
            "lastMentionDay", "otherNames", "words", "draft"
@@ -62,7 +61,7 @@ export async function listLibraryItems(
       (SELECT ${common}, "kind", NULL, left("day", 4)::int, "description", '{}', "words", "status" = 'draft',
               greatest("lastMentionDay", "day") AS "latest"
        FROM ${pages(which)} AND ${kinds?.includes('page') ?? true} ${first})
-    ) items ORDER BY ${order} LIMIT ${limit} OFFSET ${offset}`
+    ) items ORDER BY ${orders[sort]} LIMIT ${limit} OFFSET ${offset}`
   return rows.map(({ kind, words, draft, ...row }) =>
     words === null
       ? { ...row, kind: resourceKindOf(kind), page: null }

@@ -8,7 +8,7 @@ import { findUrls } from '#lib/markdown/urls'
 import { linksIn } from '#lib/markdown/wiki'
 import { lineMarkdown } from '#lib/notes/rules'
 import { namesIn } from '#lib/notes/rules-find-person-names'
-import { slugFrom } from '#lib/slugs'
+import { slugFrom, topicSlugOf } from '#lib/slugs'
 import { emailAddress, tagList } from '#lib/text'
 import { cutAtWord, directionOf, withAsciiSigns } from '#lib/unicode'
 
@@ -32,6 +32,7 @@ describe('a link', () => {
   )
 
   it('keeps all of a target in brackets, and the bold after it', () => {
+    expect(toMailHtml(treeOf('**www.example.org**。**example.org**’s'), url)).not.toContain('*')
     expect(hrefsIn(`[a](${url}（都）)。[${url}](${url})。`)).toEqual([`${url}（都）`, url])
     expect(toMailHtml(treeOf(`${url}。これは**「重要」**です`), url)).toContain('<strong>「重要」</strong>')
   })
@@ -46,6 +47,7 @@ it.each([
   ],
   [['佐藤花子', '林 健', '田中　一郎', '김민수'], '佐藤さん、林さん、田中さん, 민수가', ['佐藤', '林', '田中', '민수']],
   [['محمد', 'דנה', 'إبراهيم'], 'ولمحمد מדנה ابراهيم', ['ولمحمد', 'מדנה', 'ابراهيم']],
+  [['Яна', 'Федір', 'Jan', 'Theo'], 'They met Яну, Федора, Janovi', ['Яну', 'Федора', 'Janovi']],
   [['Ana dos Santos'], 'um dos temas da análise', []],
 ])('finds the names %j in %s', (names, text, found) => expect(namesIn(text, names)).toEqual(found))
 
@@ -53,6 +55,7 @@ it.each([
   ['Isst du vegetarisch? Ja | Nein', 'Dürfen wir Fotos zeigen? Ja | Nein'],
   ['Dürfen wir Fotos zeigen? Ja | Nein', 'Dürfen wir keine Fotos zeigen? Ja | Nein'],
   ['懇親会に参加しますか？ はい | いいえ', '懇親会に参加しませんか？ はい | いいえ'],
+  ['Fotos zeigen? Yes | No', 'Keine Fotos zeigen? Yes | No'],
   ['Hast du Allergien?', 'Hast du Fragen?'],
 ])('keeps %s apart from %s', (before, after) => {
   expect(mergeEditedQuestions(mergeEditedQuestions([], before), after)).toMatchObject([
@@ -79,6 +82,7 @@ it('gives each block the direction of its words', () => {
 })
 
 it('spells no language in another in a slug', () => {
+  expect(topicSlugOf('東京')).not.toBe(topicSlugOf('京都'))
   expect(['第12回 東京 Rust', 'لين كوفي', 'Черги і кава'].map((title) => slugFrom(title, 50))).toEqual([
     '12-rust',
     '',

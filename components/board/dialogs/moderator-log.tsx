@@ -7,7 +7,6 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
-import { directionOf } from '#lib/unicode'
 
 /** The moderator log, newest first. Everyone can read it. Moderators can undo the latest entry, or a table's latest. */
 export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
@@ -38,7 +37,7 @@ export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
               <time dateTime={new Date(act.at).toISOString()} className="fact text-muted">
                 {formatTime(new Date(act.at), timeZone, hourCycle)}
               </time>
-              <span dir={directionOf(text)} className="min-w-0 flex-1 wrap-anywhere">
+              <span className="min-w-0 flex-1 wrap-anywhere">
                 {text}
                 {act.undone ? <span className="fact text-muted"> · {undoneByText(act, names, meId)}</span> : null}
               </span>

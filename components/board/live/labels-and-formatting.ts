@@ -2,6 +2,7 @@ import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { formatMonthAndDay } from '#lib/date-format'
 import { asWebUrl } from '#lib/markdown/urls'
+import { cutAtWord } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
@@ -85,7 +86,7 @@ export function detailsExcerptOf(details: string, longest = 100): string | null 
     .replace(/([a-z\d][*_]+(?=[a-z\d]))|[*_`]+|~~/gi, '$1')
     .replace(/\s+/g, ' ')
     .trim()
-  return text.length <= longest ? text : `${text.slice(0, longest).replace(/ \S*$/, '')}…`
+  return cutAtWord(text, longest)
 }
 
 /** The hint that says who will see a vote, shown before voting. Undefined if votes are visible and anonymous. */

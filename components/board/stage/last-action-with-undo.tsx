@@ -5,7 +5,6 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
-import { directionOf } from '#lib/unicode'
 import { UndoButton } from './undo-button.tsx'
 import { useSecondsUntil } from './use-countdown.ts'
 
@@ -25,9 +24,7 @@ export function LastActionWithUndo(): ReactNode {
     <>
       {act && fresh ? (
         <p className="undo-last">
-          <span dir={directionOf(text)} className="fact text-muted">
-            {text}
-          </span>
+          <span className="fact text-muted">{text}</span>
           <UndoButton actId={act.id} text={text} variant="quiet" />
         </p>
       ) : null}

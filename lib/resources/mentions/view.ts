@@ -1,5 +1,6 @@
 import { paths } from '#lib/paths'
 import type { SavedResource } from '#lib/resources/view'
+import { cutAtWord } from '#lib/unicode'
 
 /** The target of a link within the site. For a topic, `slug` is the event's slug and `topic` is the topic's slug. */
 export type LinkTarget = {
@@ -73,7 +74,7 @@ export type BrokenLink = { name: string; kind: 'notes' | 'page' | 'event' | 'sit
 
 /** Truncates a title to the 140 characters that a board allows for a topic. */
 export function toTopicTitle(title: string): string {
-  return title.length <= 140 ? title : `${title.slice(0, 139).replace(/\s\S*$|[\ud800-\udbff]$/, '')}…`
+  return title.length <= 140 ? title : cutAtWord(title, 139)
 }
 
 /** An upcoming event whose board currently accepts new topics. */
