@@ -1,15 +1,35 @@
 // A site has one language. Views read it from here, so that it is no parameter of every function that formats something.
 
-/** The languages that a site can have. `afterWeekday` is ours, since Node and browsers disagree about that comma. */
-export const languages = {
+type LanguageSettings = {
+  name: string
+  hourCycle: 'h12' | 'h23'
+  /** What follows a weekday. Node and browsers disagree about that comma. */
+  afterWeekday: string
+  /** The name of its PO file in lib/translation/catalogs. English has none. */
+  catalog?: string
+  /** Set until a speaker has read the catalog. */
+  isModelTranslated?: boolean
+}
+
+/** English with accents and a third longer, and with Greek dates. Tests use it to find texts that aren't translated. */
+export const testLanguage = 'el-XA'
+
+const settings = {
   'en-US': { name: 'English (United States)', hourCycle: 'h12', afterWeekday: ', ' },
   'en-GB': { name: 'English (United Kingdom)', hourCycle: 'h23', afterWeekday: ' ' },
   'en-IN': { name: 'English (India)', hourCycle: 'h12', afterWeekday: ', ' },
   'en-AU': { name: 'English (Australia)', hourCycle: 'h12', afterWeekday: ' ' },
-} as const
+  'de-DE': { name: 'Deutsch', hourCycle: 'h23', afterWeekday: ', ', catalog: 'de', isModelTranslated: true },
+  'es-ES': { name: 'Español', hourCycle: 'h23', afterWeekday: ', ', catalog: 'es', isModelTranslated: true },
+  'fr-FR': { name: 'Français', hourCycle: 'h23', afterWeekday: ' ', catalog: 'fr', isModelTranslated: true },
+  'pt-BR': { name: 'Português (Brasil)', hourCycle: 'h23', afterWeekday: ', ', catalog: 'pt_BR', isModelTranslated: true },
+  [testLanguage]: { name: 'Ťéšť', hourCycle: 'h23', afterWeekday: ' ' },
+} satisfies Record<string, LanguageSettings>
 
-export type Language = keyof typeof languages
+export type Language = keyof typeof settings
+export const languages: Record<Language, LanguageSettings> = settings
 export const languageCodes = Object.keys(languages) as Language[]
+export const offeredLanguages = languageCodes.filter((code) => code !== testLanguage)
 export const defaultLanguage: Language = 'en-US'
 
 /** A stored language; the default if this version doesn't have it. */
@@ -24,7 +44,7 @@ export function siteLanguage(): Language {
   return shared.quorumLanguage ?? languageOf(globalThis.document?.documentElement?.dataset.language)
 }
 
-/** Sets the language of this server process. */
+/** Sets the language of this process or browser tab. */
 export function setSiteLanguage(language: Language): void {
   shared.quorumLanguage = language
 }
@@ -38,7 +58,7 @@ export function perLanguage<T>(make: (language: Language) => T): () => T {
 /** The language to suggest for a browser's. If we lack it, that is the English whose dates and clock come closest. */
 export function suggestLanguage(browser: string): Language {
   const [base] = browser.split('-')
-  const same = languageCodes.find((code) => code === browser || (base !== 'en' && code.split('-')[0] === base))
+  const same = offeredLanguages.find((code) => code === browser || (base !== 'en' && code.split('-')[0] === base))
   if (same) return same
   if (browser.endsWith('-IN')) return 'en-IN'
   const format = new Intl.DateTimeFormat(browser, { month: 'long', day: 'numeric', hour: 'numeric' })

@@ -55,17 +55,14 @@ export function signInFirst(): { ok: false; failure: Failure } {
   return fail('unauthenticated', 'sign-in-first', 'Sign in first.')
 }
 
-/** The refusal for someone who is not an organizer. `action` is what they tried, such as "manage events". */
-export function organizersOnly(action: string): { ok: false; failure: Failure } {
-  return fail('forbidden', 'organizers-only', `Only organizers can ${action}.`)
+/** The refusal for someone who is not an organizer. */
+export function organizersOnly(message: string): { ok: false; failure: Failure } {
+  return fail('forbidden', 'organizers-only', message)
 }
 
-/** The refusal for an edit conflict. `did` is what someone else did first, such as "saved this event". */
-export function editConflict(
-  did: string,
-  advice = 'Check their changes, then save again.',
-): { ok: false; failure: Failure } {
-  return fail('conflict', 'edited-meanwhile', `Someone else just ${did}. ${advice}`)
+/** The refusal for an edit conflict. `happened` and `advice` are whole sentences. */
+export function editConflict(happened: string, advice = 'Check their changes, then save again.'): { ok: false; failure: Failure } {
+  return fail('conflict', 'edited-meanwhile', `${happened} ${advice}`)
 }
 
 export const wrongField = (field: string, message: string): { ok: false; failure: Failure } =>
