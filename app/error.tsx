@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { ErrorView } from '#components/layout/error-view.tsx'
 import { startFormRecovery, storeFailedForm, type TypedField } from '#components/layout/restore-failed-form.ts'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 // Start the code that restores typed text after a failed submit. It starts here because every page loads this file.
 startFormRecovery()
@@ -16,5 +17,5 @@ export default function ErrorPage({ error, reset }: Props): ReactNode {
   // If a form failed, "Try again" reloads the page, which restores the typed text. A form that was opened before a site
   // upgrade works only after a reload.
   const retry = typed.length > 0 ? () => location.reload() : reset
-  return <ErrorView code={error.digest} typed={typed} action={<Button onClick={retry}>Try again</Button>} />
+  return <ErrorView code={error.digest} typed={typed} action={<Button onClick={retry}>{t('Try again')}</Button>} />
 }

@@ -4,9 +4,14 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getFutureEventsOptions } from '#lib/events/future-events'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-const buttonLabels = { invitations: 'Invite me to future events', series: 'Save me a seat every time' }
+const buttonLabels = perLanguage(() => ({
+  invitations: t('Invite me to future events'),
+  series: t('Save me a seat every time'),
+}))
 
 type Props = {
   eventId: string
@@ -20,22 +25,22 @@ type Props = {
 
 /** Offers future events to a guest whose seat was just saved, or confirms what they chose. */
 export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chose }: Props): Promise<ReactNode> {
-  const settings = <TextLink href={paths.settings()}>Settings</TextLink>
+  const settings = <TextLink href={paths.settings()}>{t('Settings')}</TextLink>
   if (chose === 'invitations')
     return (
-      <Notice tone="success" title="We’ll invite you to future events.">
-        Each invitation has a link to unsubscribe.
+      <Notice tone="success" title={t('We’ll invite you to future events.')}>
+        {t('Each invitation has a link to unsubscribe.')}
       </Notice>
     )
   if (chose === 'series')
     return (
-      <Notice tone="success" title="We’ll save you a seat every time.">
+      <Notice tone="success" title={t('We’ll save you a seat every time.')}>
         You get an email before each event. Change that anytime in {settings}.
       </Notice>
     )
   if (chose === 'refused')
     return (
-      <Notice tone="warning" title="That button no longer works.">
+      <Notice tone="warning" title={t('That button no longer works.')}>
         You can choose future events in {settings}.
       </Notice>
     )
@@ -46,7 +51,7 @@ export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chos
   return (
     <section aria-labelledby="future-events" className="grid gap-2 py-2">
       <h2 id="future-events" className="text-lead">
-        Want to come again?
+        {t('Want to come again?')}
       </h2>
       <div className="flex flex-wrap gap-2">
         {options.map(({ choice, token }) => (
@@ -54,7 +59,7 @@ export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chos
             <input type="hidden" name="choice" value={choice} />
             <input type="hidden" name="next" value={path} />
             <SubmitButton variant="secondary" wide>
-              {buttonLabels[choice]}
+              {buttonLabels()[choice]}
             </SubmitButton>
           </form>
         ))}

@@ -17,6 +17,7 @@ import { currentSite } from '#lib/site/cached-settings'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
 import { accentCssVariablesOf } from '#lib/site/rules-accent-color'
 import { defaultSite } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { fontVariables } from './fonts.ts'
 import './globals.css'
 
@@ -81,9 +82,9 @@ export default async function RootLayout({ children }: { children: ReactNode }):
       {...(theme !== 'system' && { 'data-theme': theme })}
     >
       <head>
-        <link rel="alternate" type="application/atom+xml" title="Events and notes" href={paths.atomFeed()} />
-        <link rel="alternate" type="application/feed+json" title="Events and notes" href={paths.jsonFeed()} />
-        <link rel="alternate" type="text/calendar" title="Events" href={paths.calendar()} />
+        <link rel="alternate" type="application/atom+xml" title={t('Events and notes')} href={paths.atomFeed()} />
+        <link rel="alternate" type="application/feed+json" title={t('Events and notes')} href={paths.jsonFeed()} />
+        <link rel="alternate" type="text/calendar" title={t('Events')} href={paths.calendar()} />
         <TimeZoneScript nonce={requireRequestContext().nonce} />
         <FullWidthInputScript nonce={requireRequestContext().nonce} />
       </head>

@@ -4,14 +4,15 @@ import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { isSampleCommunity } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 /** A banner that says the site shows sample data. On localhost, it links to starting a real community. */
 export async function SampleNotice(): Promise<ReactNode> {
   if (!isSampleCommunity(await currentSite())) return null
   return (
-    <aside aria-label="Sample" className="bg-surface/60 px-3 py-1.5 text-center text-fine">
+    <aside aria-label={t('Sample')} className="bg-surface/60 px-3 py-1.5 text-center text-fine">
       This is a sample<span className="max-sm:hidden"> community, with made-up guests and monthly events</span>.{' '}
-      {requireLocalRequest().ok ? <TextLink href={paths.welcome()}>Start your own community</TextLink> : null}
+      {requireLocalRequest().ok ? <TextLink href={paths.welcome()}>{t('Start your own community')}</TextLink> : null}
     </aside>
   )
 }

@@ -1,6 +1,7 @@
 import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
+import { t, tLater } from '#lib/translation/t'
 import { currentZoneName, formatDay, formatTime, zoneAbbreviationAt } from './date-format.ts'
 import { fold } from './unicode.ts'
 import { joinWithOr } from './wording.ts'
@@ -162,16 +163,16 @@ function suggestTimeZoneCities(groups: typeof rawTimeZones): string[] {
 
 /** The schema of a time zone field. Accepts a zone's name or a city, and returns the zone's current name. */
 export const timeZone: z.ZodType<string, string> = z
-  .string('The time zone is missing.')
+  .string({ error: tLater('The time zone is missing.') })
   .trim()
-  .min(1, { error: 'The time zone is missing.', abort: true })
+  .min(1, { error: tLater('The time zone is missing.'), abort: true })
   .transform((typed, context) => {
     const read = parseTimeZoneInput(typed)
     if ('zone' in read) return read.zone
     const message =
       read.cities.length > 0
         ? `“${typed}” isn’t a city. Choose one, like ${joinWithOr(read.cities)}.`
-        : 'We don’t know that time zone. Choose a large city near you.'
+        : t('We don’t know that time zone. Choose a large city near you.')
     context.addIssue({ code: 'custom', message })
     return z.NEVER
   })

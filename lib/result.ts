@@ -1,3 +1,5 @@
+import { t } from '#lib/translation/t'
+
 /** The kinds of refusal, each with one HTTP status. */
 export type FailureKind =
   | 'malformed'
@@ -52,7 +54,7 @@ export function fail(
 }
 
 export function signInFirst(): { ok: false; failure: Failure } {
-  return fail('unauthenticated', 'sign-in-first', 'Sign in first.')
+  return fail('unauthenticated', 'sign-in-first', t('Sign in first.'))
 }
 
 /** The refusal for someone who is not an organizer. */
@@ -61,7 +63,10 @@ export function organizersOnly(message: string): { ok: false; failure: Failure }
 }
 
 /** The refusal for an edit conflict. `happened` and `advice` are whole sentences. */
-export function editConflict(happened: string, advice = 'Check their changes, then save again.'): { ok: false; failure: Failure } {
+export function editConflict(
+  happened: string,
+  advice = t('Check their changes, then save again.'),
+): { ok: false; failure: Failure } {
   return fail('conflict', 'edited-meanwhile', `${happened} ${advice}`)
 }
 

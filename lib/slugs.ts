@@ -1,5 +1,6 @@
 import { slugify } from 'transliteration'
 import { z } from 'zod'
+import { tLater } from '#lib/translation/t'
 
 const unspellableLetter = /(?![\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\p{sc=Hangul}\p{sc=Inherited}])[\p{L}\p{M}]/gu
 
@@ -59,6 +60,6 @@ export const storedSlug = z
   .string()
   .min(1)
   .max(200)
-  .refine((slug) => !/[\s/\\?#%\p{Cc}\p{Cs}]/u.test(slug), 'It can’t be part of a web address.')
+  .refine((slug) => !/[\s/\\?#%\p{Cc}\p{Cs}]/u.test(slug), { error: tLater('It can’t be part of a web address.') })
 
 export const slugParams = z.object({ slug: storedSlug })

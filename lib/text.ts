@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { type LazyText, t, tField } from '#lib/translation/t'
 import { comma, hasRightToLeft, withAsciiSigns } from './unicode.ts'
 
 // The patterns below find invisible characters: all that Unicode marks as ignorable, blanks that count as letters or
@@ -57,7 +58,7 @@ function withoutFormattingMarks(text: string): string {
 }
 
 /** An error message that locates the forbidden character by the words before it and, in a longer text, by its line. */
-function invalidCharacterError(what: string, refused: RegExp): (issue: { input?: unknown }) => string {
+function invalidCharacterError(what: LazyText, refused: RegExp): (issue: { input?: unknown }) => string {
   return ({ input }) => {
     const text = typeof input === 'string' ? input : ''
     const halves = /[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/
@@ -111,36 +112,35 @@ export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 export const revisionNumber = z.coerce.number('The revision is missing.').int().min(0).max(2_147_483_647)
 
 /** The schema of a non-empty, one-line title or name. Rejects invisible characters, so look-alike names are equal. */
-export function label(what: string, max: number): z.ZodString {
+export function label(what: LazyText, max: number): z.ZodString {
   return z
-    .string(`${what} is missing.`)
+    .string({ error: () => t('{field} is missing.', { field: what() }) })
     .overwrite((text) => withoutFormattingMarks(text.replace(/[\v\f\u0085]/g, ' ')))
     .trim()
     .normalize('NFC')
-    .max(max, `${what} can have up to ${max} characters.`)
-    .refine(hasVisibleText, `${what} is missing.`)
+    .max(max, { error: () => t('{field} can have up to {max} characters.', { field: what(), max }) })
+    .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: what() }) })
     .refine((text) => isStorable(text, control), { error: invalidCharacterError(what, control) })
-    .refine(
-      (text) => withoutInvisibleCharacters(text) === text,
-      `${what} has an invisible character. Type it instead of pasting it.`,
-    )
+    .refine((text) => withoutInvisibleCharacters(text) === text, {
+      error: () => t('{field} has an invisible character. Type it instead of pasting it.', { field: what() }),
+    })
 }
 
 /**
  * The schema of free text. It removes invisible characters, which usually come from pasting, and converts the line
  * breaks of word processors and PDFs.
  */
-export function prose(what: string, max: number, lines: 'one' | 'many' = 'many'): z.ZodString {
+export function prose(what: LazyText, max: number, lines: 'one' | 'many' = 'many'): z.ZodString {
   const refused = lines === 'one' ? control : controlExceptWhitespace
   return z
-    .string(`${what} is missing.`)
+    .string({ error: () => t('{field} is missing.', { field: what() }) })
     .overwrite((text) => {
       const broken = text.replace(/\r\n?/g, '\n').replace(/[\v\f\u0085\u2028\u2029]/g, lines === 'one' ? ' ' : '\n')
       return withoutInvisibleCharacters(withoutFormattingMarks(broken))
     })
     .trim()
     .normalize('NFC')
-    .max(max, `${what} can have up to ${max} characters.`)
+    .max(max, { error: () => t('{field} can have up to {max} characters.', { field: what(), max }) })
     .refine((text) => isStorable(text, refused), { error: invalidCharacterError(what, refused) })
 }
 
@@ -179,7 +179,7 @@ export const webAddress = z
   .trim()
   .max(longestUrl, 'That web address is too long.')
   .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
-  .refine((text) => isStorable(text, control), { error: invalidCharacterError('The web address', control) })
+  .refine((text) => isStorable(text, control), { error: invalidCharacterError(tField('The web address'), control) })
   // Lowercases the scheme, because phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
 
@@ -200,7 +200,7 @@ export const storableUrl = storableText(longestUrl).regex(
 export const tagLimits = { count: 10, length: 40 }
 
 /** Tags separated by commas, without duplicates. */
-export const tagList = prose('The tags', tagLimits.count * (tagLimits.length + ', '.length), 'one')
+export const tagList = prose(tField('The tags'), tagLimits.count * (tagLimits.length + ', '.length), 'one')
   .transform((text) => [
     ...new Set(
       text

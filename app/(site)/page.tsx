@@ -30,8 +30,9 @@ import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
 import { getAboutExcerpt } from '#lib/site/queries'
 import { defaultHeadline } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { alternates: { canonical: paths.home() } }
+export const generateMetadata = (): Metadata => ({ alternates: { canonical: paths.home() } })
 
 export default async function HomePage(): Promise<ReactNode> {
   const actor = await currentActor()
@@ -59,11 +60,13 @@ export default async function HomePage(): Promise<ReactNode> {
       {next ? <CoverTint event={next} /> : null}
       <Hero
         kicker={[site.frequency, zoneName(site.timeZone)].filter(Boolean).join(' · ')}
-        title={<bdi>{site.headline || defaultHeadline}</bdi>}
+        title={<bdi>{site.headline || defaultHeadline()}</bdi>}
         lead={
           <bdi>
             {intro ||
-              'One hour, a handful of topics, five minutes each. When the cup is empty, the room decides: another sip, or the next topic.'}
+              t(
+                'One hour, a handful of topics, five minutes each. When the cup is empty, the room decides: another sip, or the next topic.',
+              )}
           </bdi>
         }
         figure={
@@ -81,38 +84,48 @@ export default async function HomePage(): Promise<ReactNode> {
           <>
             {site.stage === 'sample' || site.stage === 'empty' ? (
               <ButtonLink href={paths.practiceBoard()} variant="secondary">
-                Try a live board
+                {t('Try a live board')}
               </ButtonLink>
             ) : null}
             <ButtonLink href={paths.about()} variant="secondary">
-              About us
+              {t('About us')}
             </ButtonLink>
           </>
         }
       />
       {next ? (
-        <TopicsSoFar title="Next on the table" board={board} slug={next.slug} past={false} waiting={waiting} most={4} />
+        <TopicsSoFar
+          title={t('Next on the table')}
+          board={board}
+          slug={next.slug}
+          past={false}
+          waiting={waiting}
+          most={4}
+        />
       ) : null}
       {/* Phones show one later date and two past events, to keep the page short. */}
       {later.length > 0 ? (
         <Section
-          title="Later dates"
+          title={t('Later dates')}
           className="max-sm:[&_li:nth-child(n+2)]:hidden"
-          aside={<TextLink href={paths.events()}>See all events</TextLink>}
+          aside={<TextLink href={paths.events()}>{t('See all events')}</TextLink>}
         >
           <LaterEvents events={later} />
         </Section>
       ) : null}
       {recent.length > 0 ? (
         <Section
-          title="Past events"
+          title={t('Past events')}
           className="max-sm:[&_li:nth-child(n+3)]:hidden"
-          aside={<TextLink href={paths.allNotes()}>See all notes</TextLink>}
+          aside={<TextLink href={paths.allNotes()}>{t('See all notes')}</TextLink>}
         >
           <PastEvents events={recent} teasers={teasers} />
         </Section>
       ) : null}
-      <Section title="How it works" aside={<TextLink href={paths.howItGoes()}>More about the format</TextLink>}>
+      <Section
+        title={t('How it works')}
+        aside={<TextLink href={paths.howItGoes()}>{t('More about the format')}</TextLink>}
+      >
         <LeanCoffeeSteps />
       </Section>
     </Page>

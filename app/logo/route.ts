@@ -3,10 +3,11 @@ import { unexpectedErrorResponse } from '#lib/http/handler/handle-json-route'
 import { storedPictureResponse } from '#lib/http/picture-response'
 import { convertPictureToPngOrJpeg } from '#lib/site/pictures/queries'
 import { getLogo } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 const copyKinds = ['icon', 'app', 'banner'] as const
 
-const noLogo = () => new Response('There is no logo.', { status: 404, headers: { 'cache-control': 'no-store' } })
+const noLogo = () => new Response(t('There is no logo.'), { status: 404, headers: { 'cache-control': 'no-store' } })
 
 /** The community's logo. Cached forever if the URL has its version, else revalidated each time. */
 export async function GET(request: Request): Promise<Response> {

@@ -16,6 +16,7 @@ import type { EventPageView } from '#lib/events/view'
 import { getEventRatings } from '#lib/notes/feedback'
 import { getTopicCount } from '#lib/notes/turnout'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Props = { event: ManagedEvent; loadedView?: EventPageView; children: ReactNode }
 
@@ -55,11 +56,11 @@ export async function EventOverviewCard({ event, loadedView, children }: Props):
           {join ? (
             <div className="flex flex-wrap gap-2">
               <ButtonLink href={paths.organizeDoor(event.id)} variant="secondary" size="small">
-                Check-in
+                {t('Check-in')}
               </ButtonLink>
               {join.kind === 'board' ? null : (
                 <ButtonLink href={paths.board(event.slug)} variant="secondary" size="small">
-                  Open the board
+                  {t('Open the board')}
                 </ButtonLink>
               )}
             </div>

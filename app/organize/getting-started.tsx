@@ -10,6 +10,7 @@ import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { getSetupChecklist } from '#lib/sample/setup-checklist'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { hideChecklist } from './actions.ts'
 
 /** Redirects to the welcome page while the site is empty. For a new community, shows the setup checklist. */
@@ -18,17 +19,19 @@ export async function GettingStarted(): Promise<ReactNode> {
   if (stage === 'empty') redirect(paths.welcome())
   if (stage === 'sample' && env().mode === 'production')
     return (
-      <Notice silent title="This site has the sample community." className="mb-5">
+      <Notice silent title={t('This site has the sample community.')} className="mb-5">
         <SingleButtonForm action={hideChecklist} fields={{}} className="flex flex-wrap items-center gap-4">
-          <TextLink href={paths.welcome()}>Replace it with your own</TextLink>
+          <TextLink href={paths.welcome()}>{t('Replace it with your own')}</TextLink>
           <ConfirmButton
-            question="Keep this community?"
-            text="Its made-up organizer, subscribers and guests stay until you delete them under People. You can’t replace it later."
-            yes="Keep it"
+            question={t('Keep this community?')}
+            text={t(
+              'Its made-up organizer, subscribers and guests stay until you delete them under People. You can’t replace it later.',
+            )}
+            yes={t('Keep it')}
             variant="secondary"
             size="small"
           >
-            Keep this community
+            {t('Keep this community')}
           </ConfirmButton>
         </SingleButtonForm>
       </Notice>

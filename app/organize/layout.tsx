@@ -7,6 +7,7 @@ import { currentActor, currentTheme } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { autosave, findLinks, preview, upload } from './editor-actions.ts'
 
 export default async function Layout({ children }: { children: ReactNode }): Promise<ReactNode> {
@@ -14,7 +15,7 @@ export default async function Layout({ children }: { children: ReactNode }): Pro
     <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
       <SampleNotice />
       {env().mailUrl ? null : (
-        <aside aria-label="Local mode" className="bg-surface/60 px-3 py-1.5 text-center text-fine">
+        <aside aria-label={t('Local mode')} className="bg-surface/60 px-3 py-1.5 text-center text-fine">
           No one gets emails from this site until it’s online. They go to the{' '}
           <TextLink href={paths.localMail()}>local mailbox</TextLink>.
         </aside>

@@ -24,14 +24,15 @@ import { getTurnout } from '#lib/notes/turnout'
 import { paths } from '#lib/paths'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { EventOverviewCard } from './event-overview-card.tsx'
 import { GettingStarted } from './getting-started.tsx'
 
-export const metadata: Metadata = { title: 'Organize', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize'), robots: { index: false } })
 
 export default async function OrganizePage({ searchParams }: PageProps<'/organize'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organize())
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const listQuery = await searchParams
   const wanted = pageNumber.parse(listQuery.page)
   // The list of events used to be at this URL, so redirect old bookmarks.
@@ -54,20 +55,20 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
   const isMeetingNow = next?.view.hasTime && isMeetingTime(next.view, new Date())
   const create = (
     <ButtonLink href={paths.organizeNewEvent()} variant={next ? 'secondary' : 'primary'} size="small">
-      New event
+      {t('New event')}
     </ButtonLink>
   )
   return (
     <Page>
       <OrganizeNav active="home" />
       <SuccessNotice done={listQuery.done} />
-      <PageHeader title="Organize" actions={create} />
+      <PageHeader title={t('Organize')} actions={create} />
       {isMeetingNow ? null : <GettingStarted />}
       {turnout.page > 1 ? null : (
         <>
           {next?.event.ok ? (
             <EventOverviewCard event={next.event.value} loadedView={next.view}>
-              <p className="eyebrow">Next event</p>
+              <p className="eyebrow">{t('Next event')}</p>
               <h2 className="text-lead leading-tight wrap-anywhere sm:text-title">
                 <TextLink href={paths.organizeEvent(next.view.id)}>
                   <bdi>{next.view.title}</bdi>
@@ -77,7 +78,7 @@ export default async function OrganizePage({ searchParams }: PageProps<'/organiz
           ) : (
             <Card className="mb-5">
               <EmptyState className="py-4">
-                No event is coming up. Once you publish one, its numbers show here.
+                {t('No event is coming up. Once you publish one, its numbers show here.')}
               </EmptyState>
             </Card>
           )}

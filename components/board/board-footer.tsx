@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNode {
   const hasEntries = useBoard((state) => state.view.acts.length > 0)
@@ -12,7 +13,7 @@ export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNod
   return (
     <p className="needs-script">
       <Button size="small" variant="quiet" data-key="acts" onClick={() => openDialog({ kind: 'acts', timeZone })}>
-        Moderator log
+        {t('Moderator log')}
       </Button>
     </p>
   )
@@ -25,7 +26,7 @@ export function TimerAlertsButton(): ReactNode {
   return (
     <p className="needs-script">
       <Button size="small" variant="quiet" data-key="signals" onClick={() => openDialog({ kind: 'signals' })}>
-        Sounds and alerts
+        {t('Sounds and alerts')}
       </Button>
     </p>
   )
@@ -43,7 +44,7 @@ export function GuestNameButton({ named = false }: { named?: boolean }): ReactNo
           Not <bdi>{name}</bdi>? Change name
         </span>
       ) : (
-        'Change name'
+        t('Change name')
       )}
     </Button>
   )

@@ -14,6 +14,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
 import type { Meeting } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 export type BoardEvent = {
@@ -50,7 +51,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
         href={practice ? paths.home() : paths.event(event.slug)}
         prefetch={false}
         className="board-logo relative"
-        aria-label={practice ? 'Home' : `Event page: ${event.title}`}
+        aria-label={practice ? t('Home') : `Event page: ${event.title}`}
       >
         <CommunityLogo url={event.logoUrl} className={event.logoUrl ? 'h-9' : 'h-8'} />
         <LinkProgress />
@@ -69,7 +70,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
           data-key="people"
           onClick={() => openDialog({ kind: 'people' })}
         >
-          <span className="sr-only">People on this board: </span>
+          <span className="sr-only">{t('People on this board:')} </span>
           <Icon of={Users} />
           <span>
             {present}
@@ -91,7 +92,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
           data-key="propose"
           onClick={() => openDialog({ kind: 'propose' })}
         >
-          Propose
+          {t('Propose')}
         </Button>
       ) : null}
     </header>
@@ -106,7 +107,7 @@ function JoinCallButton({ url }: { url: string }): ReactNode {
   const label = (
     <>
       <Icon of={Video} />
-      <span className="wide-word">Join online</span>
+      <span className="wide-word">{t('Join online')}</span>
     </>
   )
   const personalLinks = paths.join('')
@@ -135,7 +136,7 @@ function InviteButton({ address, slug }: { address: string | null; slug: string 
       onClick={() => openDialog({ kind: 'invite', address, slug })}
     >
       <Icon of={QrCode} />
-      <span className="wide-word">Invite</span>
+      <span className="wide-word">{t('Invite')}</span>
     </button>
   )
 }

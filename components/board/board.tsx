@@ -37,6 +37,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import type { Phase } from '#lib/board/model/state'
 import type { Earlier } from '#lib/board/view/topic-origin'
+import { t } from '#lib/translation/t'
 import { GuestNameButton, ModeratorLogButton, TimerAlertsButton } from './board-footer.tsx'
 import { type BoardEvent, BoardHeader } from './board-header.tsx'
 import { JoinForm } from './join-form.tsx'
@@ -148,12 +149,14 @@ function BoardShell({ event: first, idea, notice, afterward, actions }: BoardShe
       <ScriptsNotStartedNotice />
       {notice}
       {cancelled ? (
-        <aside className="board-notice" aria-label="Canceled">
-          This event is canceled. You can still read the board.
+        <aside className="board-notice" aria-label={t('Canceled')}>
+          {t('This event is canceled. You can still read the board.')}
         </aside>
       ) : null}
       <noscript>
-        <p className="board-notice fact">JavaScript is off, so this page won’t update. Reload to see what’s new.</p>
+        <p className="board-notice fact">
+          {t('JavaScript is off, so this page won’t update. Reload to see what’s new.')}
+        </p>
       </noscript>
       <main id={contentId} tabIndex={-1} className="board-main">
         <div className="board-top">
@@ -236,14 +239,14 @@ function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayo
         {isCancelled ? null : <PhaseProgress />}
         {isCancelled ? null : <VotesLeft />}
         {proposing ? (
-          <Card as="section" aria-label="Propose a topic" className="side-propose needs-script">
+          <Card as="section" aria-label={t('Propose a topic')} className="side-propose needs-script">
             <TopicForm scope="side" idea={idea} />
           </Card>
         ) : null}
       </div>
       <TopicList
         status="open"
-        title="Topics"
+        title={t('Topics')}
         aside={isCancelled ? undefined : voteVisibilityText(hidden, named)}
         grid
         empty={
@@ -251,7 +254,7 @@ function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayo
             <p>{emptyTopicListText(isCancelled, others)}</p>
             {proposing ? (
               <Button className="propose-first needs-script mt-4" onClick={() => openDialog({ kind: 'propose' })}>
-                {others ? 'Propose a topic' : 'Propose the first topic'}
+                {others ? t('Propose a topic') : t('Propose the first topic')}
               </Button>
             ) : null}
           </>
@@ -268,11 +271,13 @@ function ProposeAndVoteLayout({ idea, isCancelled, actions }: ProposeAndVoteLayo
 /** The text for an empty topic list. `others` is true if other people's topics are hidden until voting starts. */
 function emptyTopicListText(isCancelled: boolean, others: boolean): string {
   if (others)
-    return isCancelled ? 'You didn’t propose a topic.' : 'You haven’t proposed a topic yet. What should we talk about?'
-  return isCancelled ? 'No topics were proposed.' : 'No topics yet. What should we talk about?'
+    return isCancelled
+      ? t('You didn’t propose a topic.')
+      : t('You haven’t proposed a topic yet. What should we talk about?')
+  return isCancelled ? t('No topics were proposed.') : t('No topics yet. What should we talk about?')
 }
 
 function DiscussedTopics(): ReactNode {
   const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'discussed'))
-  return any ? <TopicList status="discussed" title="Discussed" grid /> : null
+  return any ? <TopicList status="discussed" title={t('Discussed')} grid /> : null
 }

@@ -8,6 +8,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** The form to join the board, for those who haven't yet. `scope` keeps ids unique if a page has two of them. */
 export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: string; scope?: string }): ReactNode {
@@ -25,7 +26,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   if (me?.removed)
     return (
       <Notice silent tone="warning" className="board-join">
-        A moderator removed you from this board. You can still follow along.
+        {t('A moderator removed you from this board. You can still follow along.')}
       </Notice>
     )
   if (me) return null
@@ -33,7 +34,7 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
     return (
       <Notice silent tone="warning" className="board-join">
         <p>
-          You’re signed out. <a href={signIn}>Sign in again</a> to take part, or just follow along.
+          You’re signed out. <a href={signIn}>{t('Sign in again')}</a> to take part, or just follow along.
         </p>
       </Notice>
     )
@@ -51,18 +52,18 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
 
 function joinFormLeadTextOf({ phase, proposing, settings }: BoardView, idea: string): string {
   if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
-  if (phase === 'discussing') return 'We’re discussing: join to speak, take notes, and vote on more time.'
+  if (phase === 'discussing') return t('We’re discussing: join to speak, take notes, and vote on more time.')
   return `Everyone proposes topics and votes, then we discuss the favorites for ${durationText(settings.ladder[0] ?? 300)} each.`
 }
 
 type CannotJoinReasonProps = { refused: string; slug: string; signIn: string | null }
 
 function CannotJoinReason({ refused, slug, signIn }: CannotJoinReasonProps): ReactNode {
-  if (refused === 'board-locked') return 'The moderator locked this board, so no one new can join.'
+  if (refused === 'board-locked') return t('The moderator locked this board, so no one new can join.')
   if (refused === 'rsvps-only')
     return (
       <>
-        Only people with an RSVP can join. <a href={paths.event(slug)}>RSVP</a>
+        Only people with an RSVP can join. <a href={paths.event(slug)}>{t('RSVP')}</a>
         {signIn ? (
           <>
             , or <a href={signIn}>sign in</a> if you already have
@@ -73,7 +74,7 @@ function CannotJoinReason({ refused, slug, signIn }: CannotJoinReasonProps): Rea
     )
   return (
     <>
-      Only members can join. <a href={signIn ?? paths.signIn()}>Sign in</a> to take part.
+      Only members can join. <a href={signIn ?? paths.signIn()}>{t('Sign in')}</a> to take part.
     </>
   )
 }

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 /** The "While you were away" notice. It stays until the user dismisses it or its lines are no longer true. */
 export function MissedChangesNotice(): ReactNode {
@@ -12,7 +13,7 @@ export function MissedChangesNotice(): ReactNode {
   return (
     <section aria-labelledby="missed" className="board-notice missed">
       <h2 id="missed" className="text-lead">
-        While you were away
+        {t('While you were away')}
       </h2>
       <ul>
         {missed.map(({ text }) => (
@@ -22,7 +23,7 @@ export function MissedChangesNotice(): ReactNode {
         ))}
       </ul>
       <Button size="small" variant="secondary" onClick={() => store.setMissed([])}>
-        Got it
+        {t('Got it')}
       </Button>
     </section>
   )

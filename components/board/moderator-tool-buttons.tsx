@@ -12,6 +12,7 @@ import { visibleVoteCount } from '#components/board/voting/use-voting.ts'
 import { Button, ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import type { BoardEvent } from './board-header.tsx'
 
 /** The "Split into tables" button appears only if the board has more participants than this. */
@@ -42,7 +43,7 @@ export function ModeratorToolButtons({
       {isCrowded ? (
         <Button {...quiet} className="split-tables" onClick={openTables}>
           <Icon of={LayoutGrid} />
-          <span>Split into tables…</span>
+          <span>{t('Split into tables…')}</span>
         </Button>
       ) : null}
       <div ref={tools} className="board-tools">
@@ -77,33 +78,33 @@ export function ToolMenuItems({ onSetTimer, onTables }: { onSetTimer: () => void
     <>
       {choosing ? (
         <Button {...quiet} onClick={onSetTimer}>
-          {clockId ? 'Change timer…' : 'Set a timer…'}
+          {clockId ? t('Change timer…') : t('Set a timer…')}
         </Button>
       ) : null}
       {choosing && clockId ? (
         <CommandButton {...quiet} place="phase" command={{ type: 'stop-clock', clockId }}>
-          Stop timer
+          {t('Stop timer')}
         </CommandButton>
       ) : null}
       {voting ? (
         <Button {...quiet} onClick={() => openDialog({ kind: 'paper' })}>
-          Enter paper votes…
+          {t('Enter paper votes…')}
         </Button>
       ) : null}
       {votes ? (
         <Button {...quiet} onClick={() => openDialog({ kind: 'fresh' })}>
-          Reset votes…
+          {t('Reset votes…')}
         </Button>
       ) : null}
       <Button {...quiet} onClick={onTables}>
-        Tables…
+        {t('Tables…')}
       </Button>
       <Button {...quiet} onClick={() => openDialog({ kind: 'settings' })}>
-        Settings…
+        {t('Settings…')}
       </Button>
       {before && !practice ? (
         <ButtonLink href={paths.practiceBoard()} {...quiet}>
-          Practice first
+          {t('Practice first')}
         </ButtonLink>
       ) : null}
     </>

@@ -14,6 +14,7 @@ import { hasDiscussedTopic } from '#components/board/voting/use-voting.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { Phase } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import type { BoardEvent } from './board-header.tsx'
 import { ModeratorToolButtons } from './moderator-tool-buttons.tsx'
 
@@ -28,12 +29,12 @@ export function PhaseBar({ event }: { event?: Pick<BoardEvent, 'slug' | 'joinAdd
   return (
     <div className="phase-bar needs-script">
       <fieldset className="phases">
-        <legend className="sr-only">Phase of the board</legend>
+        <legend className="sr-only">{t('Phase of the board')}</legend>
         {switchablePhases.map((to) => (
           <PhaseButton key={to} to={to} now={phase === to} />
         ))}
         <Button className="phase" variant="quiet" data-key="close" onClick={closeBoard}>
-          Close…
+          {t('Close…')}
         </Button>
       </fieldset>
       <NextPhaseButton event={event} />
@@ -57,7 +58,7 @@ function PhaseButton({ to, now }: { to: Phase; now: boolean }): ReactNode {
       aria-busy={busy}
       onClick={() => void run({ type: 'set-phase', phase: to, from }, 'phase')}
     >
-      {phaseNames[to]}
+      {phaseNames()[to]}
       <BusyDots on={busy} />
     </Button>
   )
@@ -75,17 +76,17 @@ function NextPhaseButton({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
     return event?.joinAddress ? (
       <InvitePeoplePrompt slug={event.slug} address={event.joinAddress} />
     ) : (
-      <p className="phase-advice">Ask everyone to add a topic.</p>
+      <p className="phase-advice">{t('Ask everyone to add a topic.')}</p>
     )
   const to = phase === 'collecting' ? 'voting' : 'discussing'
   return (
     <div className="phase-next">
       <CommandButton once place="phase" command={{ type: 'set-phase', phase: to, from }}>
-        {to === 'voting' ? 'Start voting' : 'Start the discussion'}
+        {to === 'voting' ? t('Start voting') : t('Start the discussion')}
       </CommandButton>
       <p className="phase-advice">
         {again ? 'Everyone got back their votes on discussed topics. ' : ''}
-        {to === 'voting' ? 'Wait until there’s enough to choose from.' : 'Wait until everyone’s done.'}
+        {to === 'voting' ? t('Wait until there’s enough to choose from.') : t('Wait until everyone’s done.')}
         {hidden && to === 'discussing' ? ' This reveals the votes.' : ''}
       </p>
     </div>
@@ -96,8 +97,8 @@ function InvitePeoplePrompt({ slug, address }: { slug: string; address: string }
   const openDialog = useDialog()
   return (
     <div className="phase-next">
-      <Button onClick={() => openDialog({ kind: 'invite', address, slug })}>Invite people</Button>
-      <p className="phase-advice">Then ask everyone to add a topic.</p>
+      <Button onClick={() => openDialog({ kind: 'invite', address, slug })}>{t('Invite people')}</Button>
+      <p className="phase-advice">{t('Then ask everyone to add a topic.')}</p>
     </div>
   )
 }
@@ -105,7 +106,7 @@ function InvitePeoplePrompt({ slug, address }: { slug: string; address: string }
 export function CloseBoardButton(): ReactNode {
   return (
     <Button className="needs-script" onClick={useCloseBoard()}>
-      Close the board…
+      {t('Close the board…')}
     </Button>
   )
 }
@@ -131,9 +132,9 @@ function useCloseBoard(): () => void {
   return () =>
     openDialog({
       kind: 'confirm',
-      title: 'Close this board?',
+      title: t('Close this board?'),
       text: `${notStartedWarning()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.`,
-      choices: [{ yes: 'Close board', command: { type: 'set-phase', phase: 'closed', from } }],
+      choices: [{ yes: t('Close board'), command: { type: 'set-phase', phase: 'closed', from } }],
       place: 'phase',
     })
 }

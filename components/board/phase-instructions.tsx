@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
@@ -13,8 +14,8 @@ function participantInstructionsOf({ view, me }: BoardState): string {
   if (view.phase === 'voting')
     return `Give your ${formatCount(view.settings.votesEach, 'vote')} to what you most want to talk about.`
   return view.voting
-    ? 'Propose a topic, and vote early if you like: you can move your votes as more topics arrive.'
-    : 'Propose what you’d like to talk about, and we’ll vote once the moderator starts voting.'
+    ? t('Propose a topic, and vote early if you like: you can move your votes as more topics arrive.')
+    : t('Propose what you’d like to talk about, and we’ll vote once the moderator starts voting.')
 }
 
 /** Says what to do while proposing and voting. On phones it also shows the phase, to save space in the header. */

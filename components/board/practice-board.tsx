@@ -10,6 +10,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Instant, Settings } from '#lib/board/model/state'
 import { newPracticeBoard, practiceModeratorId } from '#lib/board/view/practice-board-simulation'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { Board } from './board.tsx'
 import type { BoardEvent } from './board-header.tsx'
 
@@ -40,7 +41,7 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
   const [{ wall, since }, setShown] = useState<{ wall?: WallModule; since: Instant }>({ since: now })
   const start = now - (now % minuteMs)
   const meeting = {
-    title: 'Practice board',
+    title: t('Practice board'),
     startsAt: new Date(start).toISOString(),
     endsAt: new Date(start + practiceMinutes * minuteMs).toISOString(),
     timeZone,
@@ -74,19 +75,19 @@ export function PracticeBoard({ name, organizer, settings, now, timeZone, logoUr
 function PracticeNotice({ isBack, onWall }: { isBack: boolean; onWall(wall: WallModule): void }): ReactNode {
   const { store } = useBoardLive()
   const notes = usePracticeNotes()
-  const showWall = () => import('./practice-wall.tsx').then(onWall, () => store.refuse('board', openFailedRefusal))
+  const showWall = () => import('./practice-wall.tsx').then(onWall, () => store.refuse('board', openFailedRefusal()))
   return (
     <>
-      <aside className="board-notice flex flex-wrap items-center gap-x-4 gap-y-1" aria-label="Practice">
+      <aside className="board-notice flex flex-wrap items-center gap-x-4 gap-y-1" aria-label={t('Practice')}>
         <p className="grow">
-          You’re the moderator, and everyone else is simulated. Timers are short, and nothing is saved.
+          {t('You’re the moderator, and everyone else is simulated. Timers are short, and nothing is saved.')}
         </p>
         <Button size="small" variant="secondary" className="needs-script" autoFocus={isBack} onClick={showWall}>
           <Icon of={MonitorUp} />
-          Show the big screen
+          {t('Show the big screen')}
         </Button>
         {/* A plain link, because only a full page load resets the practice board. */}
-        <a href={paths.practiceBoard()}>Start over</a>
+        <a href={paths.practiceBoard()}>{t('Start over')}</a>
       </aside>
       {notes ? <notes.PracticeNotes /> : null}
     </>

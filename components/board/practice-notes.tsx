@@ -11,6 +11,7 @@ import type { BoardView } from '#lib/board/view/view'
 import { renderMarkdown } from '#lib/markdown/render'
 import { buildNotesDraftMarkdown, type DraftTopic, defaultDraftStyle } from '#lib/notes/rules'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** Shows the notes that a real board would draft, and links to the next steps after practicing. */
 export function PracticeNotes(): ReactNode {
@@ -24,15 +25,15 @@ export function PracticeNotes(): ReactNode {
     >
       <div className="grid justify-items-start gap-4 lg:sticky lg:top-24">
         <h2 id="practice-notes" className="heading-tight text-display">
-          Your notes are ready.
+          {t('Your notes are ready.')}
         </h2>
         <p className="text-muted">
-          We drafted them from the board. After a real event, an organizer reviews and publishes them.
+          {t('We drafted them from the board. After a real event, an organizer reviews and publishes them.')}
         </p>
         {organizer ? (
-          <ButtonLink href={paths.organizeNewEvent()}>Create an event</ButtonLink>
+          <ButtonLink href={paths.organizeNewEvent()}>{t('Create an event')}</ButtonLink>
         ) : (
-          <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
+          <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
         )}
       </div>
       <Card size="roomy" className="min-w-0">

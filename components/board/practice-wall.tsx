@@ -8,6 +8,7 @@ import { BoardProvider } from '#components/board/live/board-provider.tsx'
 import type { InitialBoardState } from '#components/board/live/live-board.ts'
 import { Wall, type WallEvent } from '#components/board/wall/projector-screen.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 import './wall/screen.css'
 
 type Props = { first: InitialBoardState; serve(): BoardServer; event: WallEvent; onBack(): void }
@@ -15,7 +16,7 @@ type Props = { first: InitialBoardState; serve(): BoardServer; event: WallEvent;
 export function PracticeWall({ first, serve, event, onBack }: Props): ReactNode {
   const back = (
     <Button size="small" autoFocus onClick={onBack}>
-      Back to the board
+      {t('Back to the board')}
     </Button>
   )
   return (

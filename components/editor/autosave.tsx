@@ -3,8 +3,10 @@
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { formValues } from '#components/organize/form-state.ts'
 import { autosavedEvent } from '#components/ui/form-draft-storage.ts'
+import { perLanguage } from '#lib/language'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { ok } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type AutosaveState, createAutosaver } from './autosaver.ts'
 import { useEditorAction } from './editor-actions.tsx'
 
@@ -62,14 +64,14 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
           Autosave isn’t working. {state.message}
         </p>
       ) : (
-        <p className="field-hint">{statusTexts[state.is]}</p>
+        <p className="field-hint">{statusTexts()[state.is]}</p>
       )}
     </div>
   )
 }
 
-const statusTexts = {
+const statusTexts = perLanguage(() => ({
   untouched: '',
-  typing: 'Autosaving…',
-  kept: 'Autosaved. Only you can see these changes until you save.',
-}
+  typing: t('Autosaving…'),
+  kept: t('Autosaved. Only you can see these changes until you save.'),
+}))

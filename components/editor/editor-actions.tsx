@@ -4,6 +4,7 @@ import type { Root } from 'hast'
 import { createContext, type ReactNode, use } from 'react'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { fail, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type Action<T> = (form: FormData) => Promise<Result<T>>
 
@@ -26,11 +27,8 @@ export function EditorActionsProvider({ actions, children }: Props): ReactNode {
   return <Context value={actions}>{children}</Context>
 }
 
-export const unreachableFailure = fail(
-  'overloaded',
-  'unreachable',
-  'We can’t reach the site. Check your connection and try again.',
-)
+export const unreachableFailure = () =>
+  fail('overloaded', 'unreachable', t('We can’t reach the site. Check your connection and try again.'))
 
 /**
  * Returns a function that calls one of the editor's server actions. That function never throws, so that a lost
@@ -44,7 +42,7 @@ export function useEditorAction<Name extends keyof EditorActions>(
   const send = async (fields: Record<string, string | File>) => {
     const form = new FormData()
     for (const [key, value] of Object.entries({ ...fields, textKind, textId })) form.set(key, value)
-    return (await action?.(form).catch(() => null)) ?? unreachableFailure
+    return (await action?.(form).catch(() => null)) ?? unreachableFailure()
   }
   return send as (fields: Record<string, string | File>) => ReturnType<EditorActions[Name]>
 }

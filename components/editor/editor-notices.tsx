@@ -7,16 +7,18 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { perLanguage } from '#lib/language'
 import type { TextHistory } from '#lib/site/rules-text-versions'
+import { t } from '#lib/translation/t'
 import type { TextFormState } from './editor-form-state.ts'
 import { VersionLabel } from './saved-version-list.tsx'
 import { TextDiff } from './text-diff.tsx'
 
-const mergeOutcomeTexts = {
-  merged: 'We added their changes to your text below.',
-  overlapping: 'We added their changes to your text below. Where you both wrote at the same place, it now has both.',
-  separate: 'This is how their text differs from yours. If you save yours, theirs stays under Versions.',
-}
+const mergeOutcomeTexts = perLanguage(() => ({
+  merged: t('We added their changes to your text below.'),
+  overlapping: t('We added their changes to your text below. Where you both wrote at the same place, it now has both.'),
+  separate: t('This is how their text differs from yours. If you save yours, theirs stays under Versions.'),
+}))
 
 type Props = {
   /** The user's id and the form's name, which together form the storage key for unsaved changes in this tab. */
@@ -56,13 +58,13 @@ export function EditorNotices({ draft, scope, state, typed, history, saveIntent 
       <div ref={answer} tabIndex={-1} className="grid scroll-mt-4 gap-5 rounded-field outline-none empty:hidden">
         <FormErrors failure={failure} scope={scope} />
         {merge?.changes.length ? (
-          <Section title="Their changes">
-            <p>{mergeOutcomeTexts[merge.outcome]}</p>
+          <Section title={t('Their changes')}>
+            <p>{mergeOutcomeTexts()[merge.outcome]}</p>
             <TextDiff changes={merge.changes} />
           </Section>
         ) : null}
         {compared ? (
-          <Section title="Earlier version">
+          <Section title={t('Earlier version')}>
             <p>
               <VersionLabel version={compared.version} zone={history.timeZone} />
             </p>
@@ -70,8 +72,8 @@ export function EditorNotices({ draft, scope, state, typed, history, saveIntent 
           </Section>
         ) : null}
         {isRestored ? (
-          <Notice tone="success" title="That version is in the editor.">
-            Save to keep it. The text it replaced is under Versions.
+          <Notice tone="success" title={t('That version is in the editor.')}>
+            {t('Save to keep it. The text it replaced is under Versions.')}
           </Notice>
         ) : null}
       </div>
@@ -89,14 +91,14 @@ function Section({ title, children }: { title: string; children: ReactNode }): R
 }
 
 function VersionComparison({ version, changes }: NonNullable<TextFormState['compared']>): ReactNode {
-  if (changes.length === 0) return <p>It’s the same as the text in the editor.</p>
+  if (changes.length === 0) return <p>{t('It’s the same as the text in the editor.')}</p>
   return (
     <>
-      <p>Restoring it makes these changes in the editor. Nothing is saved or published yet.</p>
+      <p>{t('Restoring it makes these changes in the editor. Nothing is saved or published yet.')}</p>
       <TextDiff changes={changes} />
       <p>
         <SubmitButton formNoValidate name="restore" value={version.id} variant="secondary" size="small">
-          Restore this version
+          {t('Restore this version')}
         </SubmitButton>
       </p>
     </>

@@ -6,6 +6,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Field, type FieldProps, fieldId } from '#components/ui/field.tsx'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/rules-editor'
+import { t } from '#lib/translation/t'
 import { unreachableFailure, useEditorAction } from './editor-actions.tsx'
 import { TextPreview } from './text-preview.tsx'
 import { useCodeMirror } from './use-code-mirror.ts'
@@ -70,7 +71,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
   const addPictures = async (files: File[], point?: { x: number; y: number }) => {
     setPreview(null)
     const insert = (await open())?.trackInsertPosition(point)
-    setProblems(insert ? [] : [unreachableFailure.failure.message])
+    setProblems(insert ? [] : [unreachableFailure().failure.message])
     if (!insert) return
     await upload(files, (url) => {
       insert(pictureMarkdown({ url, alt: '' }))
@@ -100,14 +101,14 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
       onClickCapture={({ target }) => target instanceof Element && target.closest('label') && editor?.focus()}
       onPasteCapture={(event) => isTextPaste(event.clipboardData) || handleFiles(event, event.clipboardData)}
       onDropCapture={(event) => handleFiles(event, event.dataTransfer, { x: event.clientX, y: event.clientY })}
-      onDragOver={(event) => event.dataTransfer.types.includes('Files') && event.preventDefault()}
+      onDragOver={(event) => event.dataTransfer.types.includes(t('Files')) && event.preventDefault()}
     >
       <div className="absolute end-0 top-0.5 flex gap-5 noscript:hidden">
         <button type="button" className={toolButtonClass} onClick={() => chooser.current?.click()}>
-          Add picture
+          {t('Add picture')}
         </button>
         <button type="button" className={toolButtonClass} onClick={togglePreview}>
-          {preview ? 'Keep writing' : 'Preview'}
+          {preview ? t('Keep writing') : t('Preview')}
         </button>
       </div>
       <Field {...props} label={label}>
@@ -147,7 +148,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
         )}
       </Field>
       <p role="status" className="field-hint empty:absolute">
-        {progress || (hasAdded ? 'Say what a picture shows between its brackets: ![Our table](…)' : '')}
+        {progress || (hasAdded ? t('Say what a picture shows between its brackets: ![Our table](…)') : '')}
       </p>
       {errors.length > 0 ? (
         <p role="alert" className="field-error">

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 /** The `intent` that the Save button submits. The server refuses "draft" if someone published the text meanwhile. */
 export const saveIntentOf = (isPublished: boolean): string => (isPublished ? 'save' : 'draft')
@@ -15,7 +16,7 @@ export function SaveAndPublishButtons({ isPublished, mayPublish = true, unpublis
         value={saveIntentOf(isPublished)}
         variant={isPublished || !mayPublish ? 'primary' : 'secondary'}
       >
-        {isPublished ? 'Save' : 'Save draft'}
+        {isPublished ? t('Save') : t('Save draft')}
       </SubmitButton>
       {mayPublish ? (
         <SubmitButton
@@ -23,12 +24,12 @@ export function SaveAndPublishButtons({ isPublished, mayPublish = true, unpublis
           value={isPublished ? unpublish : 'publish'}
           variant={isPublished ? 'secondary' : 'primary'}
         >
-          {isPublished ? 'Save and unpublish' : 'Save and publish'}
+          {isPublished ? t('Save and unpublish') : t('Save and publish')}
         </SubmitButton>
       ) : null}
       <span className="hidden noscript:contents">
         <SubmitButton formNoValidate name="intent" value="preview" variant="quiet">
-          Preview
+          {t('Preview')}
         </SubmitButton>
       </span>
     </div>

@@ -2,13 +2,14 @@ import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import type { TextHistory, VersionItem } from '#lib/site/rules-text-versions'
+import { t } from '#lib/translation/t'
 
 export function VersionLabel({ version, zone }: { version: VersionItem; zone: string }): ReactNode {
   const { savedAt, author, isAutosave } = version
   return (
     <>
       <Timestamp at={new Date(savedAt)} zone={zone} />{' '}
-      <bdi className="text-fine text-muted">{isAutosave ? 'Yours, not saved' : author}</bdi>
+      <bdi className="text-fine text-muted">{isAutosave ? t('Yours, not saved') : author}</bdi>
     </>
   )
 }
@@ -20,8 +21,8 @@ export function VersionLabel({ version, zone }: { version: VersionItem; zone: st
 export function VersionList({ history: { versions, timeZone } }: { history: TextHistory }): ReactNode {
   if (versions.length === 0) return null
   return (
-    <CollapsibleFields title="Versions" summary={String(versions.length)}>
-      <p className="field-hint">Choose one to compare or restore it. Readers never see these.</p>
+    <CollapsibleFields title={t('Versions')} summary={String(versions.length)}>
+      <p className="field-hint">{t('Choose one to compare or restore it. Readers never see these.')}</p>
       <ol className="-m-1 grid max-h-80 overflow-y-auto p-1">
         {versions.map((version) => (
           <li key={version.id}>

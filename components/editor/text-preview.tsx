@@ -1,11 +1,12 @@
 import type { Root } from 'hast'
 import type { ReactNode } from 'react'
 import { Markdown, topHeadingLevel } from '#components/ui/markdown.tsx'
+import { t } from '#lib/translation/t'
 
 export function TextPreview({ tree }: { tree: Root }): ReactNode {
   return (
     <section
-      aria-label="Preview (not saved)"
+      aria-label={t('Preview (not saved)')}
       className="min-h-26 min-w-0 rounded-field border border-line bg-surface p-4 sm:p-6"
     >
       {tree.children.length > 0 ? (
@@ -15,7 +16,7 @@ export function TextPreview({ tree }: { tree: Root }): ReactNode {
           className="entry [&_.broken-link]:text-no [&_.broken-link]:underline [&_.broken-link]:decoration-wavy"
         />
       ) : (
-        <p className="text-muted">Nothing to preview yet.</p>
+        <p className="text-muted">{t('Nothing to preview yet.')}</p>
       )}
     </section>
   )

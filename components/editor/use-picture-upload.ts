@@ -2,6 +2,7 @@ import { type RefObject, useEffect, useState } from 'react'
 import { showToast } from '#components/ui/toasts.ts'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
+import { t } from '#lib/translation/t'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */
@@ -28,7 +29,7 @@ export function usePictureUpload(text: TextRef, field: RefObject<HTMLTextAreaEle
     const blockSubmit = (event: SubmitEvent) => {
       event.preventDefault()
       event.stopImmediatePropagation()
-      showToast('A picture is still uploading. Try again in a moment.')
+      showToast(t('A picture is still uploading. Try again in a moment.'))
     }
     // Stop the submit in the capture phase, so that the listeners for autosave and drafts don't take it for a save.
     form.addEventListener('submit', blockSubmit, true)
@@ -41,7 +42,7 @@ export function usePictureUpload(text: TextRef, field: RefObject<HTMLTextAreaEle
     for (const picture of files) {
       const sent = picture.size > maxPictureBytes ? null : await send({ picture })
       if (sent?.ok) add(sent.value)
-      else setErrors((others) => [...others, `${picture.name}: ${sent?.failure.message ?? pictureTooLarge}`])
+      else setErrors((others) => [...others, `${picture.name}: ${sent?.failure.message ?? pictureTooLarge()}`])
       setLeft((count) => count - 1)
     }
   }

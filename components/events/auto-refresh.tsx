@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation'
 import { type ReactNode, useEffect } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 const refreshIntervalMs = 15_000
 
@@ -22,7 +23,7 @@ export function AutoRefresh({ href, wait }: { href: string; wait: number }): Rea
   }, [router, wait])
   return (
     <ButtonLink href={href} variant="secondary" wide plain>
-      Check again
+      {t('Check again')}
     </ButtonLink>
   )
 }

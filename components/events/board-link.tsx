@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** The board data that decides the link's label. Null until someone has opened the board. */
 export type BoardState = {
@@ -12,11 +13,11 @@ export type BoardState = {
 
 /** The label of every link to a board outside Organize. It says what people can do there now. */
 export function boardLinkLabel(board: BoardState): string {
-  if (board === null) return 'Propose a topic'
-  if (board.stage === 'running') return 'Join the board'
-  if (board.stage === 'closed') return 'See the topics'
-  if (board.voting && board.topics.length > 0) return 'Vote on topics'
-  return board.proposing ? 'Propose a topic' : 'See the topics'
+  if (board === null) return t('Propose a topic')
+  if (board.stage === 'running') return t('Join the board')
+  if (board.stage === 'closed') return t('See the topics')
+  if (board.voting && board.topics.length > 0) return t('Vote on topics')
+  return board.proposing ? t('Propose a topic') : t('See the topics')
 }
 
 type Props = { slug: string; board: BoardState; variant?: 'secondary'; wide?: boolean }

@@ -2,6 +2,7 @@
 
 import { useRouter } from 'next/navigation'
 import { type ReactNode, useEffect, useState } from 'react'
+import { t } from '#lib/translation/t'
 
 // These components take durations rather than times, since the device's clock may be wrong.
 
@@ -18,8 +19,8 @@ function useMinutesLeft(ms: number): number {
 
 export function StartsIn({ ms }: { ms: number }): ReactNode {
   const minutes = useMinutesLeft(ms)
-  if (minutes <= 0) return 'Happening now'
-  return minutes === 1 ? 'Starts in 1 minute' : `Starts in ${minutes} minutes`
+  if (minutes <= 0) return t('Happening now')
+  return minutes === 1 ? t('Starts in 1 minute') : `Starts in ${minutes} minutes`
 }
 
 /** Loads the page's data again, once, when `ms` have passed. */

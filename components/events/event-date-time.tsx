@@ -13,6 +13,7 @@ import {
   isFarAhead,
   shortZoneName,
 } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 
 type EventTimes = { startsAt: string; endsAt: string; timeZone: string; hasTime: boolean }
 
@@ -28,7 +29,7 @@ export function EventDateTime({ event, past = false, readerZone = null }: EventD
       <strong>
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, withYear)} />
       </strong>
-      {hasTime ? null : <span className="block text-muted">Time not recorded</span>}
+      {hasTime ? null : <span className="block text-muted">{t('Time not recorded')}</span>}
       {past || !hasTime ? null : (
         <span className="block text-muted">
           <ViewerLocalTime event={event} zone={readerZone} />
@@ -56,7 +57,7 @@ export function DateTimeRow({ event, past = false, readerZone, children }: DateT
         <strong>{day}</strong>
         <span className="sr-only">, </span>
         <span>
-          <span className="me-1">{hasTime ? <TimeText write={time} /> : 'Time not recorded'}</span> {children}
+          <span className="me-1">{hasTime ? <TimeText write={time} /> : t('Time not recorded')}</span> {children}
         </span>
         {past || !hasTime ? null : (
           <small>
@@ -72,7 +73,9 @@ function ViewerLocalTime({ event, zone }: { event: EventTimes; zone: string | nu
   const { startsAt, endsAt, timeZone } = event
   if (zone)
     return (
-      <TimeText write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText} />
+      <TimeText
+        write={(hourCycle) => formatViewerTime(startsAt, endsAt, timeZone, zone, hourCycle) ?? sameTimeText()}
+      />
     )
   return <LocalTime start={startsAt} end={endsAt} zone={timeZone} />
 }

@@ -9,6 +9,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import type { FeedbackLink } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 const ratingValues = [1, 2, 3, 4, 5]
 
@@ -23,11 +24,11 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
       <FormErrors failure={draft?.failure} />
       <Card as="section" tone="act" aria-labelledby="rate" className="grid gap-5">
         <h2 id="rate" className="text-title">
-          Was the hour worth your time?
+          {t('Was the hour worth your time?')}
         </h2>
         {rating ? (
           <Notice tone="success" title={`Thank you. You gave it ${rating} out of 5.`}>
-            You can still change it.
+            {t('You can still change it.')}
           </Notice>
         ) : null}
         <form method="post" action={paths.api.feedback(token)} className="grid gap-2">
@@ -47,40 +48,40 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
             ))}
           </div>
           <p className="flex justify-between text-fine text-muted">
-            <span>Not really</span>
-            <span>Definitely</span>
+            <span>{t('Not really')}</span>
+            <span>{t('Definitely')}</span>
           </p>
         </form>
-        <p className="text-fine text-muted">We don’t show who gave which rating.</p>
+        <p className="text-fine text-muted">{t('We don’t show who gave which rating.')}</p>
         {rating ? (
           <form method="post" action={paths.api.feedback(token)} className="grid gap-4">
             <input type="hidden" name="action" value="comment" />
             <TextArea
               name="comment"
-              label="Anything to add?"
-              hint="Organizers read it without your name."
+              label={t('Anything to add?')}
+              hint={t('Organizers read it without your name.')}
               optional
               rows={3}
               maxLength={1000}
               defaultValue={draft?.values.comment ?? comment ?? ''}
               errors={draft?.failure.fields?.comment}
             />
-            {comment && !draft ? <Notice tone="success" title="Your comment is saved." /> : null}
+            {comment && !draft ? <Notice tone="success" title={t('Your comment is saved.')} /> : null}
             <SubmitButton wide variant="secondary">
-              Save comment
+              {t('Save comment')}
             </SubmitButton>
           </form>
         ) : null}
       </Card>
       <Card as="section" aria-labelledby="next" className="grid gap-5">
         <h2 id="next" className="text-title">
-          The next event
+          {t('The next event')}
         </h2>
         {next ? (
           <>
             <p>We meet again on {next.when}.</p>
             <ButtonLink href={paths.event(next.slug)} variant={rating ? 'secondary' : 'primary'} wide>
-              See the next event
+              {t('See the next event')}
             </ButtonLink>
           </>
         ) : null}
@@ -95,12 +96,12 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
               Want an email to <strong className="wrap-anywhere">{email}</strong> {when}? Unsubscribe anytime.
             </p>
             <SubmitButton wide variant="secondary">
-              Email me about new events
+              {t('Email me about new events')}
             </SubmitButton>
           </form>
         )}
         <p>
-          <TextLink href={paths.events()}>See upcoming events</TextLink>
+          <TextLink href={paths.events()}>{t('See upcoming events')}</TextLink>
         </p>
       </Card>
     </div>

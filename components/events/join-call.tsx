@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { rememberCallLink } from './remembered-call-link.ts'
 
 // The Join controls in this file open the video call in a new tab, and the event's board in the current tab.
@@ -32,7 +33,7 @@ export function JoinCallForm({ token, event, name }: Props): ReactNode {
 
   return (
     <form method="post" action={paths.api.join(token)} target="_blank" onSubmit={() => void openBoard()} rel="noopener">
-      <SubmitButton wide>Join</SubmitButton>
+      <SubmitButton wide>{t('Join')}</SubmitButton>
     </form>
   )
 }
@@ -40,7 +41,7 @@ export function JoinCallForm({ token, event, name }: Props): ReactNode {
 type LinkProps = { url: string; slug: string; label?: string; className?: string }
 
 /** A direct link to the video call. Organizers and moderators get this instead of a guest's personal link. */
-export function JoinCallLink({ url, slug, label = 'Join online', className = 'text-link' }: LinkProps): ReactNode {
+export function JoinCallLink({ url, slug, label = t('Join online'), className = 'text-link' }: LinkProps): ReactNode {
   return (
     <a
       href={url}

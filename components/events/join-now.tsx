@@ -5,6 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type JoinOption, meetingOpensAt } from '#lib/events/api-meeting-links'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { RefreshAfter, StartsIn } from './countdown.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
 
@@ -34,20 +35,20 @@ function JoinButton({ event: { id, slug }, option }: { event: EventView; option:
   if (option.kind === 'board')
     return (
       <ButtonLink href={paths.board(slug)} wide>
-        Join the board
+        {t('Join the board')}
       </ButtonLink>
     )
   if (option.kind === 'email-link')
     return (
       <form method="post" action={option.email ? paths.api.rsvpLink(slug) : paths.api.rememberedRsvpLink(slug)}>
         {option.email ? <input type="hidden" name="email" value={option.email} /> : null}
-        <SubmitButton wide>Email me my link</SubmitButton>
+        <SubmitButton wide>{t('Email me my link')}</SubmitButton>
       </form>
     )
   return (
     <>
       {option.kind === 'call' ? (
-        <JoinCallLink url={option.url} slug={slug} className={buttonClass({ wide: true })} label="Join" />
+        <JoinCallLink url={option.url} slug={slug} className={buttonClass({ wide: true })} label={t('Join')} />
       ) : (
         <JoinCallForm token={option.token} event={{ id, slug }} name={option.boardName} />
       )}

@@ -7,6 +7,7 @@ import { joinBarrierMessages } from '#lib/events/api-meeting-links'
 import type { JoinView } from '#lib/events/meeting-links'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { AutoRefresh } from './auto-refresh.tsx'
 import { StartsIn } from './countdown.tsx'
 import { EventDateTime } from './event-date-time.tsx'
@@ -22,7 +23,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
   if (barrier === 'no-address' && details)
     return (
       <Card as="section" className="grid gap-5">
-        <Notice title="This event has no link to join.">
+        <Notice title={t('This event has no link to join.')}>
           <OnlineJoinDetails text={details} />
         </Notice>
         <AutoRefresh href={paths.join(token)} wait={0} />
@@ -31,7 +32,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
   if (barrier)
     return (
       <Card as="section" className="grid gap-5">
-        <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages[barrier]} />
+        <Notice tone={barrier === 'event-canceled' ? 'warning' : 'info'} title={joinBarrierMessages()[barrier]} />
         <LinksWhenUnableToJoin token={token} link={link} now={now} />
       </Card>
     )
@@ -50,8 +51,10 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
           </>
         ) : null}
         {now < new Date(overAt)
-          ? 'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.'
-          : 'This event is over. If people are still talking, you can join.'}
+          ? t(
+              'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.',
+            )
+          : t('This event is over. If people are still talking, you can join.')}
       </p>
       {details ? <OnlineJoinDetails text={details} /> : null}
       {children}
@@ -73,17 +76,17 @@ function LinksWhenUnableToJoin({ token, link, now }: { token: string; link: Join
             readerZone={readerZone}
           />
         </p>
-        {hasAddress ? null : <p>An organizer still has to add the meeting. This page will lead to it.</p>}
+        {hasAddress ? null : <p>{t('An organizer still has to add the meeting. This page will lead to it.')}</p>}
         <AutoRefresh href={paths.join(token)} wait={Math.max(0, Date.parse(opensAt) - now.getTime())} />
       </>
     )
   if (barrier === 'no-address') return <AutoRefresh href={paths.join(token)} wait={0} />
-  if (barrier === 'event-canceled') return <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
-  if (barrier === 'over' && hasNotes) return <ButtonLink href={paths.notes(slug)}>Read the notes</ButtonLink>
+  if (barrier === 'event-canceled') return <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
+  if (barrier === 'over' && hasNotes) return <ButtonLink href={paths.notes(slug)}>{t('Read the notes')}</ButtonLink>
   return (
     <>
-      {barrier === 'over' ? <p>Notes aren’t up yet. You’ll find them on the event’s page.</p> : null}
-      <ButtonLink href={paths.event(slug)}>Event details</ButtonLink>
+      {barrier === 'over' ? <p>{t('Notes aren’t up yet. You’ll find them on the event’s page.')}</p> : null}
+      <ButtonLink href={paths.event(slug)}>{t('Event details')}</ButtonLink>
     </>
   )
 }

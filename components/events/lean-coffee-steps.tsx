@@ -1,31 +1,33 @@
 import { CircleDot, Coffee, MessagesSquare, NotebookPen, StickyNote } from 'lucide'
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const steps = [
-  { icon: StickyNote, title: 'Collect', text: 'Everyone can add topics.' },
-  { icon: CircleDot, title: 'Vote', text: 'The most wanted topic goes first.' },
+const steps = perLanguage(() => [
+  { icon: StickyNote, title: t('Collect'), text: t('Everyone can add topics.') },
+  { icon: CircleDot, title: t('Vote'), text: t('The most wanted topic goes first.') },
   {
     icon: MessagesSquare,
-    title: 'Discuss',
-    text: 'Each topic gets five minutes.',
+    title: t('Discuss'),
+    text: t('Each topic gets five minutes.'),
   },
   {
     icon: Coffee,
-    title: 'Another sip?',
-    text: 'Thumbs up for more time, thumbs down for the next topic.',
+    title: t('Another sip?'),
+    text: t('Thumbs up for more time, thumbs down for the next topic.'),
   },
   {
     icon: NotebookPen,
-    title: 'Keep',
-    text: 'We share the notes afterward.',
+    title: t('Keep'),
+    text: t('We share the notes afterward.'),
   },
-]
+])
 
 export function LeanCoffeeSteps(): ReactNode {
   return (
     <ol className="steps">
-      {steps.map(({ icon, title, text }) => (
+      {steps().map(({ icon, title, text }) => (
         <li key={title}>
           <IconTile of={icon} />
           <div>

@@ -4,6 +4,7 @@ import { isFull, peopleCountText, rsvpCountText, seatsLeftLabelOrEmpty } from '#
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 
 type PreviewEvent = Pick<
   EventView,
@@ -42,7 +43,7 @@ export function eventPreviewContent(event: PreviewEvent, site: PreviewSite, past
     kicker: event.title === site.name ? 'Lean Coffee' : site.name,
     title: event.title,
     fallbackTitle: day,
-    lines: cancelled ? ['Canceled', day] : [day, [time, modeLabel(event.mode)].filter(Boolean).join(', ')],
+    lines: cancelled ? [t('Canceled'), day] : [day, [time, modeLabel(event.mode)].filter(Boolean).join(', ')],
     ...(cancelled ? { count: '', total: 7, filled: 0 } : seatDotsOf(event, past)),
   }
 }
@@ -56,7 +57,7 @@ export function notesPreviewContent(
   return {
     ...eventPreviewContent(event, site, true),
     lines: [`Notes · ${day}`],
-    fallbackTitle: 'What we talked about',
+    fallbackTitle: t('What we talked about'),
     topics,
   }
 }
@@ -71,7 +72,7 @@ export function sitePreviewContent(
     ...brandingOf(site),
     kicker: 'Lean Coffee',
     title: site.name,
-    fallbackTitle: 'No agenda. You bring the questions.',
+    fallbackTitle: t('No agenda. You bring the questions.'),
     lines,
     count: nextPicture?.count ?? '',
     total: nextPicture?.total ?? 7,

@@ -4,6 +4,7 @@ import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/api-venue'
 import type { EventMode } from '#lib/events/schema'
 import type { PictureView } from '#lib/site/pictures/rules'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { JoinCallLink } from './join-call.tsx'
 import { UploadedPicture } from './uploaded-picture.tsx'
@@ -25,7 +26,7 @@ export function LocationRow({ event: { mode, place }, words, map }: Props): Reac
           <bdi className="me-1 empty:hidden">{rest}</bdi>{' '}
           {place && map ? (
             <a href={mapUrl(place)} rel="noopener nofollow">
-              Open the map
+              {t('Open the map')}
             </a>
           ) : null}
         </span>
@@ -64,11 +65,11 @@ export function guestAccessRowsOf(access: EventAccess | null, slug: string): { l
     ...(joinUrl
       ? [
           {
-            label: 'Link',
+            label: t('Link'),
             // A relative URL is a guest's personal link. It leads to a page with its own Join button, not to the call.
             value: joinUrl.startsWith('/') ? (
               <a href={joinUrl} rel="nofollow" className="text-link">
-                Join online
+                {t('Join online')}
               </a>
             ) : (
               <JoinCallLink url={joinUrl} slug={slug} />
@@ -76,7 +77,7 @@ export function guestAccessRowsOf(access: EventAccess | null, slug: string): { l
           },
         ]
       : []),
-    ...(joinDetails ? [{ label: 'How to join', value: <OnlineJoinDetails text={joinDetails} /> }] : []),
-    ...(doorCode ? [{ label: 'Door code', value: <strong className="wrap-anywhere">{doorCode}</strong> }] : []),
+    ...(joinDetails ? [{ label: t('How to join'), value: <OnlineJoinDetails text={joinDetails} /> }] : []),
+    ...(doorCode ? [{ label: t('Door code'), value: <strong className="wrap-anywhere">{doorCode}</strong> }] : []),
   ]
 }

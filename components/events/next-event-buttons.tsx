@@ -6,6 +6,7 @@ import { isActiveRsvp, type RsvpState } from '#lib/events/guests/rules'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView, EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { BoardLink, type BoardState } from './board-link.tsx'
 import { JoinNow } from './join-now.tsx'
 
@@ -33,10 +34,10 @@ export function NextEventButtons(props: Props): ReactNode {
 function ButtonsBeforeMeeting({ next, state, later, board }: Props): ReactNode {
   if (board?.stage === 'running') return <BoardLink slug={next.slug} board={board} />
   const free = later.find((event) => !isFull(event))
-  if (isActiveRsvp(state)) return <ButtonLink href={rsvpFormUrl(next)}>View my RSVP</ButtonLink>
-  if (next.moderates || next.rsvpsClosed) return <ButtonLink href={rsvpFormUrl(next)}>Event details</ButtonLink>
+  if (isActiveRsvp(state)) return <ButtonLink href={rsvpFormUrl(next)}>{t('View my RSVP')}</ButtonLink>
+  if (next.moderates || next.rsvpsClosed) return <ButtonLink href={rsvpFormUrl(next)}>{t('Event details')}</ButtonLink>
   if (!isFull(next))
-    return <ButtonLink href={rsvpFormUrl(next)}>{next.approves ? 'Ask for a seat' : 'Save a seat'}</ButtonLink>
+    return <ButtonLink href={rsvpFormUrl(next)}>{next.approves ? t('Ask for a seat') : t('Save a seat')}</ButtonLink>
   return (
     <>
       {free ? <ButtonLink href={rsvpFormUrl(free)}>Save a seat for {shortEventDay(free)}</ButtonLink> : null}

@@ -8,6 +8,7 @@ import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, formatShortPlace } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatNumber } from '#lib/wording'
 import { EventCover } from './event-cover.tsx'
@@ -32,7 +33,7 @@ export function NextEvent({
     <div className="@container">
       <Card as="article" className="next-event">
         <EventCover event={event} shape="card" />
-        {board?.stage === 'running' ? <Badge tone="now">Live now</Badge> : <Badge>Next event</Badge>}
+        {board?.stage === 'running' ? <Badge tone="now">{t('Live now')}</Badge> : <Badge>{t('Next event')}</Badge>}
         <div>
           <h2 dir={directionOf(event.title)} className="wrap-anywhere">
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
@@ -57,9 +58,9 @@ export function NoNextEvent({ children }: { children: ReactNode }): ReactNode {
   return (
     <Card as="section" size="roomy" className="grid justify-items-center gap-4">
       <EmptyCupDrawing className="w-28" />
-      <h2 className="text-title">Be the first to know</h2>
+      <h2 className="text-title">{t('Be the first to know')}</h2>
       <p className="mb-2 text-center text-balance text-muted">
-        No event on the calendar yet. We’ll post the next date here.
+        {t('No event on the calendar yet. We’ll post the next date here.')}
       </p>
       {children}
     </Card>

@@ -6,6 +6,7 @@ import { formatDate } from '#lib/date-format'
 import type { EventView } from '#lib/events/view'
 import type { Teaser } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { cutAtWord, directionOf } from '#lib/unicode'
 import { formatNumber } from '#lib/wording'
 import { EventCover } from './event-cover.tsx'
@@ -42,7 +43,7 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
                 {formatDate(new Date(startsAt), timeZone)}
               </time>
               {came ? `${formatNumber(came)} came${hasNotes ? ' · ' : ''}` : null}
-              {hasNotes ? <TextLink href={paths.notes(slug)}>Notes</TextLink> : null}{' '}
+              {hasNotes ? <TextLink href={paths.notes(slug)}>{t('Notes')}</TextLink> : null}{' '}
               <DraftOrCanceledBadge status={status} />
             </p>
             {topic ? (
@@ -60,5 +61,5 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
 
 export function DraftOrCanceledBadge({ status }: { status: EventView['status'] }): ReactNode {
   if (status === 'published') return null
-  return status === 'draft' ? <Badge>Draft</Badge> : <Badge tone="no">Canceled</Badge>
+  return status === 'draft' ? <Badge>{t('Draft')}</Badge> : <Badge tone="no">{t('Canceled')}</Badge>
 }

@@ -3,6 +3,7 @@ import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel, seatsTakenLabel, waitlistExplanation } from '#lib/events/seats/view'
 import { modeNames, type Pools, type PoolView } from '#lib/events/view'
+import { t } from '#lib/translation/t'
 
 /** Shows how many seats are free, or nothing if they are unlimited. The parent must be a wrapping flex row. */
 export function SeatAvailability({ event }: { event: PoolView & { pools: Pools | null } }): ReactNode {
@@ -14,12 +15,12 @@ export function SeatAvailability({ event }: { event: PoolView & { pools: Pools |
     <>
       <div className="fact grid gap-1 text-muted">
         {pools ? (
-          seatModes.map((mode) => <SeatCountLine key={mode} seats={pools[mode]} name={`${modeNames[mode]}: `} />)
+          seatModes.map((mode) => <SeatCountLine key={mode} seats={pools[mode]} name={`${modeNames()[mode]}: `} />)
         ) : (
           <SeatCountLine seats={event} name="" />
         )}
       </div>
-      {hasWaitlist ? <p className="basis-full text-fine text-muted">{waitlistExplanation}</p> : null}
+      {hasWaitlist ? <p className="basis-full text-fine text-muted">{waitlistExplanation()}</p> : null}
     </>
   )
 }
@@ -33,7 +34,7 @@ function SeatCountLine({ seats, name }: { seats: PoolView; name: string }): Reac
       )}
       <span>
         {name}
-        {capacity === null && going === 0 ? 'No one yet. Be the first.' : seatsLeftLabel(seats)}
+        {capacity === null && going === 0 ? t('No one yet. Be the first.') : seatsLeftLabel(seats)}
         {waiting > 0 ? `, ${waiting} on the waitlist` : ''}
       </span>
     </p>

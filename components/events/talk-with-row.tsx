@@ -7,6 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { WithRow } from '#lib/events/with/rules'
 import { paths } from '#lib/paths'
 import type { OfferView } from '#lib/people/offers/view'
+import { t } from '#lib/translation/t'
 import { WithList } from './with-list.tsx'
 
 type Props = { offer: OfferView; eventId: string; saved: WithRow | undefined; action: FormAction }
@@ -17,17 +18,17 @@ type Props = { offer: OfferView; eventId: string; saved: WithRow | undefined; ac
  */
 export function TalkWithRow({ offer, eventId, saved, action }: Props): ReactNode {
   return (
-    <Section title="On the event’s page">
+    <Section title={t('On the event’s page')}>
       <WithList rows={[saved ?? { name: offer.name, line: offer.answers.topic }]} />
       {saved ? (
         <p className="mt-4">
-          <TextLink href={paths.organizeEdit(eventId)}>Edit the event</TextLink> to add a picture or link, or to remove
-          this row.
+          <TextLink href={paths.organizeEdit(eventId)}>{t('Edit the event')}</TextLink> to add a picture or link, or to
+          remove this row.
         </p>
       ) : (
         <SingleButtonForm action={action} fields={{ id: offer.id }} className="mt-4 grid justify-items-start gap-3">
-          <p className="field-hint">Everyone can read it, also in the invitation. Ask the speaker first.</p>
-          <SubmitButton variant="secondary">Add to event</SubmitButton>
+          <p className="field-hint">{t('Everyone can read it, also in the invitation. Ask the speaker first.')}</p>
+          <SubmitButton variant="secondary">{t('Add to event')}</SubmitButton>
         </SingleButtonForm>
       )}
     </Section>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
@@ -31,7 +32,7 @@ export function TopicStickyNotes({ topics, waiting }: Props): ReactNode {
       {waiting.map(({ id, title }) => (
         <li key={id} className="topic-waiting">
           <p dir={directionOf(title)}>{title}</p>
-          <p className="text-fine text-muted">From an earlier event</p>
+          <p className="text-fine text-muted">{t('From an earlier event')}</p>
         </li>
       ))}
     </ol>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
 import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'
@@ -23,7 +24,7 @@ export function TopicsSoFar({
   slug,
   past,
   waiting = [],
-  title = past || board?.stage === 'closed' ? 'Topics' : 'Topics so far',
+  title = past || board?.stage === 'closed' ? t('Topics') : t('Topics so far'),
   most = 12,
 }: {
   board: TopicsView | null
@@ -42,14 +43,14 @@ export function TopicsSoFar({
     return (
       <Section title={title}>
         <EmptyState action={boardLink} className="py-4!">
-          {secret > 0 ? hiddenTopicsText(secret) : 'No topics yet. Propose the first one.'}
+          {secret > 0 ? hiddenTopicsText(secret) : t('No topics yet. Propose the first one.')}
         </EmptyState>
       </Section>
     )
   const remarks = [
     topics.length > most ? `${formatCount(topics.length - most, 'more topic')} on the board.` : '',
     topics.length === 0 && secret > 0 ? hiddenTopicsText(secret) : '',
-    earlier.length > 0 ? 'Bring back a topic that we didn’t get to, or add your own.' : '',
+    earlier.length > 0 ? t('Bring back a topic that we didn’t get to, or add your own.') : '',
   ]
   return (
     <Section title={title}>

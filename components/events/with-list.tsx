@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react'
 import { Avatar } from '#components/ui/avatar.tsx'
 import type { WithRow } from '#lib/events/with/rules'
+import { t } from '#lib/translation/t'
 
 /** An event's speakers, co-hosts and sponsors. Pictures are not cropped, since some are logos. */
 export function WithList({ rows }: { rows: readonly WithRow[] }): ReactNode {
   if (rows.length === 0) return null
   return (
     <div className="grid gap-2">
-      <h2 className="eyebrow">With</h2>
+      <h2 className="eyebrow">{t('With')}</h2>
       <ul className="grid gap-x-6 gap-y-3 sm:grid-cols-[repeat(auto-fit,minmax(15rem,1fr))]">
         {rows.map(({ name, line, url, picture }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two rows can have the same name

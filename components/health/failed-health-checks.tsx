@@ -3,6 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 export function FailedHealthChecks({ problems }: { problems: readonly Problem[] }): ReactNode {
   return problems.map(({ check, title, advice }) => (
@@ -10,7 +11,7 @@ export function FailedHealthChecks({ problems }: { problems: readonly Problem[] 
       <p className="wrap-anywhere">{advice}</p>
       {check === 'mail' ? (
         <p>
-          <TextLink href={paths.organizeMail()}>Open Email delivery to try again</TextLink>
+          <TextLink href={paths.organizeMail()}>{t('Open Email delivery to try again')}</TextLink>
         </p>
       ) : null}
     </Notice>

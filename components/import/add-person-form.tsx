@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t } from '#lib/translation/t'
 import { ConsentQuestion } from './email-consent-fields.tsx'
 
 /** Adds one subscriber. `message` is the suggested text of the email that asks them first. */
@@ -20,27 +21,32 @@ export function AddPersonForm({
   message: string
 }): ReactNode {
   const { state, failure, submit, field, typed, hasError } = useForm(action, {
-    defaults: ({ values }) => ({ source: 'Personal contact', message, ...values }),
+    defaults: ({ values }) => ({ source: t('Personal contact'), message, ...values }),
   })
   return (
     <form action={submit} className="group grid max-w-[28rem] gap-5">
       <ErrorSummary failure={failure} scope="field" />
       <UnsavedDraft who={who} name="new person" answer={state} />
-      <TextInput {...field('name')} label="Their name" autoComplete="off" maxLength={60} optional />
-      <TextInput {...field('email')} type="email" label="Their email" autoComplete="off" required />
+      <TextInput {...field('name')} label={t('Their name')} autoComplete="off" maxLength={60} optional />
+      <TextInput {...field('email')} type="email" label={t('Their email')} autoComplete="off" required />
       <ConsentQuestion radioProps={(value) => ({ defaultChecked: typed.consent === value })} />
       <div className={hasError('message') ? undefined : 'group-has-[[type=radio][value=ask]:not(:checked)]:hidden'}>
-        <TextArea {...field('message')} label="Your message" hint="We add the button to confirm." maxLength={1000} />
+        <TextArea
+          {...field('message')}
+          label={t('Your message')}
+          hint={t('We add the button to confirm.')}
+          maxLength={1000}
+        />
       </div>
       <TextInput
         {...field('source')}
-        label="Where is their address from?"
-        hint="Our emails to them name it."
+        label={t('Where is their address from?')}
+        hint={t('Our emails to them name it.')}
         maxLength={100}
         required
       />
       <div>
-        <SubmitButton>Add them</SubmitButton>
+        <SubmitButton>{t('Add them')}</SubmitButton>
       </div>
     </form>
   )

@@ -10,6 +10,7 @@ import {
   outcomeLabels,
   type Report,
 } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { report: Report; chosen: ColumnChoice | undefined; onChange: (columns: ColumnChoice) => void }
@@ -20,17 +21,17 @@ export function ColumnMappingFields({ report: { headers, columns }, chosen, onCh
   const numbered = headers.map((header, at) => ({ header, column: at + 1 }))
   return (
     <fieldset className="grid min-w-0 grid-cols-2 gap-3 md:grid-cols-4">
-      <legend className="mb-2 text-muted">Check which column is what.</legend>
+      <legend className="mb-2 text-muted">{t('Check which column is what.')}</legend>
       {columnKinds.map((kind) => (
         <Select
           key={kind}
           name={kind}
-          label={columnLabels[kind]}
+          label={columnLabels()[kind]}
           className="truncate"
           value={chosen?.[kind] ?? columns[kind]}
           onChange={({ target }) => onChange({ ...chosen, [kind]: Number(target.value) })}
         >
-          {kind === 'email' ? null : <option value={0}>None</option>}
+          {kind === 'email' ? null : <option value={0}>{t('None')}</option>}
           {numbered.map(({ header, column }) => (
             <option key={column} value={column}>
               {header || `Column ${column}`}
@@ -58,7 +59,7 @@ export function PeopleByImportResult({ report: { counts, rows, problems } }: { r
         .map((outcome) => (
           <CollapsibleList
             key={outcome}
-            title={outcomeLabels[outcome]}
+            title={outcomeLabels()[outcome]}
             count={counts[outcome]}
             open={outcome === 'new' || outcome === 'unusable'}
           >

@@ -1,15 +1,24 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { fieldId, TextArea, TextInput } from '#components/ui/field.tsx'
 import type { ImportOptions } from '#lib/import/schema'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const choices = [
-  {
-    value: 'agreed',
-    label: 'Yes, they agreed',
-    hint: 'We record that you said so. We send no email now, but scheduled ones will reach them.',
-  },
-  { value: 'ask', label: 'Ask them first', hint: 'They get one email in your words, and join if they confirm.' },
-] as const
+const choices = perLanguage(
+  () =>
+    [
+      {
+        value: 'agreed',
+        label: t('Yes, they agreed'),
+        hint: t('We record that you said so. We send no email now, but scheduled ones will reach them.'),
+      },
+      {
+        value: 'ask',
+        label: t('Ask them first'),
+        hint: t('They get one email in your words, and join if they confirm.'),
+      },
+    ] as const,
+)
 
 /** No answer is preselected: the organizer must state whether the imported people agreed to get emails. */
 export function ConsentFields({
@@ -28,8 +37,8 @@ export function ConsentFields({
       <ConsentQuestion radioProps={(value) => ({ checked: consent === value, onChange: () => onConsent(value) })} />
       <TextInput
         name="source"
-        label="Where is this list from?"
-        hint="Their emails name it, such as “Coffee Chat sign-up form”."
+        label={t('Where is this list from?')}
+        hint={t('Their emails name it, such as “Coffee Chat sign-up form”.')}
         required
         maxLength={100}
         value={source}
@@ -39,8 +48,8 @@ export function ConsentFields({
       {consent === 'ask' ? (
         <TextArea
           name="message"
-          label="Your message"
-          hint="Say who you are. We add the button to confirm."
+          label={t('Your message')}
+          hint={t('Say who you are. We add the button to confirm.')}
           required
           maxLength={1000}
           value={message}
@@ -57,9 +66,9 @@ type QuestionProps = { radioProps: (value: 'agreed' | 'ask') => ComponentProps<'
 export function ConsentQuestion({ radioProps }: QuestionProps): ReactNode {
   return (
     <fieldset id={fieldId('consent')} className="field">
-      <legend className="field-label">Did they agree to be invited?</legend>
+      <legend className="field-label">{t('Did they agree to be invited?')}</legend>
       <div className="mt-2 grid gap-3">
-        {choices.map(({ value, label, hint }) => (
+        {choices().map(({ value, label, hint }) => (
           <div key={value} className="checkbox">
             <input
               type="radio"

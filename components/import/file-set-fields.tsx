@@ -6,30 +6,44 @@ import { formatDay } from '#lib/date-format'
 import type { Fact, TextKind } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report, SetRow } from '#lib/import/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { options: ImportOptions; onChange: (part: ImportOptions) => void }
 
-const kindLabels: Record<TextKind, string> = {
-  notes: 'Meetings',
-  page: 'Library pages',
-  links: 'Lists of links',
-  community: 'About the community',
-  topic: 'Topic pages',
-}
-const factNames: Record<Fact, string> = { day: 'Day', time: 'Time', title: 'Title', place: 'Place' }
-const weekdays = ['Sundays', 'Mondays', 'Tuesdays', 'Wednesdays', 'Thursdays', 'Fridays', 'Saturdays']
+const kindLabels = perLanguage(
+  (): Record<TextKind, string> => ({
+    notes: t('Meetings'),
+    page: t('Library pages'),
+    links: t('Lists of links'),
+    community: t('About the community'),
+    topic: t('Topic pages'),
+  }),
+)
+const factNames = perLanguage(
+  (): Record<Fact, string> => ({ day: t('Day'), time: t('Time'), title: t('Title'), place: t('Place') }),
+)
+const weekdays = perLanguage(() => [
+  t('Sundays'),
+  t('Mondays'),
+  t('Tuesdays'),
+  t('Wednesdays'),
+  t('Thursdays'),
+  t('Fridays'),
+  t('Saturdays'),
+])
 const maxOpenSets = 3
 
 function labelOfSource(source: string): string {
   const [kind = '', name] = source.split(/:(.*)/)
   const labels: Record<string, string> = {
-    name: 'File name',
-    title: 'Title',
-    subtitle: 'Second heading',
-    text: 'First date in the text',
-    none: 'None',
+    name: t('File name'),
+    title: t('Title'),
+    subtitle: t('Second heading'),
+    text: t('First date in the text'),
+    none: t('None'),
     field: `Field “${name}”`,
     label: `Line “${name}”`,
     heading: `Under “${name}”`,
@@ -49,11 +63,11 @@ export function FileSetFields({ report, ...props }: Props & { report: Report }):
   if (rows.length === 0) return null
   return (
     <div className="grid gap-2">
-      <ul aria-label="Sets of files" className="card card-small grid gap-3">
+      <ul aria-label={t('Sets of files')} className="card card-small grid gap-3">
         {rows.slice(0, maxOpenSets)}
       </ul>
       {rows.length > maxOpenSets ? (
-        <CollapsibleList title="More sets of files" count={rows.length - maxOpenSets}>
+        <CollapsibleList title={t('More sets of files')} count={rows.length - maxOpenSets}>
           {rows.slice(maxOpenSets)}
         </CollapsibleList>
       ) : null}
@@ -84,9 +98,9 @@ function FileSet({ set, id, options, onChange }: Props & { set: SetRow; id: stri
           </label>
           <span id={`${id}-hint`} className="block text-fine text-muted">
             {formatCount(count, 'file')}
-            {weekday === null ? '' : `, mostly ${weekdays[weekday]}`}
+            {weekday === null ? '' : `, mostly ${weekdays()[weekday]}`}
             {isKindUncertain ? (
-              <strong className="block text-ink">They have dates. Are they meetings or pages?</strong>
+              <strong className="block text-ink">{t('They have dates. Are they meetings or pages?')}</strong>
             ) : null}
           </span>
         </p>
@@ -98,12 +112,12 @@ function FileSet({ set, id, options, onChange }: Props & { set: SetRow; id: stri
             value={kind}
             onChange={({ target }) => chooseKind(target.value)}
           >
-            {Object.entries(kindLabels).map(([value, label]) => (
+            {Object.entries(kindLabels()).map(([value, label]) => (
               <option key={value} value={value}>
-                {value === 'notes' && notesOf ? 'Notes of those meetings' : label}
+                {value === 'notes' && notesOf ? t('Notes of those meetings') : label}
               </option>
             ))}
-            <option value="">Leave out</option>
+            <option value="">{t('Leave out')}</option>
           </select>
           <Icon of={ChevronDown} />
         </span>
@@ -122,14 +136,14 @@ function SourceFields({ set, id, options: { from = [] }, onChange }: Props & { s
         ...(source ? [{ path, fact, source }] : []),
       ],
     })
-  const fallbackOf = (fact: Fact) => (fact === 'title' ? 'Title or file name' : 'Not found')
+  const fallbackOf = (fact: Fact) => (fact === 'title' ? t('Title or file name') : t('Not found'))
   return (
     <div className="min-w-0 text-fine">
       <details className="fold">
         <summary>
           <span className="min-w-0 wrap-anywhere">
             {set.facts
-              .map(({ fact, source }) => `${factNames[fact]}: ${source ? labelOfSource(source) : fallbackOf(fact)}`)
+              .map(({ fact, source }) => `${factNames()[fact]}: ${source ? labelOfSource(source) : fallbackOf(fact)}`)
               .join(' · ')}
           </span>
         </summary>
@@ -138,13 +152,13 @@ function SourceFields({ set, id, options: { from = [] }, onChange }: Props & { s
             <Select
               key={fact}
               name={`${id}-${fact}`}
-              label={factNames[fact]}
+              label={factNames()[fact]}
               hint={options.find(({ source }) => source === used)?.examples.join(' · ')}
               value={chosen(set.path, fact) ?? ''}
               onChange={({ target }) => choose(set.path, fact, target.value)}
             >
               <option value="">
-                {used && !chosen(set.path, fact) ? `${labelOfSource(used)} (our guess)` : 'Our guess'}
+                {used && !chosen(set.path, fact) ? `${labelOfSource(used)} (our guess)` : t('Our guess')}
               </option>
               {options.map(({ source, count, examples }) => (
                 <option key={source} value={source}>
@@ -153,14 +167,14 @@ function SourceFields({ set, id, options: { from = [] }, onChange }: Props & { s
                 </option>
               ))}
               {fact === 'day' ? null : (
-                <option value="none">{fact === 'title' ? 'Name them after their day' : 'None'}</option>
+                <option value="none">{fact === 'title' ? t('Name them after their day') : t('None')}</option>
               )}
             </Select>
           ))}
         </div>
       </details>
       {set.disagreements.length > 0 ? (
-        <CollapsibleList title="Files that name two days" count={set.disagreements.length}>
+        <CollapsibleList title={t('Files that name two days')} count={set.disagreements.length}>
           {set.disagreements.map(({ file, source: used, options }, at) => (
             <li key={file}>
               <Select

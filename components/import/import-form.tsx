@@ -6,6 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { FileSetFields, isSetOf } from './file-set-fields.tsx'
 import {
@@ -136,11 +137,11 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
               <Button type="submit" disabled={busy !== null}>
                 {isPeople
                   ? `${options.consent === 'ask' ? 'Email' : 'Import'} ${formatPeopleCount(report.counts.new)}`
-                  : 'Import'}
+                  : t('Import')}
               </Button>
             ) : null}
             <Button variant="secondary" onClick={returnToUpload}>
-              {isPeople ? 'Change the list' : 'Choose other files'}
+              {isPeople ? t('Change the list') : t('Choose other files')}
             </Button>
           </div>
         </fieldset>
@@ -159,7 +160,7 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
         <label className="sticky bottom-4 card card-small grid gap-2">
           {progress
             ? `${progress.reading ? 'Reading' : 'Saving'} ${formatNumber(progress.done)} of ${formatNumber(progress.total)}…`
-            : 'Reading…'}
+            : t('Reading…')}
           <progress className="w-full accent-rim" value={progress?.done} max={progress?.total} />
         </label>
       ) : null}

@@ -4,6 +4,7 @@ import { cityOfTimeZone, formatDay } from '#lib/date-format'
 import { type TextKind, textKinds } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, type Report, textKindLabels } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { compareText } from '#lib/unicode'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
@@ -33,10 +34,10 @@ export function ImportQuestionFields({
           onChange={({ target }) => onChange({ dates: target.value as ImportOptions['dates'] })}
         >
           <option value="" disabled>
-            Choose one
+            {t('Choose one')}
           </option>
-          <option value="day-first">Day first</option>
-          <option value="month-first">Month first</option>
+          <option value="day-first">{t('Day first')}</option>
+          <option value="month-first">{t('Month first')}</option>
         </Select>
       ) : null}
       {zone ? (
@@ -57,7 +58,7 @@ export function ImportQuestionFields({
       {boards[0] ? (
         <Select
           name="eventId"
-          label="Which board gets the topics?"
+          label={t('Which board gets the topics?')}
           value={options.eventId ?? boards[0].id}
           onChange={({ target }) => onChange({ eventId: target.value })}
         >
@@ -83,7 +84,7 @@ export function DetectedValueOverrideFields({
   if (files.length === 0 && added.event === 0) return null
   const kinds = textKinds.map((kind) => (
     <option key={kind} value={kind}>
-      {textKindLabels[kind]}
+      {textKindLabels()[kind]}
     </option>
   ))
   const kindOf = (path: string) => as.findLast((one) => one.path === path || one.path === '')?.kind
@@ -92,17 +93,17 @@ export function DetectedValueOverrideFields({
       as: [...(path ? as.filter((one) => one.path !== path) : []), ...(kind ? [{ path, kind: kind as TextKind }] : [])],
     })
   return (
-    <CollapsibleList title="Change a guess">
+    <CollapsibleList title={t('Change a guess')}>
       {added.event > 0 ? (
         <li>
           <Select
             name="mode"
-            label="Events that don’t say where"
+            label={t('Events that don’t say where')}
             value={mode ?? 'in-person'}
             onChange={({ target }) => onChange({ mode: target.value as ImportOptions['mode'] })}
           >
-            <option value="in-person">In person</option>
-            <option value="online">Online</option>
+            <option value="in-person">{t('In person')}</option>
+            <option value="online">{t('Online')}</option>
           </Select>
         </li>
       ) : null}
@@ -110,11 +111,11 @@ export function DetectedValueOverrideFields({
         <li>
           <Select
             name="as"
-            label="All texts"
+            label={t('All texts')}
             value={kindOf('') ?? ''}
             onChange={({ target }) => choose('', target.value)}
           >
-            <option value="">As we guessed</option>
+            <option value="">{t('As we guessed')}</option>
             {kinds}
           </Select>
         </li>
@@ -143,8 +144,8 @@ export function ImportOptionCheckboxes({ report, options, onChange }: Props): Re
       {canReplaceTexts || options.replaceTexts ? (
         <Checkbox
           name="replaceTexts"
-          label="Replace the site’s own texts"
-          hint="Such as its name and its About page. Otherwise we only fill in what’s missing."
+          label={t('Replace the site’s own texts')}
+          hint={t('Such as its name and its About page. Otherwise we only fill in what’s missing.')}
           checked={options.replaceTexts ?? false}
           onChange={({ target }) => onChange({ replaceTexts: target.checked })}
         />
@@ -152,8 +153,8 @@ export function ImportOptionCheckboxes({ report, options, onChange }: Props): Re
       {canReplaceLinks || options.replaceLinks ? (
         <Checkbox
           name="replaceLinks"
-          label="Link to this site instead of your old tools"
-          hint="Links to your old sign-up form, board, and event pages then lead here."
+          label={t('Link to this site instead of your old tools')}
+          hint={t('Links to your old sign-up form, board, and event pages then lead here.')}
           checked={options.replaceLinks ?? false}
           onChange={({ target }) => onChange({ replaceLinks: target.checked })}
         />
@@ -161,8 +162,8 @@ export function ImportOptionCheckboxes({ report, options, onChange }: Props): Re
       {added.event + added.entry > 0 ? (
         <Checkbox
           name="draft"
-          label="Import events, notes, and pages as drafts"
-          hint="Otherwise they’re public at once, unless their file says it’s private. We send no email."
+          label={t('Import events, notes, and pages as drafts')}
+          hint={t('Otherwise they’re public at once, unless their file says it’s private. We send no email.')}
           checked={options.draft ?? false}
           onChange={({ target }) => onChange({ draft: target.checked })}
         />
@@ -182,15 +183,17 @@ export function PublicLinkFields({
       {unconfirmedLinkCount > 0 ? (
         <Checkbox
           name="publicLinks"
-          label="These links are public"
-          hint="Bookmarks and tables of links can be personal. Otherwise they wait under Suggestions, where you can approve them by folder."
+          label={t('These links are public')}
+          hint={t(
+            'Bookmarks and tables of links can be personal. Otherwise they wait under Suggestions, where you can approve them by folder.',
+          )}
           checked={publicLinks}
           onChange={({ target }) => onChange({ publicLinks: target.checked })}
         />
       ) : null}
       {rooms.length > 0 ? (
-        <CollapsibleList title="Links that may lead to your call" count={rooms.length} open={rooms.length <= 2}>
-          <li>Only guests will see them. Check those that everyone may see.</li>
+        <CollapsibleList title={t('Links that may lead to your call')} count={rooms.length} open={rooms.length <= 2}>
+          <li>{t('Only guests will see them. Check those that everyone may see.')}</li>
           {rooms.map(({ url, count }, at) => (
             <li key={url}>
               <Checkbox

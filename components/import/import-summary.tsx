@@ -4,6 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatAddedCounts, formatPeopleCount, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { PeopleByImportResult } from './column-mapping-and-results.tsx'
 import { SkippedItemsAndWarnings } from './new-and-skipped-item-lists.tsx'
 
@@ -17,12 +18,12 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
   const links = [
     isPeople &&
       (eventId
-        ? { label: 'See guests', href: paths.organizeGuests(eventId) }
-        : { label: 'See subscribers', href: paths.organizeSubscribers() }),
-    added.event + added.series + boards.length > 0 && { label: 'See events', href: paths.organizeEvents() },
-    hasSuggestions && { label: 'Review suggestions', href: paths.organizeSuggestions() },
-    added.entry + added.resource > 0 && { label: 'See library', href: paths.organizeLibrary() },
-    added.text > 0 && { label: 'See About', href: paths.about() },
+        ? { label: t('See guests'), href: paths.organizeGuests(eventId) }
+        : { label: t('See subscribers'), href: paths.organizeSubscribers() }),
+    added.event + added.series + boards.length > 0 && { label: t('See events'), href: paths.organizeEvents() },
+    hasSuggestions && { label: t('Review suggestions'), href: paths.organizeSuggestions() },
+    added.entry + added.resource > 0 && { label: t('See library'), href: paths.organizeLibrary() },
+    added.text > 0 && { label: t('See About'), href: paths.about() },
   ].filter((link) => link !== false)
   return (
     <>
@@ -30,7 +31,7 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
         tone="success"
         title={`${asks ? 'We’re emailing' : 'Imported'} ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'what was new'}.`}
       >
-        {asks ? 'They join the list when they confirm.' : 'We didn’t send any email.'}
+        {asks ? t('They join the list when they confirm.') : t('We didn’t send any email.')}
         {hasSuggestions ? ' Bookmarks and tables of links wait under Suggestions.' : null}
       </Notice>
       <div className="flex flex-wrap gap-3">

@@ -9,6 +9,7 @@ import {
   type Report,
   type ReportItem,
 } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
 const ItemText = lazy(() => import('./imported-markdown-preview.tsx'))
@@ -49,11 +50,12 @@ function ItemPreview({ item: { title, texts = [] } }: { item: ReportItem }): Rea
   return (
     <details className="fold ms-8 min-w-0" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
-        Read it<span className="sr-only">: {title}</span>
+        {t('Read it')}
+        <span className="sr-only">: {title}</span>
       </summary>
       {isOpen ? (
         <div className="grid gap-4 border-s-2 border-(--soft) ps-4">
-          <Suspense fallback="Loading…">
+          <Suspense fallback={t('Loading…')}>
             {texts.map((text) => (
               <ItemText key={text.label} text={text} />
             ))}
@@ -109,7 +111,7 @@ export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsPr
       >
         {all > 1 ? (
           <ItemCheckbox
-            label="All"
+            label={t('All')}
             checked={chosen[kind] === all}
             onChange={() => onSkip(chosen[kind] === all ? [...others, kind] : others)}
           />
@@ -138,7 +140,7 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems, set
         .map((outcome) => (
           <CollapsibleList
             key={outcome}
-            title={outcomeLabels[outcome]}
+            title={outcomeLabels()[outcome]}
             count={counts[outcome]}
             open={outcome === 'unusable' && sets.length === 0}
           >
@@ -153,7 +155,11 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems, set
           </CollapsibleList>
         ))}
       {problems.length > 0 ? (
-        <CollapsibleList title="Worth a look" count={problems.length} open={sets.length === 0 || problems.length <= 3}>
+        <CollapsibleList
+          title={t('Worth a look')}
+          count={problems.length}
+          open={sets.length === 0 || problems.length <= 3}
+        >
           {remarks.map(({ problem, at }) => (
             <li key={at}>
               {problem.message}

@@ -3,6 +3,7 @@ import { Select } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
 import type { Report } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { ColumnMappingFields, PeopleByImportResult } from './column-mapping-and-results.tsx'
 import { ConsentFields } from './email-consent-fields.tsx'
 import { StatusMappingFields } from './status-mapping-fields.tsx'
@@ -35,12 +36,12 @@ export function PeoplePreview({ report, options, errors, separateSeats, onChange
       {separateSeats ? (
         <Select
           name="mode"
-          label="How do they join?"
+          label={t('How do they join?')}
           value={options.mode ?? 'in-person'}
           onChange={({ target }) => onChange({ mode: target.value as ImportOptions['mode'] })}
         >
-          <option value="in-person">In person</option>
-          <option value="online">Online</option>
+          <option value="in-person">{t('In person')}</option>
+          <option value="online">{t('Online')}</option>
         </Select>
       ) : null}
       <PeopleByImportResult report={report} />
@@ -52,7 +53,7 @@ export function PeoplePreview({ report, options, errors, separateSeats, onChange
           onText={onText}
         />
       ) : null}
-      {report.counts.new + report.undecided === 0 ? <Notice title="There’s no one new in this list." /> : null}
+      {report.counts.new + report.undecided === 0 ? <Notice title={t('There’s no one new in this list.')} /> : null}
     </>
   )
 }

@@ -2,6 +2,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import { maxBytes, type Progress, progressType, type Report, tooManyBytes } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type Problem = { code: string; detail: string; fields?: Record<string, string[]> }
 type Line = { progress: Progress } | { result: Report } | { problem: Problem }
@@ -11,7 +12,7 @@ const failureFromProblem = ({ code, detail, fields }: Problem) => fail('invalid'
 /** A file to import. `file` is its content in base64. */
 export type Upload = { file: string; fileName: string }
 
-const cannotOpen = fail('invalid', 'unreadable-file', 'We couldn’t open that file. Choose it again.')
+const cannotOpen = () => fail('invalid', 'unreadable-file', t('We couldn’t open that file. Choose it again.'))
 
 async function zipOf(files: readonly File[]): Promise<File> {
   const { zipSync } = await import('fflate')
@@ -21,19 +22,19 @@ async function zipOf(files: readonly File[]): Promise<File> {
   const entries = await Promise.all(
     files.map(async (file, at) => [pathOf(file, at), new Uint8Array(await file.arrayBuffer())]),
   )
-  return new File([zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>], 'Your files')
+  return new File([zipSync(Object.fromEntries(entries), { level: 0 }) as Uint8Array<ArrayBuffer>], t('Your files'))
 }
 
 /** Reads the files into one upload. Preview and import both send this copy, in case a file changes on disk. */
 export async function encodeFiles(files: readonly File[]): Promise<Result<Upload>> {
   if (files.reduce((sum, { size }) => sum + size, 0) > maxBytes)
-    return fail('too-large', 'list-too-large', tooManyBytes)
+    return fail('too-large', 'list-too-large', tooManyBytes())
   const file = files.length > 1 ? await zipOf(files).catch(() => null) : files[0]
-  if (!file) return cannotOpen
+  if (!file) return cannotOpen()
   return new Promise((resolve) => {
     const reader = new FileReader()
     reader.onload = () => resolve(ok({ file: String(reader.result).split(',')[1] ?? '', fileName: file.name }))
-    reader.onerror = () => resolve(cannotOpen)
+    reader.onerror = () => resolve(cannotOpen())
     reader.readAsDataURL(file)
   })
 }
@@ -57,7 +58,7 @@ export async function sendImport(
       return fail(
         'too-large',
         'list-too-large',
-        'This file is too large for your server. Import it on the command line.',
+        t('This file is too large for your server. Import it on the command line.'),
       )
     if (!response.ok || !response.body) return failureFromProblem(await response.json())
     for await (const line of readJsonLines(response.body.pipeThrough(new TextDecoderStream()))) {
@@ -65,13 +66,14 @@ export async function sendImport(
       if ('problem' in line) return failureFromProblem(line.problem)
       onProgress(line.progress)
     }
-    return disconnected
+    return disconnected()
   } catch {
-    return disconnected
+    return disconnected()
   }
 }
 
-const disconnected = fail('overloaded', 'unavailable', 'We lost the connection. Try again: nothing is imported twice.')
+const disconnected = () =>
+  fail('overloaded', 'unavailable', t('We lost the connection. Try again: nothing is imported twice.'))
 
 async function* readJsonLines(stream: ReadableStream<string>): AsyncGenerator<Line> {
   const reader = stream.getReader()

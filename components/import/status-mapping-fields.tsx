@@ -9,10 +9,17 @@ import {
   type StatusValue,
 } from '#lib/import/people/view-status-meanings'
 import { formatPeopleCount } from '#lib/import/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const others = { unconfirmed: 'Only if asked first', no: 'Leave out' }
-const subscriberLabels = { yes: 'Import', ...others }
-const guestLabels = { yes: 'Going', waitlist: 'Waitlist', 'to-approve': 'To approve', ...others }
+const others = perLanguage(() => ({ unconfirmed: t('Only if asked first'), no: t('Leave out') }))
+const subscriberLabels = perLanguage(() => ({ yes: t('Import'), ...others() }))
+const guestLabels = perLanguage(() => ({
+  yes: t('Going'),
+  waitlist: t('Waitlist'),
+  'to-approve': t('To approve'),
+  ...others(),
+}))
 
 const valueLabels = new Map([
   ['', 'Empty'],
@@ -61,15 +68,15 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
     <section aria-labelledby={id} className="grid min-w-0 gap-3">
       <div>
         <h3 id={id} className="field-label">
-          {forGuests ? 'Who is coming?' : 'Who wants your emails?'}
+          {forGuests ? t('Who is coming?') : t('Who wants your emails?')}
         </h3>
         <p className="field-hint">
           {open.length > 0
-            ? 'Some values could mean no. We leave those people out until you decide.'
-            : 'Check what each value means.'}
+            ? t('Some values could mean no. We leave those people out until you decide.')
+            : t('Check what each value means.')}
         </p>
       </div>
-      {open.length > 1 ? acceptAll('accept-all', 'Import everyone with an unknown value', open) : null}
+      {open.length > 1 ? acceptAll('accept-all', t('Import everyone with an unknown value'), open) : null}
       {[...open, ...columns.filter((one) => !hasUnknown(one))].map((one) => (
         <div key={one.column} className="card card-small min-w-0">
           <fieldset className="grid min-w-0 gap-3">
@@ -92,8 +99,8 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
                     decide([{ column: one.column, value: value.value }], target.value as Meaning | '')
                   }
                 >
-                  {value.known || decided(one.column) ? null : <option value="">Not decided</option>}
-                  {Object.entries(forGuests ? guestLabels : subscriberLabels).map(([means, label]) => (
+                  {value.known || decided(one.column) ? null : <option value="">{t('Not decided')}</option>}
+                  {Object.entries(forGuests ? guestLabels() : subscriberLabels()).map(([means, label]) => (
                     <option key={means} value={means}>
                       {label}
                     </option>
@@ -105,8 +112,8 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
               ? acceptAll(
                   `accept-${one.column}`,
                   one.values.some(({ known, means }) => known && means !== 'yes')
-                    ? 'Import those with an unknown value'
-                    : 'This column doesn’t matter',
+                    ? t('Import those with an unknown value')
+                    : t('This column doesn’t matter'),
                   [one],
                 )
               : null}

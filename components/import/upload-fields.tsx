@@ -2,13 +2,18 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { DropZone } from '#components/ui/drop-zone.tsx'
 import { TextArea } from '#components/ui/field.tsx'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { SupportedFormats } from './supported-formats.tsx'
 
-const peopleFiles = {
-  hint: 'CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.',
+const peopleFiles = perLanguage(() => ({
+  hint: t('CSV or Excel, from Google Forms, Luma, Meetup, or Eventbrite. Up to 50,000 rows.'),
   accept: '.csv,.tsv,.txt,.xlsx,.xls',
-}
-const anyFiles = { hint: 'A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.', multiple: true }
+}))
+const anyFiles = perLanguage(() => ({
+  hint: t('A folder goes in as a ZIP file. Up to 20 MB. You’ll see a preview first.'),
+  multiple: true,
+}))
 
 type Props = { onlyPeople: boolean; isBusy: boolean; onFiles: (files: File[]) => Promise<void> }
 
@@ -23,8 +28,8 @@ export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode 
         name="file"
         what={onlyPeople ? 'a file' : 'files'}
         disabled={!ready}
-        label="Upload a file"
-        {...(onlyPeople ? peopleFiles : anyFiles)}
+        label={t('Upload a file')}
+        {...(onlyPeople ? peopleFiles() : anyFiles())}
         onFiles={async (files, input) => {
           if (files.length > 0) await onFiles(files)
           // Reset the input, so that the same file can be chosen again once it is corrected.
@@ -34,8 +39,8 @@ export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode 
       <TextArea
         ref={pasted}
         name="text"
-        label="Or paste email addresses"
-        hint="From a spreadsheet, or the To line of an email."
+        label={t('Or paste email addresses')}
+        hint={t('From a spreadsheet, or the To line of an email.')}
         placeholder={'Ana Lima <ana@example.org>\nbo@example.org'}
         rows={6}
         spellCheck={false}
@@ -47,7 +52,7 @@ export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode 
         className="justify-self-start"
         onClick={() => onFiles([new File([pasted.current?.value ?? ''], '')])}
       >
-        Preview
+        {t('Preview')}
       </Button>
       {onlyPeople ? null : <SupportedFormats />}
     </div>

@@ -5,6 +5,7 @@ import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } fro
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 // The menu's code is loaded when its button is hovered or focused.
 const fetchMenu = () => import('#components/ui/link-menu.tsx')
@@ -51,7 +52,7 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
         }}
         onClick={toggle}
       >
-        <span className="sr-only">Account of </span>
+        <span className="sr-only">{t('Account of')} </span>
         <span dir="auto" className="max-w-[12ch] truncate xl:max-w-[20ch]">
           {name}
         </span>
@@ -68,7 +69,7 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
         <li>
           <form ref={signOut} method="post" action={paths.api.signOut()}>
             <button type="submit" className="popup-item w-full">
-              Sign out
+              {t('Sign out')}
             </button>
           </form>
         </li>
@@ -80,8 +81,8 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
             open={open}
             onOpenChange={setOpen}
             links={links}
-            label="Account"
-            last={{ label: 'Sign out', act: () => signOut.current?.requestSubmit() }}
+            label={t('Account')}
+            last={{ label: t('Sign out'), act: () => signOut.current?.requestSubmit() }}
           />
         </Suspense>
       ) : null}

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { Page } from './page.tsx'
 
 type Props = {
@@ -16,21 +17,21 @@ export function ErrorView({ action, code, typed = [] }: Props): ReactNode {
     <Page width="narrow">
       <div role="alert" className="grid justify-items-center gap-6 py-8 text-center sm:py-14">
         <EmptyCupDrawing className="w-36" />
-        <h1 className="heading-tight text-display">Something spilled.</h1>
+        <h1 className="heading-tight text-display">{t('Something spilled.')}</h1>
         <p className="text-lead text-balance text-muted">
           {typed.length > 0
-            ? 'We couldn’t save that. Your text is safe: try again, and it’s back in the form.'
-            : 'That’s on us, and we’ve logged it. Anything you saved is safe. Try again, or come back in a minute.'}
+            ? t('We couldn’t save that. Your text is safe: try again, and it’s back in the form.')
+            : t('That’s on us, and we’ve logged it. Anything you saved is safe. Try again, or come back in a minute.')}
         </p>
         <div className="flex flex-wrap justify-center gap-3">
           {action}
           <ButtonLink href={paths.home()} variant="secondary" plain>
-            Go to the home page
+            {t('Go to the home page')}
           </ButtonLink>
         </div>
         {typed.length > 0 ? (
           <details className="fold fold-head w-full text-start">
-            <summary>What you typed</summary>
+            <summary>{t('What you typed')}</summary>
             <dl className="mt-4 grid gap-4">
               {typed.map(({ name, label, value }) => (
                 <div key={name}>

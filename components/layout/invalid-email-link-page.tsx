@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { Page, PageHeader } from './page.tsx'
 
 /** The page shown when a link from an email does not work. */
 export function InvalidEmailLinkPage({
   lead,
   expires = false,
-  next = { href: paths.events(), label: 'See upcoming events' },
+  next = { href: paths.events(), label: t('See upcoming events') },
 }: {
   /** Explains why the link may not work, and what to do. */
   lead: string
@@ -17,7 +18,7 @@ export function InvalidEmailLinkPage({
 }): ReactNode {
   return (
     <Page width="narrow">
-      <PageHeader title={expires ? 'This link no longer works' : 'This link doesn’t work'} lead={lead} />
+      <PageHeader title={expires ? t('This link no longer works') : t('This link doesn’t work')} lead={lead} />
       <ButtonLink href={next.href}>{next.label}</ButtonLink>
     </Page>
   )

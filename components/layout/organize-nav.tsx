@@ -2,53 +2,62 @@ import { BookOpen, CalendarDays, House, Settings, Users } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** The sections of the organizer area ("Organize"), each with its pages. A section links to its first page. */
-const sections = [
-  { name: 'Home', icon: House, pages: [{ key: 'home', label: 'Home', href: paths.organize() }] },
-  { name: 'Events', icon: CalendarDays, pages: [{ key: 'events', label: 'Events', href: paths.organizeEvents() }] },
-  {
-    name: 'People',
-    icon: Users,
-    pages: [
-      { key: 'people', label: 'All people', href: paths.organizePeople() },
-      { key: 'subscribers', label: 'Messages', href: paths.organizeMessages(null) },
-      { key: 'offers', label: 'Offers', href: paths.organizeOffers() },
-      { key: 'reports', label: 'Reports', href: paths.organizeReports() },
-    ],
-  },
-  {
-    name: 'Library',
-    icon: BookOpen,
-    pages: [
-      { key: 'library', label: 'Contents', href: paths.organizeLibrary() },
-      { key: 'suggestions', label: 'Suggestions', href: paths.organizeSuggestions() },
-      { key: 'dead-links', label: 'Dead links', href: paths.organizeDeadLinks(), onlyWhenActive: true },
-      { key: 'links', label: 'Broken [[links]]', href: paths.organizeBrokenLinks(), onlyWhenActive: true },
-    ],
-  },
-  {
-    name: 'Settings',
-    icon: Settings,
-    pages: [
-      { key: 'settings', label: 'Site', href: paths.organizeSettings() },
-      { key: 'mail', label: 'Email delivery', href: paths.organizeMail() },
-      { key: 'integrations', label: 'Integrations', href: paths.organizeIntegrations() },
-      { key: 'import', label: 'Import', href: paths.organizeImport() },
-      { key: 'audit', label: 'Audit log', href: paths.organizeAudit() },
-    ],
-  },
-] as const
+const sections = perLanguage(
+  () =>
+    [
+      { name: t('Home'), icon: House, pages: [{ key: 'home', label: t('Home'), href: paths.organize() }] },
+      {
+        name: t('Events'),
+        icon: CalendarDays,
+        pages: [{ key: 'events', label: t('Events'), href: paths.organizeEvents() }],
+      },
+      {
+        name: t('People'),
+        icon: Users,
+        pages: [
+          { key: 'people', label: t('All people'), href: paths.organizePeople() },
+          { key: 'subscribers', label: t('Messages'), href: paths.organizeMessages(null) },
+          { key: 'offers', label: t('Offers'), href: paths.organizeOffers() },
+          { key: 'reports', label: t('Reports'), href: paths.organizeReports() },
+        ],
+      },
+      {
+        name: t('Library'),
+        icon: BookOpen,
+        pages: [
+          { key: 'library', label: t('Contents'), href: paths.organizeLibrary() },
+          { key: 'suggestions', label: t('Suggestions'), href: paths.organizeSuggestions() },
+          { key: 'dead-links', label: t('Dead links'), href: paths.organizeDeadLinks(), onlyWhenActive: true },
+          { key: 'links', label: t('Broken [[links]]'), href: paths.organizeBrokenLinks(), onlyWhenActive: true },
+        ],
+      },
+      {
+        name: t('Settings'),
+        icon: Settings,
+        pages: [
+          { key: 'settings', label: t('Site'), href: paths.organizeSettings() },
+          { key: 'mail', label: t('Email delivery'), href: paths.organizeMail() },
+          { key: 'integrations', label: t('Integrations'), href: paths.organizeIntegrations() },
+          { key: 'import', label: t('Import'), href: paths.organizeImport() },
+          { key: 'audit', label: t('Audit log'), href: paths.organizeAudit() },
+        ],
+      },
+    ] as const,
+)
 
-export type OrganizePageKey = (typeof sections)[number]['pages'][number]['key']
+export type OrganizePageKey = ReturnType<typeof sections>[number]['pages'][number]['key']
 export type EventPageKey = 'overview' | 'guests' | 'door' | 'moderators' | 'messages' | 'notes' | 'edit'
 
 type OrganizePage = { key: string; label: string; href: string; onlyWhenActive?: true }
 
 /** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
-  const { name, pages } = sections.find((one) => one.pages.some(({ key }) => key === active)) ?? sections[0]
+  const { name, pages } = sections().find((one) => one.pages.some(({ key }) => key === active)) ?? sections()[0]
   return (
     <SectionNav open={name}>
       {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
@@ -59,17 +68,17 @@ export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode 
 /** The navigation on an event's organizer pages. Moderators see only the pages that they may open. */
 export function EventNav({ id, active, edits }: { id: string; active: EventPageKey; edits: boolean }): ReactNode {
   const pages = [
-    { key: 'overview', label: 'Overview', href: paths.organizeEvent(id) },
-    { key: 'guests', label: 'Guests', href: paths.organizeGuests(id) },
-    { key: 'door', label: 'Check-in', href: paths.organizeDoor(id) },
-    { key: 'moderators', label: 'Roles', href: paths.organizeModerators(id) },
-    ...(edits ? [{ key: 'messages', label: 'Emails', href: paths.organizeMessages(id) }] : []),
-    { key: 'notes', label: 'Notes', href: paths.organizeNotes(id) },
-    ...(edits ? [{ key: 'edit', label: 'Edit', href: paths.organizeEdit(id) }] : []),
+    { key: 'overview', label: t('Overview'), href: paths.organizeEvent(id) },
+    { key: 'guests', label: t('Guests'), href: paths.organizeGuests(id) },
+    { key: 'door', label: t('Check-in'), href: paths.organizeDoor(id) },
+    { key: 'moderators', label: t('Roles'), href: paths.organizeModerators(id) },
+    ...(edits ? [{ key: 'messages', label: t('Emails'), href: paths.organizeMessages(id) }] : []),
+    { key: 'notes', label: t('Notes'), href: paths.organizeNotes(id) },
+    ...(edits ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }] : []),
   ]
   return (
-    <SectionNav open={edits ? 'Events' : null}>
-      <PageLinks label="This event" pages={pages} active={active} />
+    <SectionNav open={edits ? t('Events') : null}>
+      <PageLinks label={t('This event')} pages={pages} active={active} />
     </SectionNav>
   )
 }
@@ -78,10 +87,10 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
 function SectionNav({ open, children }: { open: string | null; children: ReactNode }): ReactNode {
   return (
     <div className="organize-side">
-      <nav aria-label="Organize" className="organize-nav">
+      <nav aria-label={t('Organize')} className="organize-nav">
         {open === null
           ? children
-          : sections.map(({ name, icon, pages: [{ href }] }) => (
+          : sections().map(({ name, icon, pages: [{ href }] }) => (
               <Fragment key={name}>
                 <NavLink href={href} current={name === open}>
                   <Icon of={icon} size={18} />

@@ -7,6 +7,7 @@ import {
   storeTabDraft,
 } from '#components/ui/form-draft-storage.ts'
 import { showToast } from '#components/ui/toasts.ts'
+import { t } from '#lib/translation/t'
 
 // Restores the text of a form whose submission caused an error. The text is in this tab’s session storage, so that it
 // survives the error page and a reload. Signing out deletes it, like all drafts (components/ui/form-draft-storage.ts). Forms with
@@ -15,7 +16,7 @@ import { showToast } from '#components/ui/toasts.ts'
 export type TypedField = { name: string; label: string; value: string }
 type SubmittedForm = { path: string; at: number; fields: TypedField[] }
 
-const storageKey = 'quorum draft of a broken form'
+const storageKey = () => 'quorum draft of a broken form'
 const maxAgeMs = 3_600_000
 const pollIntervalMs = 100
 const pollTimeoutMs = 5_000
@@ -45,7 +46,7 @@ export function storeFailedForm(): TypedField[] {
   markDraftSubmitted(null)
   if (lastSubmitted?.path !== location.pathname || !lastSubmitted.fields.some(({ value }) => value.trim() !== ''))
     return []
-  if (!lastSubmitted.isKept) storeTabDraft(storageKey, JSON.stringify(lastSubmitted))
+  if (!lastSubmitted.isKept) storeTabDraft(storageKey(), JSON.stringify(lastSubmitted))
   return lastSubmitted.fields.filter(({ value }) => value.trim() !== '')
 }
 
@@ -86,12 +87,12 @@ function restoreFields(fields: readonly TypedField[]): void {
       const control = formControlsOf(form).find((one) => one.name === name)
       if (control) setControlValue(control, value)
     }
-    storeTabDraft(storageKey, '')
-    showToast('Your text is back. Please send it again.')
+    storeTabDraft(storageKey(), '')
+    showToast(t('Your text is back. Please send it again.'))
   }, pollIntervalMs)
 }
 
 function readStoredForm(): SubmittedForm | null {
-  const stored = JSON.parse(readTabDraft(storageKey) ?? 'null') as SubmittedForm | null
+  const stored = JSON.parse(readTabDraft(storageKey()) ?? 'null') as SubmittedForm | null
   return stored && Date.now() - stored.at < maxAgeMs ? stored : null
 }

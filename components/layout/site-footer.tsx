@@ -4,6 +4,7 @@ import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { ObfuscatedEmailAddress } from '#components/ui/obfuscated-email-address.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { SubscribeForm } from './subscribe-form.tsx'
 import { type ThemeName, ThemeSwitch } from './theme-switch.tsx'
 
@@ -36,28 +37,28 @@ export function SiteFooter({ name, logoUrl, contactEmail, theme, member }: Props
         <div className="grid content-start justify-items-start gap-6">
           <ul className="footer-links grid grid-cols-2 gap-x-5 gap-y-2.5 wrap-anywhere md:max-w-96">
             <li>
-              <TextLink href={paths.howItGoes()}>How it works</TextLink>
+              <TextLink href={paths.howItGoes()}>{t('How it works')}</TextLink>
             </li>
             <li>
-              <TextLink href={paths.allNotes()}>Notes from past events</TextLink>
+              <TextLink href={paths.allNotes()}>{t('Notes from past events')}</TextLink>
             </li>
             <li>
-              <TextLink href={paths.getInvolved()}>Get involved</TextLink>
+              <TextLink href={paths.getInvolved()}>{t('Get involved')}</TextLink>
             </li>
             {member ? (
               <li>
-                <TextLink href={`${paths.settings()}#invitations`}>Invitations to future events</TextLink>
+                <TextLink href={`${paths.settings()}#invitations`}>{t('Invitations to future events')}</TextLink>
               </li>
             ) : null}
             <li>
-              <TextLink href={paths.conduct()}>Code of conduct</TextLink>
+              <TextLink href={paths.conduct()}>{t('Code of conduct')}</TextLink>
             </li>
             <li>
-              <TextLink href={paths.privacy()}>Privacy</TextLink>
+              <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </li>
             <li>
               <a href={paths.atomFeed()} className="text-link">
-                RSS feed
+                {t('RSS feed')}
               </a>
             </li>
             {contactEmail ? (

@@ -5,23 +5,25 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress, NavLink } from '#components/ui/nav-link.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { AccountMenu } from './account-menu.tsx'
 
-const ownLinks = [
-  { label: 'Your RSVPs', href: `${paths.settings()}#going` },
-  { label: 'Settings', href: paths.settings() },
-]
+const ownLinks = perLanguage(() => [
+  { label: t('Your RSVPs'), href: `${paths.settings()}#going` },
+  { label: t('Settings'), href: paths.settings() },
+])
 
 export type HeaderPerson = { name: string; organizer: boolean }
 
-const pages = [
-  { label: 'Events', href: paths.events() },
-  { label: 'Notes', href: paths.allNotes() },
-  { label: 'Library', href: paths.resources() },
-  { label: 'Get involved', href: paths.getInvolved() },
-  { label: 'About', href: paths.about() },
-]
+const pages = perLanguage(() => [
+  { label: t('Events'), href: paths.events() },
+  { label: t('Notes'), href: paths.allNotes() },
+  { label: t('Library'), href: paths.resources() },
+  { label: t('Get involved'), href: paths.getInvolved() },
+  { label: t('About'), href: paths.about() },
+])
 
 type Props = { name: string; logoUrl: string | null; person: HeaderPerson | null }
 
@@ -31,35 +33,35 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
     <header className="site-header">
       <div className="frame flex min-h-15 items-center justify-between gap-4 py-2 sm:min-h-18 sm:gap-8">
         <SiteLogoAndName name={name} logoUrl={logoUrl} />
-        <nav aria-label="Site" className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
-          {pages.map(({ label, href }) => (
+        <nav aria-label={t('Site')} className="hidden shrink-0 items-center gap-5 lg:flex xl:gap-7">
+          {pages().map(({ label, href }) => (
             <NavLink key={href} href={href}>
               {label}
             </NavLink>
           ))}
-          {person?.organizer ? <NavLink href={paths.organize()}>Organize</NavLink> : null}
+          {person?.organizer ? <NavLink href={paths.organize()}>{t('Organize')}</NavLink> : null}
           <NavLink href={paths.search()} className="min-w-6 justify-center">
             <Icon of={Search} />
-            <span className="sr-only">Search</span>
+            <span className="sr-only">{t('Search')}</span>
           </NavLink>
           <AccountMenuOrSignIn person={person} />
         </nav>
         <details className="menu shrink-0 lg:hidden">
           <summary className="button button-secondary min-h-11 px-4">
             <Icon of={Menu} />
-            Menu
+            {t('Menu')}
           </summary>
-          <nav aria-label="Site" className="menu-sheet">
-            <NavLink href={paths.search()}>Search</NavLink>
-            {pages.map(({ label, href }) => (
+          <nav aria-label={t('Site')} className="menu-sheet">
+            <NavLink href={paths.search()}>{t('Search')}</NavLink>
+            {pages().map(({ label, href }) => (
               <NavLink key={href} href={href}>
                 {label}
               </NavLink>
             ))}
-            {person?.organizer ? <NavLink href={paths.organize()}>Organize</NavLink> : null}
+            {person?.organizer ? <NavLink href={paths.organize()}>{t('Organize')}</NavLink> : null}
             {person ? (
               <>
-                <NavLink href={paths.settings()}>Settings</NavLink>
+                <NavLink href={paths.settings()}>{t('Settings')}</NavLink>
                 <form method="post" action={paths.api.signOut()}>
                   <button type="submit" className="nav-link w-full cursor-pointer text-start">
                     Sign out
@@ -71,7 +73,7 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
                 </form>
               </>
             ) : (
-              <NavLink href={paths.signIn()}>Sign in</NavLink>
+              <NavLink href={paths.signIn()}>{t('Sign in')}</NavLink>
             )}
           </nav>
         </details>
@@ -100,8 +102,8 @@ function AccountMenuOrSignIn({ person }: { person: HeaderPerson | null }): React
   if (!person)
     return (
       <ButtonLink href={paths.signIn()} variant="secondary" className="min-h-10 py-1">
-        Sign in
+        {t('Sign in')}
       </ButtonLink>
     )
-  return <AccountMenu name={person.name} links={ownLinks} />
+  return <AccountMenu name={person.name} links={ownLinks()} />
 }

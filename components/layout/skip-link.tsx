@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 
 /** The id of the main content. `Page` sets it; the board, which does not use `Page`, sets it itself. */
 export const contentId = 'content'
@@ -7,7 +8,7 @@ export const contentId = 'content'
 export function SkipLink(): ReactNode {
   return (
     <a href={`#${contentId}`} className="skip-link">
-      Skip to content
+      {t('Skip to content')}
     </a>
   )
 }

@@ -7,6 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import type { FormSource } from '#lib/people/subscriptions/view'
+import { t } from '#lib/translation/t'
 
 /** Subscribes to emails about future events. A plain form, which works without JavaScript. */
 export function SubscribeForm({ source, draft = null }: { source: FormSource; draft?: Draft | null }): ReactNode {
@@ -21,7 +22,7 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
             scope={scope}
             name="email"
             type="email"
-            label="Invite me to future events"
+            label={t('Invite me to future events')}
             placeholder="you@example.org"
             autoComplete="email"
             required
@@ -29,10 +30,10 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
             errors={draft?.failure.fields?.email}
           />
         </div>
-        <SubmitButton variant={source === 'page' ? 'primary' : 'secondary'}>Invite me</SubmitButton>
+        <SubmitButton variant={source === 'page' ? 'primary' : 'secondary'}>{t('Invite me')}</SubmitButton>
       </div>
       <p className="text-fine text-muted">
-        One email per new event. Unsubscribe anytime. <TextLink href={paths.privacy()}>Privacy</TextLink>
+        One email per new event. Unsubscribe anytime. <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
       </p>
     </form>
   )
@@ -49,7 +50,7 @@ export function SubscribePrompt({ subscribed, source }: Props): ReactNode {
   if (subscribed === null) return <SubscribeForm source={source} />
   return subscribed ? null : (
     <ButtonLink href={`${paths.settings()}#invitations`} variant="secondary">
-      Invite me to future events
+      {t('Invite me to future events')}
     </ButtonLink>
   )
 }

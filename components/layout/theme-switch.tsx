@@ -5,15 +5,20 @@ import { useRouter } from 'next/navigation'
 import { type ReactNode, type SubmitEvent, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { TooltipArea } from '#components/ui/tooltip-area.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 export type ThemeName = 'light' | 'dark' | 'system'
 
-const choices = [
-  { theme: 'light', label: 'Light colors', icon: Sun },
-  { theme: 'dark', label: 'Dark colors', icon: Moon },
-  { theme: 'system', label: 'Match my device', icon: Monitor },
-] as const
+const choices = perLanguage(
+  () =>
+    [
+      { theme: 'light', label: t('Light colors'), icon: Sun },
+      { theme: 'dark', label: t('Dark colors'), icon: Moon },
+      { theme: 'system', label: t('Match my device'), icon: Monitor },
+    ] as const,
+)
 
 /** The switch between the light, dark and system theme. Without JavaScript, it works by reloading the page. */
 export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
@@ -37,8 +42,14 @@ export function ThemeSwitch({ theme }: { theme: ThemeName }): ReactNode {
   }
   return (
     <TooltipArea>
-      <form action={paths.api.theme()} method="post" onSubmit={choose} aria-label="Colors" className="theme-switch">
-        {choices.map(({ theme: value, label, icon }) => (
+      <form
+        action={paths.api.theme()}
+        method="post"
+        onSubmit={choose}
+        aria-label={t('Colors')}
+        className="theme-switch"
+      >
+        {choices().map(({ theme: value, label, icon }) => (
           <button key={value} type="submit" name="theme" value={value} aria-pressed={chosen === value} data-tip={label}>
             <Icon of={icon} size={18} />
             <span className="sr-only">{label}</span>

@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation'
 import { type ReactNode, useEffect } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 const pollIntervalMs = 1_500
 const maxPolls = 60
@@ -22,7 +23,7 @@ export function DeliveryStatusPoller({ href }: { href: string }): ReactNode {
   return (
     <p className="mt-5">
       <ButtonLink href={href} variant="secondary" size="small" plain>
-        Check again
+        {t('Check again')}
       </ButtonLink>
     </p>
   )

@@ -1,22 +1,27 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { perLanguage } from '#lib/language'
 import type { MailDelivery } from '#lib/mail/queries'
+import { t } from '#lib/translation/t'
 
-const statusNotices = {
-  waiting: { tone: 'info', title: 'Your email is on its way.' },
-  retrying: { tone: 'warning', title: 'The mail server didn’t take it yet. We’ll keep trying.' },
-  sent: { tone: 'success', title: 'The mail server accepted it.' },
-  local: { tone: 'info', title: 'It went to the local mailbox, so no one got it.' },
-  failed: { tone: 'error', title: 'We couldn’t deliver it.' },
-  dropped: { tone: 'warning', title: 'We didn’t send it, because it was out of date.' },
-} as const
+const statusNotices = perLanguage(
+  () =>
+    ({
+      waiting: { tone: 'info', title: t('Your email is on its way.') },
+      retrying: { tone: 'warning', title: t('The mail server didn’t take it yet. We’ll keep trying.') },
+      sent: { tone: 'success', title: t('The mail server accepted it.') },
+      local: { tone: 'info', title: t('It went to the local mailbox, so no one got it.') },
+      failed: { tone: 'error', title: t('We couldn’t deliver it.') },
+      dropped: { tone: 'warning', title: t('We didn’t send it, because it was out of date.') },
+    }) as const,
+)
 
 export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; mailbox: string | null }): ReactNode {
-  const { tone, title } = statusNotices[mail.status === 'sent' && mailbox ? 'local' : mail.status]
+  const { tone, title } = statusNotices()[mail.status === 'sent' && mailbox ? 'local' : mail.status]
   return (
     <Notice tone={tone} title={title}>
-      {mail.status === 'waiting' ? <p>This takes a few seconds.</p> : null}
+      {mail.status === 'waiting' ? <p>{t('This takes a few seconds.')}</p> : null}
       {mail.status === 'sent' && mail.response ? (
         <p>
           The mail server said: <span className="fact wrap-anywhere">{mail.response}</span>
@@ -27,7 +32,7 @@ export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; ma
           This site runs in local mode: <TextLink href={mailbox}>the email is here</TextLink>.
         </p>
       ) : null}
-      {mail.status === 'sent' && !mailbox ? <p>Nothing after 5 minutes? Check your spam folder.</p> : null}
+      {mail.status === 'sent' && !mailbox ? <p>{t('Nothing after 5 minutes? Check your spam folder.')}</p> : null}
       {mail.lastError ? <p className="wrap-anywhere">{mail.lastError}</p> : null}
     </Notice>
   )

@@ -9,6 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
+import { t } from '#lib/translation/t'
 import { formatCount, formatNumber } from '#lib/wording'
 
 type Props = { mails: readonly FailedMail[]; zone: string; again: FormAction }
@@ -18,13 +19,15 @@ export function FailedMails({ mails, zone, again }: Props): ReactNode {
     <Table
       caption={`${formatCount(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}
       showCaption
-      empty={<EmptyState>No emails have failed. We’ll list the ones we can’t deliver, with the reason.</EmptyState>}
+      empty={
+        <EmptyState>{t('No emails have failed. We’ll list the ones we can’t deliver, with the reason.')}</EmptyState>
+      }
       columns={[
-        { label: 'Email' },
-        { label: 'To' },
-        { label: 'When' },
-        { label: 'Reason' },
-        { label: 'Resend', hideLabel: true },
+        { label: t('Email') },
+        { label: t('To') },
+        { label: t('When') },
+        { label: t('Reason') },
+        { label: t('Resend'), hideLabel: true },
       ]}
       rows={mails.map((mail) => ({
         key: mail.id,
@@ -37,7 +40,7 @@ export function FailedMails({ mails, zone, again }: Props): ReactNode {
           </span>,
           mail.failedAt ? <Timestamp key="when" at={mail.failedAt} zone={zone} /> : null,
           <span key="reason" className="wrap-anywhere">
-            {mail.lastError ?? 'No reason given.'}
+            {mail.lastError ?? t('No reason given.')}
           </span>,
           <ResendButton key="again" mail={mail} again={again} />,
         ],
@@ -53,11 +56,11 @@ export function ResendAllButton({ count, action }: { count: number; action: Form
     <SingleButtonForm action={action} fields={{}} className="my-6 grid justify-items-start gap-2">
       <ConfirmButton
         question={`Send ${formatNumber(count)} emails again?`}
-        text="We’ll skip sign-in emails, outdated emails, and email addresses that don’t work."
-        yes="Send again"
+        text={t('We’ll skip sign-in emails, outdated emails, and email addresses that don’t work.')}
+        yes={t('Send again')}
         variant="secondary"
       >
-        Send all failed emails again
+        {t('Send all failed emails again')}
       </ConfirmButton>
     </SingleButtonForm>
   )
@@ -67,7 +70,7 @@ function ResendButton({ mail, again }: { mail: FailedMail; again: FormAction }):
   if (!mail.mayResend)
     return (
       <span className="block max-w-[12rem] text-fine text-muted">
-        Sign-in emails aren’t resent. People ask for a new one.
+        {t('Sign-in emails aren’t resent. People ask for a new one.')}
       </span>
     )
   return (

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InboundStatus as Status } from '#lib/mail/rules-inbound'
+import { t } from '#lib/translation/t'
 
 /** Shows whether calendar replies and bounces reach the site, and when the mail provider last posted each kind. */
 export function InboundMailStatus({ status, zone }: { status: Status; zone: string }): ReactNode {
@@ -9,8 +10,9 @@ export function InboundMailStatus({ status, zone }: { status: Status; zone: stri
   if (!on)
     return (
       <p className="max-w-[40rem]">
-        Not yet, so invitations tell guests to cancel on the site. To get calendar replies and bounces, set
-        MAIL_INBOUND_SECRET and follow “Mail providers” in Quorum’s documentation.
+        {t(
+          'Not yet, so invitations tell guests to cancel on the site. To get calendar replies and bounces, set MAIL_INBOUND_SECRET and follow “Mail providers” in Quorum’s documentation.',
+        )}
       </p>
     )
   const times = Object.entries({
@@ -21,14 +23,16 @@ export function InboundMailStatus({ status, zone }: { status: Status; zone: stri
   return (
     <div className="grid max-w-[40rem] gap-4">
       {refused?.latest ? (
-        <Notice tone="warning" title="We couldn’t use what your mail provider last sent">
+        <Notice tone="warning" title={t('We couldn’t use what your mail provider last sent')}>
           <p>{refused.advice}</p>
         </Notice>
       ) : null}
       <p>
         {emailAt
-          ? 'Emails have come in, so invitations tell guests that a “No” in their calendar cancels their RSVP.'
-          : 'No email has come in yet, so invitations tell guests to cancel on the site. To try it, write to the email address we send from.'}
+          ? t('Emails have come in, so invitations tell guests that a “No” in their calendar cancels their RSVP.')
+          : t(
+              'No email has come in yet, so invitations tell guests to cancel on the site. To try it, write to the email address we send from.',
+            )}
       </p>
       {times.map(([label, at]) =>
         at ? (

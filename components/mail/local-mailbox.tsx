@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyState } from '#components/ui/empty-state.tsx'
+import { t } from '#lib/translation/t'
 import { MailPreview } from './mail-preview.tsx'
 
 export type LocalMailView = {
@@ -37,11 +38,14 @@ type Props = { mails: readonly LocalMailView[]; chosen: unknown; href: (id: stri
 /** The mailbox of local mode: a list of emails next to the `chosen` one, or else the newest. */
 export function LocalMailbox({ mails, chosen, href }: Props): ReactNode {
   const open = mails.find(({ id }) => id === chosen) ?? mails[0]
-  if (!open) return <EmptyState>No emails yet. Save a seat or sign in, and the email shows up here.</EmptyState>
+  if (!open) return <EmptyState>{t('No emails yet. Save a seat or sign in, and the email shows up here.')}</EmptyState>
   return (
     <div className="grid items-start gap-6 lg:grid-cols-[20rem_minmax(0,1fr)]">
       <SelectedMailView mail={open} />
-      <ol aria-label="Emails" className="grid min-w-0 gap-1 lg:-order-1 lg:max-h-[52rem] lg:overflow-y-auto lg:p-1.5">
+      <ol
+        aria-label={t('Emails')}
+        className="grid min-w-0 gap-1 lg:-order-1 lg:max-h-[52rem] lg:overflow-y-auto lg:p-1.5"
+      >
         {mails.map((mail) => (
           <li key={mail.id}>
             <a
@@ -66,7 +70,7 @@ export function LocalMailbox({ mails, chosen, href }: Props): ReactNode {
 
 function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
   return (
-    <section aria-label="Open email" className="grid min-w-0 gap-2">
+    <section aria-label={t('Open email')} className="grid min-w-0 gap-2">
       <MailPreview mail={mail} live>
         <p className="fact text-muted">
           From {mail.headers.From}
@@ -75,7 +79,7 @@ function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
         </p>
       </MailPreview>
       <details className="fold">
-        <summary>Plain text</summary>
+        <summary>{t('Plain text')}</summary>
         <p className="whitespace-pre-wrap wrap-anywhere">
           <MailTextWithLinks text={mail.text} />
         </p>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
 import { Table } from '#components/ui/table.tsx'
+import { t } from '#lib/translation/t'
 
 type Count = { kind: string; sent: number; failed: number; dropped: number; waiting: number }
 
@@ -12,13 +13,13 @@ export function MailCountsTable({ counts }: { counts: readonly Count[] }): React
   )
   return (
     <Table
-      caption="Emails by kind"
+      caption={t('Emails by kind')}
       columns={[
-        { label: 'Email' },
-        { label: 'Sent', end: true },
-        { label: 'Failed', end: true },
-        { label: 'Outdated', end: true },
-        { label: 'Waiting', end: true },
+        { label: t('Email') },
+        { label: t('Sent'), end: true },
+        { label: t('Failed'), end: true },
+        { label: t('Outdated'), end: true },
+        { label: t('Waiting'), end: true },
       ]}
       rows={counts.map(({ kind, sent, failed, dropped, waiting }) => ({
         key: kind,

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
+import { t } from '#lib/translation/t'
 
 type Props = { mail: Pick<RenderedMail, 'subject' | 'html'>; live?: boolean; children?: ReactNode }
 
@@ -12,13 +13,13 @@ export function MailPreview({ mail, live = false, children }: Props): ReactNode 
     <Card className="overflow-hidden p-0">
       <div className="grid gap-2 px-4 py-3 wrap-anywhere">
         <p>
-          <span className="sr-only">Subject: </span>
+          <span className="sr-only">{t('Subject:')} </span>
           <bdi className="font-semibold text-lead">{mail.subject}</bdi>
         </p>
         {children}
       </div>
       <iframe
-        title="Preview of the email"
+        title={t('Preview of the email')}
         sandbox={live ? 'allow-top-navigation-by-user-activation' : ''}
         srcDoc={live ? html.replace('<head>', '<head><base target="_top">') : html}
         className="block h-[46rem] w-full border-line border-t"

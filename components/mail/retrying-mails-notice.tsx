@@ -3,6 +3,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type Props = { held: readonly { count: number; reason: string }[]; tryNow: FormAction }
@@ -23,7 +24,7 @@ export function RetryingMailsNotice({ held, tryNow }: Props): ReactNode {
         </p>
       ))}
       <SingleButtonForm action={tryNow} fields={{}} className="mt-2 grid justify-items-start gap-2">
-        <SubmitButton>Try now</SubmitButton>
+        <SubmitButton>{t('Try now')}</SubmitButton>
       </SingleButtonForm>
     </Notice>
   )

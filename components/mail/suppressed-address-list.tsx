@@ -5,6 +5,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { SuppressedRecipient } from '#lib/mail/queries'
+import { t } from '#lib/translation/t'
 
 type Props = { addresses: readonly SuppressedRecipient[]; zone: string; allow: FormAction }
 
@@ -13,12 +14,18 @@ export function SuppressedAddressList({ addresses, zone, allow }: Props): ReactN
   return (
     <>
       <p className="mb-6 max-w-[40rem]">
-        Emails to these addresses came back, so we’ve stopped sending. If someone says theirs works again, allow it.
-        They also get their subscription back, unless they unsubscribed.
+        {t(
+          'Emails to these addresses came back, so we’ve stopped sending. If someone says theirs works again, allow it. They also get their subscription back, unless they unsubscribed.',
+        )}
       </p>
       <Table
-        caption="Email addresses that don’t work, latest first"
-        columns={[{ label: 'Email' }, { label: 'Since' }, { label: 'Reason' }, { label: 'Allow', hideLabel: true }]}
+        caption={t('Email addresses that don’t work, latest first')}
+        columns={[
+          { label: t('Email') },
+          { label: t('Since') },
+          { label: t('Reason') },
+          { label: t('Allow'), hideLabel: true },
+        ]}
         rows={addresses.map(({ email, createdAt, reason }) => ({
           key: email,
           cells: [
@@ -31,7 +38,8 @@ export function SuppressedAddressList({ addresses, zone, allow }: Props): ReactN
             </span>,
             <SingleButtonForm key="allow" action={allow} fields={{ email }} className="grid justify-items-start gap-2">
               <SubmitButton variant="secondary" size="small">
-                Allow again<span className="sr-only">: {email}</span>
+                {t('Allow again')}
+                <span className="sr-only">: {email}</span>
               </SubmitButton>
             </SingleButtonForm>,
           ],

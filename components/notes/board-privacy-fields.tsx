@@ -5,6 +5,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { chathamHouseCheckbox, notesHiddenCheckbox } from '#components/site/board-settings-checkboxes.ts'
 import { Checkbox } from '#components/ui/field.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
+import { t } from '#lib/translation/t'
 import { useFormData } from './use-form-data.ts'
 
 type Props = { scope: string; record: BoardPrivacyInfo; typed: FormValues; isPublished: boolean; mayPublish: boolean }
@@ -23,37 +24,37 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
   )
   return (
     <fieldset ref={fields} className="grid min-w-0 gap-4">
-      <legend className="field-label mb-2">On the board</legend>
+      <legend className="field-label mb-2">{t('On the board')}</legend>
       {record.hasNotes && mayPublish ? (
         <>
           {previousValueInput('notesHidden')}
           <Checkbox
             key={String(initial.notesHidden)}
             scope={scope}
-            {...notesHiddenCheckbox}
+            {...notesHiddenCheckbox()}
             defaultChecked={initial.notesHidden}
             hint={notesHiddenHint(record.notesHidden, willBeHidden, isPublished)}
           />
         </>
       ) : record.hasNotes ? (
         <p className="text-muted">
-          {record.notesHidden ? `${notesHiddenCheckbox.label}.` : notesHiddenHint(false, false, false)}
+          {record.notesHidden ? `${notesHiddenCheckbox().label}.` : notesHiddenHint(false, false, false)}
         </p>
       ) : null}
       {previousValueInput('chathamHouse')}
       <Checkbox
         key={`rule ${initial.chathamHouse}`}
         scope={scope}
-        {...chathamHouseCheckbox}
+        {...chathamHouseCheckbox()}
         defaultChecked={initial.chathamHouse}
-        hint="The board shows no names beside what was said, and we point out names in these notes."
+        hint={t('The board shows no names beside what was said, and we point out names in these notes.')}
       />
     </fieldset>
   )
 }
 
 function notesHiddenHint(isHidden: boolean, willBeHidden: boolean, isPublished: boolean): string {
-  if (!willBeHidden) return 'Anyone can read the board’s notes, including what you edit out here.'
+  if (!willBeHidden) return t('Anyone can read the board’s notes, including what you edit out here.')
   const until = isHidden ? '' : ` This applies once you ${isPublished ? 'save' : 'publish'}.`
-  return `${notesHiddenCheckbox.hint} Topics stay public.${until}`
+  return `${notesHiddenCheckbox().hint} Topics stay public.${until}`
 }

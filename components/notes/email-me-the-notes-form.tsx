@@ -6,6 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft, SentForm } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 const scope = 'notes-request'
 
@@ -27,7 +28,7 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
     <div id="email-notes" className="max-w-[30rem]">
       {sent && !draft ? (
         <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.askForNotes(slug)}>
-          We sent you a link. Open it and confirm, and you’ll get the notes.
+          {t('We sent you a link. Open it and confirm, and you’ll get the notes.')}
         </CheckYourEmailNotice>
       ) : (
         <form method="post" action={paths.api.notesRequests(slug)} className="grid gap-3">
@@ -36,7 +37,7 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
             scope={scope}
             name="email"
             type="email"
-            label="Your email address"
+            label={t('Your email address')}
             placeholder="you@example.org"
             autoComplete="email"
             required
@@ -46,13 +47,13 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
           <Checkbox
             scope={scope}
             name="subscribe"
-            label="Invite me to future events"
+            label={t('Invite me to future events')}
             defaultChecked={draft?.values.subscribe === 'on'}
           />
           <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
-            <SubmitButton variant="secondary">Email me the notes</SubmitButton>
+            <SubmitButton variant="secondary">{t('Email me the notes')}</SubmitButton>
             <TextLink href={paths.privacy()} className="text-fine">
-              Privacy
+              {t('Privacy')}
             </TextLink>
           </div>
         </form>

@@ -8,30 +8,32 @@ import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { perLanguage } from '#lib/language'
 import {
   type MissingItem,
   makeItemInNotesTest,
   textOfMissingItem,
   withMissingItems,
 } from '#lib/notes/rules-missing-board-items'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
-const kindLabels = {
-  topic: 'Topic',
-  note: 'Note',
-  takeaway: 'Takeaway',
-  decision: 'Decision',
-  action: 'Action',
-  link: 'Link',
-}
+const kindLabels = perLanguage(() => ({
+  topic: t('Topic'),
+  note: t('Note'),
+  takeaway: t('Takeaway'),
+  decision: t('Decision'),
+  action: t('Action'),
+  link: t('Link'),
+}))
 
 const kindOf = ({ line }: MissingItem) => line?.kind ?? 'topic'
 
 /** Counts the items by kind, such as "2 topics and 1 decision". */
 function itemCountsText(items: readonly MissingItem[]): string {
-  const counts = Object.keys(kindLabels).map(
+  const counts = Object.keys(kindLabels()).map(
     (kind) => [items.filter((item) => kindOf(item) === kind).length, kind] as const,
   )
   return joinWithAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => formatCount(count, kind)))
@@ -61,18 +63,18 @@ export function MissingBoardItems({ items, typed }: { items: readonly MissingIte
       <div ref={containerRef} className="flex items-start justify-between gap-4">
         <div>
           <h2 id="board-offers" className="font-semibold text-base">
-            More from the board
+            {t('More from the board')}
           </h2>
           <p role="status" className="text-muted">
             {missing.size > 0
               ? `Not in these notes: ${itemCountsText([...missing])}.`
-              : 'It’s all in your text. Save to keep it.'}
+              : t('It’s all in your text. Save to keep it.')}
           </p>
         </div>
-        <AddButton label="Add all" variant="secondary" isAdded={missing.size === 0} onClick={() => add(items)} />
+        <AddButton label={t('Add all')} variant="secondary" isAdded={missing.size === 0} onClick={() => add(items)} />
       </div>
       <details className="fold" open={items.length <= maxExpandedItems} suppressHydrationWarning>
-        <summary>Choose what to add</summary>
+        <summary>{t('Choose what to add')}</summary>
         <ul className="divide-y divide-line">
           {items.map((item, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: texts can repeat, and rows have no state
@@ -92,11 +94,11 @@ function MissingItemRow({ offer: item, isAdded, onAdd }: MissingItemRowProps): R
     <li className="flex items-center justify-between gap-4 py-2">
       <div className="min-w-0 wrap-anywhere">
         <p className="text-fine text-muted">
-          {kindLabels[kindOf(item)]}
+          {kindLabels()[kindOf(item)]}
           {item.line ? (
             <>
               {' · '}
-              <bdi>{item.topic?.title ?? 'Closing round'}</bdi>
+              <bdi>{item.topic?.title ?? t('Closing round')}</bdi>
             </>
           ) : null}
         </p>
@@ -104,7 +106,7 @@ function MissingItemRow({ offer: item, isAdded, onAdd }: MissingItemRowProps): R
           {text}
         </p>
       </div>
-      <AddButton label="Add" of={text} variant="quiet" isAdded={isAdded} onClick={onAdd} />
+      <AddButton label={t('Add')} of={text} variant="quiet" isAdded={isAdded} onClick={onAdd} />
     </li>
   )
 }
@@ -122,7 +124,7 @@ function AddButton({ label, of, isAdded, ...rest }: AddButtonProps): ReactNode {
   return (
     <Button size="small" aria-disabled={isAdded} className="shrink-0 noscript:hidden" {...rest}>
       <Icon of={isAdded ? Check : Plus} size={16} />
-      {isAdded ? 'Added' : label}
+      {isAdded ? t('Added') : label}
       {of ? <span className="sr-only">: {of}</span> : null}
     </Button>
   )

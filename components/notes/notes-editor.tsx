@@ -12,6 +12,7 @@ import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { TextHistory } from '#lib/site/rules-text-versions'
+import { t } from '#lib/translation/t'
 import { NotesForm } from './notes-form.tsx'
 
 /** The editor for an event's notes, or a notice if they aren't started yet or can't be edited. */
@@ -57,11 +58,18 @@ export function NotesWorkspace({
 function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNode {
   return (
     <div className="grid gap-6">
-      <Notice title="These notes are published.">
+      <Notice title={t('These notes are published.')}>
         Only an organizer can change them now.{unsaved ? ' Copy your unsaved text to send it to one.' : ''}
       </Notice>
       {unsaved ? (
-        <TextArea name="unsaved" label="Your unsaved text" value={unsaved} rows={16} readOnly className="font-mono" />
+        <TextArea
+          name="unsaved"
+          label={t('Your unsaved text')}
+          value={unsaved}
+          rows={16}
+          readOnly
+          className="font-mono"
+        />
       ) : null}
     </div>
   )
@@ -83,7 +91,7 @@ function NotesRecipientsHint({
   if (groups.length === 0 || isGoingOut) return null
   return (
     <p className="text-muted">
-      {isDraft ? 'When you publish, we’ll' : isQueued ? 'We’ll' : 'When you save, we’ll'} email the notes to{' '}
+      {isDraft ? t('When you publish, we’ll') : isQueued ? t('We’ll') : t('When you save, we’ll')} email the notes to{' '}
       {groups.join(', and to ')}
       {isOver ? '' : ', once the event is over'}.{' '}
       {guests > 0 ? (
@@ -98,13 +106,13 @@ function NotesNotStarted({ loaded, begin }: { loaded: NotesForEditor; begin: For
   if (notYet) return <EmptyState>{notYet}</EmptyState>
   const words =
     board === 'closed'
-      ? 'The board is closed. Use its topics and notes as your first draft.'
-      : 'No notes yet. You can write them without a board, too.'
+      ? t('The board is closed. Use its topics and notes as your first draft.')
+      : t('No notes yet. You can write them without a board, too.')
   return (
     <EmptyState
       action={
         <SingleButtonForm action={begin} fields={{ eventId: event.id }} className="grid gap-4">
-          <SubmitButton>{board === 'closed' ? 'Create a draft' : 'Start the notes'}</SubmitButton>
+          <SubmitButton>{board === 'closed' ? t('Create a draft') : t('Start the notes')}</SubmitButton>
         </SingleButtonForm>
       }
     >

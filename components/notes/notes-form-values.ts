@@ -1,5 +1,6 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
+import { perLanguage } from '#lib/language'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { NotesForEditor } from '#lib/notes/view'
 
@@ -15,9 +16,13 @@ export function notesToFormValues({ markdown, revision, extras }: NonNullable<No
   }
 }
 
-const fieldLabels = { recordingUrl: 'link to the recording', slidesUrl: 'link to the slides', came: 'number who came' }
+const fieldLabels = perLanguage(() => ({
+  recordingUrl: 'link to the recording',
+  slidesUrl: 'link to the slides',
+  came: 'number who came',
+}))
 
 /** Merges the submitted notes form with what another editor saved in the meantime. */
 export function mergeNotesEdit(typed: FormValues, saved: FormValues): Conflict {
-  return mergeConcurrentEdit(fieldLabels, typed, saved)
+  return mergeConcurrentEdit(fieldLabels(), typed, saved)
 }

@@ -14,6 +14,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import type { NotesForEditor } from '#lib/notes/view'
 import type { TextHistory } from '#lib/site/rules-text-versions'
+import { t } from '#lib/translation/t'
 import { BoardPrivacyFields } from './board-privacy-fields.tsx'
 import { MissingBoardItems } from './missing-board-items.tsx'
 import { notesToFormValues } from './notes-form-values.ts'
@@ -80,8 +81,8 @@ export function NotesForm({
           saveIntent={saveIntentOf(isPublished)}
         />
         {board === 'running' && !isPublished ? (
-          <Notice silent title="The board is still open.">
-            Once it closes, you’ll find its topics and notes here.
+          <Notice silent title={t('The board is still open.')}>
+            {t('Once it closes, you’ll find its topics and notes here.')}
           </Notice>
         ) : null}
         {missing.length > 0 ? <MissingBoardItems items={missing} typed={typed} /> : null}
@@ -89,8 +90,10 @@ export function NotesForm({
           <MarkdownEditor
             {...field('markdown')}
             text={text}
-            label="Notes"
-            hint="Markdown: ## before a topic, - before a note, [[ for a link to the library. Paste or drop pictures."
+            label={t('Notes')}
+            hint={t(
+              'Markdown: ## before a topic, - before a note, [[ for a link to the library. Paste or drop pictures.',
+            )}
             names={marksNames ? record?.names : undefined}
             long
           />
@@ -101,11 +104,11 @@ export function NotesForm({
       <div className="grid gap-5 lg:row-span-2">
         {record ? <BoardPrivacyFields {...{ scope, record, typed, isPublished, mayPublish }} /> : null}
         <PhotosField {...field('photos')} text={text} />
-        <TextInput {...field('recordingUrl')} {...link} label="Recording" />
-        <TextInput {...field('slidesUrl')} {...link} label="Slides" />
+        <TextInput {...field('recordingUrl')} {...link} label={t('Recording')} />
+        <TextInput {...field('slidesUrl')} {...link} label={t('Slides')} />
         <TextInput
           {...field('came')}
-          label="People who came"
+          label={t('People who came')}
           optional
           inputMode="numeric"
           autoComplete="off"

@@ -3,6 +3,7 @@ import { EventCover } from '#components/events/event-cover.tsx'
 import { cx } from '#components/ui/cx.ts'
 import type { EventWithCover } from '#lib/events/pictures/view'
 import { type PictureView, srcsetOf } from '#lib/site/pictures/rules'
+import { t } from '#lib/translation/t'
 
 /** An event's photos, the first one large, each linked to its full size. Shows the event's cover if it has none. */
 export function NotesPhotos({ photos, event }: { photos: readonly PictureView[]; event: EventWithCover }): ReactNode {
@@ -29,7 +30,7 @@ export function NotesPhotos({ photos, event }: { photos: readonly PictureView[];
     </a>
   ))
   return (
-    <section aria-label="Photos">
+    <section aria-label={t('Photos')}>
       {first}
       {others.length > 0 ? (
         <div className="-mx-1.5 mt-0.5 -mb-1.5 grid auto-cols-[6rem] grid-flow-col gap-2 overflow-x-auto p-1.5 lg:grid-flow-row lg:grid-cols-3 print:grid-flow-row print:grid-cols-3">

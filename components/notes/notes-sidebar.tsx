@@ -13,6 +13,7 @@ import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
 import type { NextBoard } from '#lib/resources/mentions/view'
+import { t } from '#lib/translation/t'
 
 function NextEventCard({ next: { slug, startsAt, timeZone } }: { next: NextBoard }): ReactNode {
   return (
@@ -21,12 +22,12 @@ function NextEventCard({ next: { slug, startsAt, timeZone } }: { next: NextBoard
         <DateTile at={startsAt} timeZone={timeZone} />
         <div>
           <h2 id="next-time" className="eyebrow">
-            Next time
+            {t('Next time')}
           </h2>
           <p className="font-semibold">{formatUpcomingDay(startsAt, timeZone)}</p>
         </div>
       </div>
-      <ButtonLink href={paths.event(slug)}>See the next event</ButtonLink>
+      <ButtonLink href={paths.event(slug)}>{t('See the next event')}</ButtonLink>
     </Card>
   )
 }
@@ -43,8 +44,8 @@ type Props = {
 export function NotesSidebar({ event, extras, when, discussedTopics: hour, privacy, next }: Props): ReactNode {
   const { recordingUrl, slidesUrl, came } = extras
   const links = [
-    ...(recordingUrl ? [{ label: 'Watch the recording', url: recordingUrl }] : []),
-    ...(slidesUrl ? [{ label: 'See the slides', url: slidesUrl }] : []),
+    ...(recordingUrl ? [{ label: t('Watch the recording'), url: recordingUrl }] : []),
+    ...(slidesUrl ? [{ label: t('See the slides'), url: slidesUrl }] : []),
     ...event.links.filter(({ url }) => url !== recordingUrl && url !== slidesUrl),
   ].map(({ label, url }) => (
     <li key={label + url}>
@@ -55,27 +56,27 @@ export function NotesSidebar({ event, extras, when, discussedTopics: hour, priva
   ))
   return (
     <aside
-      aria-label="Event details"
+      aria-label={t('Event details')}
       className="grid grid-cols-1 items-start gap-5 self-start [grid-area:aside] sm:max-lg:grid-cols-2 print:grid-cols-2"
     >
       <LabeledDetailsList
         className="card text-[0.9375rem]"
         items={[
-          { label: 'When', value: when },
-          { label: 'Where', value: <span dir="auto">{placeLabel(event, true)}</span> },
-          ...(came ? [{ label: 'Who', value: `${peopleCountText(came)} came` }] : []),
+          { label: t('When'), value: when },
+          { label: t('Where'), value: <span dir="auto">{placeLabel(event, true)}</span> },
+          ...(came ? [{ label: t('Who'), value: `${peopleCountText(came)} came` }] : []),
           ...privacySummaryRowsOf(privacy),
           {
-            label: 'Event',
-            value: <TextLink href={paths.event(event.slug)}>See its page</TextLink>,
+            label: t('Event'),
+            value: <TextLink href={paths.event(event.slug)}>{t('See its page')}</TextLink>,
           },
-          ...(links.length > 0 ? [{ label: 'Links', value: <ul className="grid gap-1">{links}</ul> }] : []),
+          ...(links.length > 0 ? [{ label: t('Links'), value: <ul className="grid gap-1">{links}</ul> }] : []),
         ]}
       />
       {hour ? (
         <Card as="section" aria-labelledby="hour" className="text-[0.9375rem] [&_.hour-ring]:w-40">
           <h2 id="hour" className="eyebrow mb-3">
-            Where the hour went
+            {t('Where the hour went')}
           </h2>
           <TopicTimeRing
             parts={hour.map(({ title, spentMs, continued, table }) => ({

@@ -9,6 +9,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/rules-action-items'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 const maxExpandedActions = 3
@@ -49,7 +50,7 @@ function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff
   // Without JavaScript, React may give this row the result of another row's form after the list re-renders. Comparing
   // the action item's text makes sure that the result belongs to this row.
   const done = typed.done === 'true' && typed.text === action.text
-  const label = done ? 'Undo' : 'Done'
+  const label = done ? t('Undo') : t('Done')
   return (
     <form action={submit} className="grid gap-2">
       <FormErrors failure={failure} />

@@ -5,6 +5,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-find-person-names'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
@@ -15,7 +16,7 @@ type Props = {
   onChathamHouseChange: (applies: boolean) => void
 }
 
-const caveat = 'Our check can miss names, so read the notes yourself too.'
+const caveat = () => t('Our check can miss names, so read the notes yourself too.')
 
 /** Under the Chatham House Rule, warns about participants' names in the notes and in the photos' alt texts. */
 export function ParticipantNamesWarning({ record, typed, onChathamHouseChange: onRule }: Props): ReactNode {
@@ -29,13 +30,13 @@ export function ParticipantNamesWarning({ record, typed, onChathamHouseChange: o
   return (
     <div ref={status} role="status" className="empty:hidden">
       {names.length > 0 ? (
-        <Notice silent tone="warning" title="These notes may name people who took part.">
+        <Notice silent tone="warning" title={t('These notes may name people who took part.')}>
           <p>
-            Look for <bdi>{joinWithAnd(names)}</bdi>. {caveat}
+            Look for <bdi>{joinWithAnd(names)}</bdi>. {caveat()}
           </p>
         </Notice>
       ) : text ? (
-        <p className="text-fine text-muted">{caveat}</p>
+        <p className="text-fine text-muted">{caveat()}</p>
       ) : null}
     </div>
   )

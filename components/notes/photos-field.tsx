@@ -8,6 +8,7 @@ import { DropZone } from '#components/ui/drop-zone.tsx'
 import { type FieldProps, TextArea } from '#components/ui/field.tsx'
 import { pictureMarkdown, picturesIn } from '#lib/markdown/links'
 import type { TextRef } from '#lib/notes/rules-editor'
+import { t } from '#lib/translation/t'
 
 type Photo = { url: string; alt: string }
 
@@ -34,12 +35,12 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
         scope={scope}
         name="photos"
         inputName="photoFiles"
-        label="Photos"
+        label={t('Photos')}
         what="photos"
         optional
         multiple
         accept={pictureTypes}
-        hint={<span role="status">{progress || 'Ask people before you show their faces.'}</span>}
+        hint={<span role="status">{progress || t('Ask people before you show their faces.')}</span>}
         errors={[...errors, ...refused]}
         onFiles={(files, input) => {
           void upload(files, (url) => change((all) => [...all, { url, alt: '' }]))
@@ -55,7 +56,7 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
               <input
                 dir="auto"
                 aria-label={`What photo ${at + 1} shows`}
-                placeholder="What it shows"
+                placeholder={t('What it shows')}
                 maxLength={300}
                 value={alt}
                 onChange={({ target }) => change((all) => all.with(at, { url, alt: target.value }))}
@@ -67,7 +68,7 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
                 aria-label={`Remove photo ${at + 1}`}
                 onClick={() => change((all) => all.toSpliced(at, 1))}
               >
-                Remove
+                {t('Remove')}
               </Button>
             </div>
           </li>
@@ -78,8 +79,8 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
           ref={list}
           scope={`${scope}-list`}
           name="photos"
-          label="Added so far"
-          hint="One per line. Say what it shows between the brackets, or delete its line."
+          label={t('Added so far')}
+          hint={t('One per line. Say what it shows between the brackets, or delete its line.')}
           defaultValue={defaultValue}
         />
       </div>

@@ -21,6 +21,7 @@ import {
 import { paths } from '#lib/paths'
 import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
 import { itemPath } from '#lib/resources/view-library'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Text = { tree: Root; known: LibraryItemsByHref }
@@ -57,7 +58,8 @@ export function RenderedEventNotes({ tree, known, next }: Text & { next: NextBoa
             {next && topic.facts ? (
               <p className="fact print:hidden">
                 <TextLink href={paths.proposeIdea(next.slug, toTopicTitle(topic.title))} className="touch">
-                  Propose again<span className="sr-only">: {topic.title}</span>
+                  {t('Propose again')}
+                  <span className="sr-only">: {topic.title}</span>
                 </TextLink>
               </p>
             ) : null}
@@ -75,7 +77,7 @@ export function TopicNotesCard({ tree, known }: Text): ReactNode {
     <Card className="notes-parts">
       <TopicMetadataLine {...facts} />
       <NotesSections parts={parts} shift={headingShiftOf(tree)} />
-      {parts.length === 0 ? <p className="text-muted">No one wrote anything down about this topic.</p> : null}
+      {parts.length === 0 ? <p className="text-muted">{t('No one wrote anything down about this topic.')}</p> : null}
     </Card>
   )
 }
@@ -91,7 +93,7 @@ function Takeaways({ lead, digest }: Omit<Outline, 'chapters'>): ReactNode {
   return (
     <Card as="section" tone="remember" aria-labelledby="takeaways">
       <div className="prose-quorum notes-label">
-        <h2 id="takeaways">If you read nothing else</h2>
+        <h2 id="takeaways">{t('If you read nothing else')}</h2>
         <ul>
           {digest.map(({ text, anchor }, at) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: takeaways can have the same text, and their order does not change
@@ -147,7 +149,7 @@ function NotesSections({ parts, shift }: { parts: readonly ShownPart[]; shift: n
 
 function LinkedLibraryItems({ entries }: { entries: readonly LinkedLibraryItem[] }): ReactNode {
   return (
-    <ul aria-label="In our library" className="notes-entries">
+    <ul aria-label={t('In our library')} className="notes-entries">
       {entries.map(({ item, href, said }, at) => {
         // An internal link keeps its original href, which may point to a section of the library item. `lastMentionDay`
         // is left out: for an item that only these notes mention, it would just repeat their date.

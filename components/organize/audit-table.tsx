@@ -4,6 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
 import { mailKindLabel } from './mail-kind-labels.ts'
 import { Timestamp } from './timestamp.tsx'
@@ -17,7 +18,7 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
       caption={caption}
       showCaption
       empty={<EmptyState>No entries {of ? 'like this ' : ''}in the past year.</EmptyState>}
-      columns={[{ label: 'When' }, { label: 'Who' }, { label: 'Action' }, { label: 'Subject' }]}
+      columns={[{ label: t('When') }, { label: t('Who') }, { label: t('Action') }, { label: t('Subject') }]}
       rows={rows.map((row) => ({
         key: row.id,
         cells: [
@@ -36,7 +37,7 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
 }
 
 function AuditSubjectCell({ row: { subject, subjectId, title, detail } }: { row: AuditRow }): ReactNode {
-  const known = title === null ? null : <bdi className="wrap-anywhere">{title || 'No name yet'}</bdi>
+  const known = title === null ? null : <bdi className="wrap-anywhere">{title || t('No name yet')}</bdi>
   if (subject === 'report') return <TextLink href={paths.organizeReports()}>a report</TextLink>
   if (subject === 'offer' && subjectId) return <TextLink href={paths.organizeOffer(subjectId)}>an offer</TextLink>
   if (subject === 'site') return <span className="text-muted">the site</span>
@@ -44,8 +45,8 @@ function AuditSubjectCell({ row: { subject, subjectId, title, detail } }: { row:
     return <TextLink href={paths.organizeMailStatus(subjectId)}>{mailKindLabel(String(detail.kind))}</TextLink>
   if (subject === 'person' && known && subjectId)
     return <TextLink href={paths.organizePerson(subjectId)}>{known}</TextLink>
-  if (subject === 'person') return known ?? <span className="text-muted">A deleted account</span>
-  if (known === null || subjectId === null) return <span className="text-muted">Deleted</span>
+  if (subject === 'person') return known ?? <span className="text-muted">{t('A deleted account')}</span>
+  if (known === null || subjectId === null) return <span className="text-muted">{t('Deleted')}</span>
   if (subject === 'series') return <TextLink href={paths.organizeSeries(subjectId)}>{known}</TextLink>
   const href = subject === 'notes' ? paths.organizeNotes(subjectId) : paths.organizeEvent(subjectId)
   return <TextLink href={href}>{known}</TextLink>

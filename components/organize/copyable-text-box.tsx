@@ -3,13 +3,14 @@
 import { type ReactNode, useRef, useState, useSyncExternalStore } from 'react'
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { t } from '#lib/translation/t'
 
 const subscribeToNothing = () => () => undefined
 
 type Props = { label: string; button?: string; text: string; short?: boolean }
 
 /** A read-only box that selects its text on focus. Has a Copy button if the browser offers the clipboard API. */
-export function CopyableTextBox({ label, text, short = false, button = 'Copy to clipboard' }: Props): ReactNode {
+export function CopyableTextBox({ label, text, short = false, button = t('Copy to clipboard') }: Props): ReactNode {
   const box = useRef<HTMLTextAreaElement>(null)
   const [copied, setCopied] = useState<boolean | null>(null)
   const hasClipboard = useSyncExternalStore(
@@ -47,8 +48,8 @@ export function CopyableTextBox({ label, text, short = false, button = 'Copy to 
             {copied === null
               ? null
               : copied
-                ? 'Copied'
-                : 'Your browser blocked that. The text is selected, so you can copy it yourself.'}
+                ? t('Copied')
+                : t('Your browser blocked that. The text is selected, so you can copy it yourself.')}
           </span>
         </p>
       ) : null}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 import type { FormAction } from './form-state.ts'
 import { SingleButtonForm } from './single-button-form.tsx'
 
@@ -9,20 +10,20 @@ export function ErasePersonForm({ personId, forget }: { personId: string; forget
   return (
     <SingleButtonForm action={forget} fields={{ personId }} className="grid max-w-[28rem] justify-items-start gap-4">
       <p className="text-muted">
-        Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email
-        address, remove their name, and cancel their RSVPs. Published notes, and drafts that someone has edited, stay as
-        they are. They can come back later as a new member.
+        {t(
+          'Use this when someone asks you to delete their data. You can’t undo it. We delete their account and email address, remove their name, and cancel their RSVPs. Published notes, and drafts that someone has edited, stay as they are. They can come back later as a new member.',
+        )}
       </p>
-      <Checkbox scope="forget" name="words" label="Delete the text of their topics and notes, too" />
+      <Checkbox scope="forget" name="words" label={t('Delete the text of their topics and notes, too')} />
       <TextInput
         scope="forget"
         name="email"
         type="email"
-        label="Type their email address to confirm"
+        label={t('Type their email address to confirm')}
         autoComplete="off"
         required
       />
-      <SubmitButton variant="danger">Erase their data</SubmitButton>
+      <SubmitButton variant="danger">{t('Erase their data')}</SubmitButton>
     </SingleButtonForm>
   )
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedPerson } from '#lib/people/view-people-list'
+import { t } from '#lib/translation/t'
 import type { FormAction } from './form-state.ts'
 import { SingleButtonForm } from './single-button-form.tsx'
 
@@ -16,10 +17,10 @@ export function HideNameForm({ person: { id, nameHidden }, changeName }: Props):
     >
       <p>
         {nameHidden
-          ? 'Others see “Someone” instead of this name.'
-          : 'Is the name offensive? Others will see “Someone” instead.'}
+          ? t('Others see “Someone” instead of this name.')
+          : t('Is the name offensive? Others will see “Someone” instead.')}
       </p>
-      <SubmitButton variant="secondary">{nameHidden ? 'Show name' : 'Hide name'}</SubmitButton>
+      <SubmitButton variant="secondary">{nameHidden ? t('Show name') : t('Hide name')}</SubmitButton>
     </SingleButtonForm>
   )
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { ManagedPerson } from '#lib/people/view-people-list'
+import { t } from '#lib/translation/t'
 import type { FormAction } from './form-state.ts'
 import { SingleButtonForm } from './single-button-form.tsx'
 
@@ -16,10 +17,10 @@ export function MakeOrganizerForm({ person: { id, name, email }, changeRole }: P
       <ConfirmButton
         variant="secondary"
         question={`Make ${name || email} an organizer?`}
-        text="Organizers see everyone’s email address, and they can change everything on this site."
-        yes="Make organizer"
+        text={t('Organizers see everyone’s email address, and they can change everything on this site.')}
+        yes={t('Make organizer')}
       >
-        Make organizer
+        {t('Make organizer')}
       </ConfirmButton>
     </SingleButtonForm>
   )

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 type Props = {
   page: number
@@ -9,13 +10,13 @@ type Props = {
   label?: string
 }
 
-export function Pager({ page, pages, href, label = 'Pages' }: Props): ReactNode {
+export function Pager({ page, pages, href, label = t('Pages') }: Props): ReactNode {
   if (pages <= 1) return null
   return (
     <nav aria-label={label} className="mt-6 flex flex-wrap items-center gap-x-5 gap-y-3">
       {page > 1 ? (
         <ButtonLink href={href(page - 1)} variant="secondary" size="small">
-          Previous page
+          {t('Previous page')}
         </ButtonLink>
       ) : null}
       <span className="fact text-muted">
@@ -23,7 +24,7 @@ export function Pager({ page, pages, href, label = 'Pages' }: Props): ReactNode 
       </span>
       {page < pages ? (
         <ButtonLink href={href(page + 1)} variant="secondary" size="small">
-          Next page
+          {t('Next page')}
         </ButtonLink>
       ) : null}
     </nav>

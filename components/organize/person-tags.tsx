@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedPerson } from '#lib/people/view-people-list'
+import { t } from '#lib/translation/t'
 import { ErrorSummary } from './error-summary.tsx'
 import type { FormAction } from './form-state.ts'
 import { useForm } from './use-form.ts'
@@ -21,13 +22,15 @@ export function TagsForm({ person: { id, tags }, changeTags }: Props): ReactNode
       <input type="hidden" name="seen" value={typed.seen ?? initialTags.join()} />
       <TextInput
         {...field('tags')}
-        label="Tags"
-        hint="Separated by commas, such as: speaker, host. Only organizers see them, and the person if they download their data."
+        label={t('Tags')}
+        hint={t(
+          'Separated by commas, such as: speaker, host. Only organizers see them, and the person if they download their data.',
+        )}
         optional
         defaultValue={failure ? typed.tags : initialTags.join(', ')}
       />
       <div>
-        <SubmitButton variant="secondary">Save tags</SubmitButton>
+        <SubmitButton variant="secondary">{t('Save tags')}</SubmitButton>
       </div>
     </form>
   )

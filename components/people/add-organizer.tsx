@@ -6,6 +6,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 const scope = 'organizer'
 
@@ -13,21 +14,23 @@ export function AddOrganizer({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field } = useForm(action, { scope })
   return (
     <details className="fold mb-6" open={Boolean(failure)}>
-      <summary>Add an organizer</summary>
+      <summary>{t('Add an organizer')}</summary>
       <form action={submit} className="mt-4 grid max-w-[28rem] gap-5">
-        <p>Organizers see everyone’s email address, and they can change everything on this site. We’ll email them.</p>
+        <p>
+          {t('Organizers see everyone’s email address, and they can change everything on this site. We’ll email them.')}
+        </p>
         <ErrorSummary failure={failure} scope={scope} />
-        <TextInput {...field('email')} type="email" label="Their email" autoComplete="off" required />
+        <TextInput {...field('email')} type="email" label={t('Their email')} autoComplete="off" required />
         <TextInput
           {...field('name')}
-          label="Their name"
-          hint="Only if they’re new here."
+          label={t('Their name')}
+          hint={t('Only if they’re new here.')}
           autoComplete="off"
           maxLength={60}
           optional
         />
         <div>
-          <SubmitButton>Make organizer</SubmitButton>
+          <SubmitButton>{t('Make organizer')}</SubmitButton>
         </div>
       </form>
     </details>

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 type Props = {
   action: FormAction
@@ -14,9 +15,11 @@ type Props = {
 }
 
 export function BlockPersonForm({ action, personId, removed, self, ahead }: Props): ReactNode {
-  if (self) return <p className="text-muted">That’s you. You can’t block yourself, so ask another organizer.</p>
+  if (self) return <p className="text-muted">{t('That’s you. You can’t block yourself, so ask another organizer.')}</p>
   const seats =
-    ahead === 1 ? 'They lose their seat at one upcoming event.' : `They lose their seats at ${ahead} upcoming events.`
+    ahead === 1
+      ? t('They lose their seat at one upcoming event.')
+      : `They lose their seats at ${ahead} upcoming events.`
   return (
     <SingleButtonForm
       action={action}
@@ -25,11 +28,11 @@ export function BlockPersonForm({ action, personId, removed, self, ahead }: Prop
     >
       <p>
         {removed
-          ? 'They can sign in and join again as a member. Seats that went to others stay with them.'
+          ? t('They can sign in and join again as a member. Seats that went to others stay with them.')
           : `They’re signed out everywhere right away, and they can no longer sign in or join. ${ahead > 0 ? `${seats} ` : ''}What they wrote stays.`}
       </p>
       <SubmitButton variant={removed ? 'secondary' : 'danger'}>
-        {removed ? 'Unblock this person' : 'Block this person'}
+        {removed ? t('Unblock this person') : t('Block this person')}
       </SubmitButton>
     </SingleButtonForm>
   )

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { SentForm } from '#lib/http/handler/form-drafts'
+import { t } from '#lib/translation/t'
 
 type Props = {
   /** The URL of the local mailbox; null in production. */
@@ -20,7 +21,7 @@ type Props = {
 export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props): ReactNode {
   return (
     <div className="grid gap-4">
-      <Notice tone="success" title="Check your email.">
+      <Notice tone="success" title={t('Check your email.')}>
         {children}
       </Notice>
       {sentTo ? (
@@ -31,7 +32,7 @@ export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props
           </strong>
           .{' '}
           <TextLink href={withDraft(again, sentTo.draftId)} className="whitespace-nowrap">
-            Wrong address?
+            {t('Wrong address?')}
           </TextLink>
         </p>
       ) : null}

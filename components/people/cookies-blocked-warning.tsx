@@ -2,6 +2,7 @@
 
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
+import { t } from '#lib/translation/t'
 
 const subscribeToNothing = () => () => undefined
 
@@ -14,9 +15,10 @@ export function CookiesBlockedWarning(): ReactNode {
   )
   if (!blocked) return null
   return (
-    <Notice tone="warning" title="Your browser blocks cookies." className="mb-6">
-      Signing in needs them. Allow cookies for this site, then reload the page. You can read everything without signing
-      in.
+    <Notice tone="warning" title={t('Your browser blocks cookies.')} className="mb-6">
+      {t(
+        'Signing in needs them. Allow cookies for this site, then reload the page. You can read everything without signing in.',
+      )}
     </Notice>
   )
 }

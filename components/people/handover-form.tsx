@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Select, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { HostAndContact, Successor } from '#lib/people/rules-handover'
+import { t } from '#lib/translation/t'
 
 const scope = 'handover'
 
@@ -35,7 +36,11 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
     defaults: ({ values }) => ({ ...initial, ...values }),
   })
   if (successors.length === 0)
-    return <p className="text-muted">You’re the only organizer. To step down, make someone else an organizer first.</p>
+    return (
+      <p className="text-muted">
+        {t('You’re the only organizer. To step down, make someone else an organizer first.')}
+      </p>
+    )
 
   const suggest = ({ target }: ChangeEvent<HTMLSelectElement>): void => {
     const chosen = successors.find(({ id }) => id === target.value) ?? saved
@@ -45,7 +50,7 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
       if (isUnedited) input.value = chosen[name] ?? ''
     }
   }
-  const label = isSelf ? 'Step down' : 'Make member'
+  const label = isSelf ? t('Step down') : t('Make member')
   return (
     <details className="fold" open={Boolean(failure)}>
       <summary>{label}</summary>
@@ -54,8 +59,14 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
         <input type="hidden" name="personId" value={personId} />
         <input type="hidden" name="revision" value={typed.revision} />
         {/* React ignores changes to a select's default value. Changing the key remounts it with the new one. */}
-        <Select key={typed.successorId} {...field('successorId')} label="Who takes over?" onChange={suggest} required>
-          {only ? null : <option value="">Choose an organizer</option>}
+        <Select
+          key={typed.successorId}
+          {...field('successorId')}
+          label={t('Who takes over?')}
+          onChange={suggest}
+          required
+        >
+          {only ? null : <option value="">{t('Choose an organizer')}</option>}
           {successors.map(({ id, name, email }) => (
             <option key={id} value={id}>
               {name ? `${name} (${email})` : email}
@@ -64,23 +75,23 @@ export function HandoverForm({ personId, isSelf, saved, successors, action }: Pr
         </Select>
         <TextInput
           {...field('hosts')}
-          label="Hosted by"
-          hint="Every event shows this. If empty, the community’s name."
+          label={t('Hosted by')}
+          hint={t('Every event shows this. If empty, the community’s name.')}
           maxLength={120}
           optional
         />
         <TextInput
           {...field('contactEmail')}
           type="email"
-          label="Contact address"
-          hint="Everyone can see it, and replies to emails go there."
+          label={t('Contact address')}
+          hint={t('Everyone can see it, and replies to emails go there.')}
           autoComplete="off"
           optional
         />
         <p>
           {isSelf
-            ? 'You lose access to Organize right away. Only another organizer can give it back.'
-            : 'They lose access to Organize right away. You can make them an organizer again.'}
+            ? t('You lose access to Organize right away. Only another organizer can give it back.')
+            : t('They lose access to Organize right away. You can make them an organizer again.')}
         </p>
         <div>
           <SubmitButton variant="danger">{label}</SubmitButton>

@@ -6,6 +6,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import {
   type ListedPerson,
@@ -13,6 +14,7 @@ import {
   type PeopleQuery,
   showsSubscriptions,
 } from '#lib/people/view-people-list'
+import { t } from '#lib/translation/t'
 
 type Props = {
   people: readonly ListedPerson[]
@@ -23,13 +25,15 @@ type Props = {
   zone: string
 }
 
-const emptyTexts: Record<PeopleFilter, string> = {
-  everybody: 'No one is here yet.',
-  organizers: 'No organizers yet.',
-  subscribers: 'No subscribers yet. Import your list, or share your site: the form is at the end of every page.',
-  unsubscribed: 'No one has unsubscribed.',
-  removed: 'No one is blocked.',
-}
+const emptyTexts = perLanguage(
+  (): Record<PeopleFilter, string> => ({
+    everybody: t('No one is here yet.'),
+    organizers: t('No organizers yet.'),
+    subscribers: t('No subscribers yet. Import your list, or share your site: the form is at the end of every page.'),
+    unsubscribed: t('No one has unsubscribed.'),
+    removed: t('No one is blocked.'),
+  }),
+)
 
 /** The table of members and subscribers. Each name links to that person's page. */
 export function PeopleTable({ people, caption, listQuery: { search, show }, self, zone }: Props): ReactNode {
@@ -39,23 +43,23 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
       caption={caption}
       showCaption={people.length > 0}
       middle
-      empty={<EmptyState>{search ? 'No one with that name, email address or tag.' : emptyTexts[show]}</EmptyState>}
+      empty={<EmptyState>{search ? t('No one with that name, email address or tag.') : emptyTexts()[show]}</EmptyState>}
       columns={[
-        { label: 'Name' },
-        { label: 'Email' },
-        { label: subscriptions ? 'Signed up on' : 'Role' },
-        { label: show === 'unsubscribed' ? 'Ended' : 'Since' },
+        { label: t('Name') },
+        { label: t('Email') },
+        { label: subscriptions ? t('Signed up on') : t('Role') },
+        { label: show === 'unsubscribed' ? t('Ended') : t('Since') },
       ]}
       rows={people.map((person) => ({
         key: person.id,
         cells: [
           <WithAvatar key="name" name={person.name}>
             <TextLink className="title-link" href={paths.organizePerson(person.id)}>
-              <bdi>{person.name || 'No name yet'}</bdi>
+              <bdi>{person.name || t('No name yet')}</bdi>
             </TextLink>
             {person.id === self ? <span className="font-normal text-muted"> (you)</span> : null}
             {person.nameHidden ? (
-              <span className="block font-normal text-fine text-muted">Hidden from others</span>
+              <span className="block font-normal text-fine text-muted">{t('Hidden from others')}</span>
             ) : null}
             {person.tags.length > 0 ? (
               <span className="block font-normal text-fine text-muted">{person.tags.join(', ')}</span>
@@ -63,7 +67,7 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
           </WithAvatar>,
           <span key="email" className="inline-block wrap-anywhere md:min-w-[12rem]">
             {person.email}
-            {person.undeliverable ? <span className="block text-fine text-muted">Email bounced</span> : null}
+            {person.undeliverable ? <span className="block text-fine text-muted">{t('Email bounced')}</span> : null}
           </span>,
           subscriptions ? (
             <SubscriptionOrigin key="origin" source={person.source} importedFrom={person.importedFrom} />
@@ -78,7 +82,7 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
 }
 
 function Role({ person: { role, subscribed } }: { person: ListedPerson }): ReactNode {
-  if (role === 'organizer') return <Badge>Organizer</Badge>
-  if (role === 'member') return <span className="text-muted">{subscribed ? 'Member, subscriber' : 'Member'}</span>
-  return <span className="text-muted">{subscribed ? 'Subscriber' : 'Former subscriber'}</span>
+  if (role === 'organizer') return <Badge>{t('Organizer')}</Badge>
+  if (role === 'member') return <span className="text-muted">{subscribed ? t('Member, subscriber') : t('Member')}</span>
+  return <span className="text-muted">{subscribed ? t('Subscriber') : t('Former subscriber')}</span>
 }

@@ -8,6 +8,7 @@ import { FlashMessage } from '#components/ui/flash-message.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 export type ProfileState = {
   saved: boolean
@@ -30,18 +31,18 @@ export function ProfileForm({ name, timeZone, zones, action }: Props): ReactNode
   return (
     <form action={submit} className="grid max-w-[28rem] gap-5">
       <FormErrors failure={failure} />
-      {state.saved ? <FlashMessage key={state.at} title="Saved." /> : null}
-      <TextInput key={`name ${typed.name}`} {...field('name')} label="Name" autoComplete="name" required />
+      {state.saved ? <FlashMessage key={state.at} title={t('Saved.')} /> : null}
+      <TextInput key={`name ${typed.name}`} {...field('name')} label={t('Name')} autoComplete="name" required />
       <AutocompleteInput
         key={`zone ${typed.timeZone}`}
         {...field('timeZone')}
-        label="Time zone"
-        hint="Leave blank to use your device’s."
+        label={t('Time zone')}
+        hint={t('Leave blank to use your device’s.')}
         optional
         options={zones}
       />
       <div>
-        <SubmitButton>Save</SubmitButton>
+        <SubmitButton>{t('Save')}</SubmitButton>
       </div>
     </form>
   )

@@ -5,6 +5,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatMonthAndDay, formatTime } from '#lib/date-format'
 import type { SessionView } from '#lib/people/view'
+import { t } from '#lib/translation/t'
 
 type Action = (form: FormData) => Promise<void>
 
@@ -32,7 +33,7 @@ export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Prop
               </span>
             </span>
             {current ? (
-              <Badge tone="yes">This device</Badge>
+              <Badge tone="yes">{t('This device')}</Badge>
             ) : (
               <form action={end}>
                 <input type="hidden" name="sessionId" value={id} />
@@ -47,17 +48,17 @@ export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Prop
       <div className="mt-5 flex flex-wrap gap-3">
         {sessions.length > 1 ? (
           <form action={endOthers}>
-            <SubmitButton variant="secondary">Sign out of other devices</SubmitButton>
+            <SubmitButton variant="secondary">{t('Sign out of other devices')}</SubmitButton>
           </form>
         ) : null}
         <form action={endAll}>
           <ConfirmButton
             variant="secondary"
-            question="Sign out of all devices?"
-            text="That includes this one. You can sign in again anytime."
-            yes="Sign out"
+            question={t('Sign out of all devices?')}
+            text={t('That includes this one. You can sign in again anytime.')}
+            yes={t('Sign out')}
           >
-            Sign out of all devices
+            {t('Sign out of all devices')}
           </ConfirmButton>
         </form>
       </div>

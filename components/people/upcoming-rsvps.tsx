@@ -7,7 +7,9 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestStateLabels } from '#lib/events/guests/view'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Rsvp = {
   slug: string
@@ -18,7 +20,11 @@ type Rsvp = {
   off: boolean
 }
 
-const ownStateLabels = { ...guestStateLabels, going: 'You’re going', 'to-approve': 'Waiting for approval' }
+const ownStateLabels = perLanguage(() => ({
+  ...guestStateLabels(),
+  going: t('You’re going'),
+  'to-approve': t('Waiting for approval'),
+}))
 const toneOf = (state: RsvpState) => (state === 'going' ? 'yes' : 'quiet')
 
 /** A person’s RSVPs to upcoming events. `own` is true in their own settings, and false on the organizers' page. */
@@ -42,9 +48,9 @@ export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boo
             </span>
           </span>
           {rsvp.off ? (
-            <Badge tone="no">Event canceled</Badge>
+            <Badge tone="no">{t('Event canceled')}</Badge>
           ) : (
-            <Badge tone={toneOf(rsvp.state)}>{(own ? ownStateLabels : guestStateLabels)[rsvp.state]}</Badge>
+            <Badge tone={toneOf(rsvp.state)}>{(own ? ownStateLabels() : guestStateLabels())[rsvp.state]}</Badge>
           )}
         </li>
       ))}
@@ -53,11 +59,11 @@ export function UpcomingRsvps({ rsvps, own }: { rsvps: readonly Rsvp[]; own: boo
 }
 
 function NoRsvps({ own }: { own: boolean }): ReactNode {
-  if (!own) return <p className="text-muted">No upcoming RSVPs.</p>
+  if (!own) return <p className="text-muted">{t('No upcoming RSVPs.')}</p>
   const action = (
     <ButtonLink href={paths.events()} variant="secondary">
-      See upcoming events
+      {t('See upcoming events')}
     </ButtonLink>
   )
-  return <EmptyState action={action}>No RSVPs yet. Save a seat at the next event.</EmptyState>
+  return <EmptyState action={action}>{t('No RSVPs yet. Save a seat at the next event.')}</EmptyState>
 }

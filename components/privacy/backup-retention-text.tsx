@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { keptBackups } from '#lib/privacy/rules-retention'
+import { t } from '#lib/translation/t'
 
 export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
   return (
@@ -7,18 +8,21 @@ export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
       <p>
         {daily
           ? `We back up the whole database once a day. Each of our servers keeps its newest ${keptBackups} daily backups, so with one server they reach back two weeks.`
-          : 'This site isn’t making daily backups by itself right now. Any that it made earlier may still exist.'}{' '}
+          : t(
+              'This site isn’t making daily backups by itself right now. Any that it made earlier may still exist.',
+            )}{' '}
         The site also makes a backup before an upgrade, and when the people who run it ask for one. It keeps the newest{' '}
         {keptBackups} of each kind.
       </p>
       <p>
-        A backup is deleted when newer ones of its kind replace it, and after a year at the latest, unless it’s the
-        newest one. After you delete your account, your data stays in a backup until then. Copies stored elsewhere
-        follow their own rules.
+        {t(
+          'A backup is deleted when newer ones of its kind replace it, and after a year at the latest, unless it’s the newest one. After you delete your account, your data stays in a backup until then. Copies stored elsewhere follow their own rules.',
+        )}
       </p>
       <p>
-        Restoring a backup also brings back accounts that were deleted after it was made, and the subscriptions of
-        people who have unsubscribed since. Whoever restores it has to delete those again.
+        {t(
+          'Restoring a backup also brings back accounts that were deleted after it was made, and the subscriptions of people who have unsubscribed since. Whoever restores it has to delete those again.',
+        )}
       </p>
     </>
   )

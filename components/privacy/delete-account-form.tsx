@@ -6,6 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 /** Asks the member to type their email address, and whether to delete their topics and notes too. */
 export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode {
@@ -17,20 +18,22 @@ export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode
         key={`words ${typed.words}`}
         scope="forget"
         name="words"
-        label="Delete the text of my topics and notes, too"
-        hint="On boards, this replaces the titles of your topics and deletes your notes. Anonymous topics stay, since removing them would show whose they were. Published notes, drafts that someone has edited, and reports under the code of conduct stay, too."
+        label={t('Delete the text of my topics and notes, too')}
+        hint={t(
+          'On boards, this replaces the titles of your topics and deletes your notes. Anonymous topics stay, since removing them would show whose they were. Published notes, drafts that someone has edited, and reports under the code of conduct stay, too.',
+        )}
         defaultChecked={typed.words === 'on'}
       />
       <TextInput
         key={`email ${typed.email}`}
         {...field('email')}
         type="email"
-        label="Type your email address to confirm"
+        label={t('Type your email address to confirm')}
         autoComplete="off"
         required
       />
       <div>
-        <SubmitButton variant="danger">Delete my account</SubmitButton>
+        <SubmitButton variant="danger">{t('Delete my account')}</SubmitButton>
       </div>
     </form>
   )

@@ -2,13 +2,14 @@ import type { ReactNode } from 'react'
 import { Table } from '#components/ui/table.tsx'
 import { formatRetention, type RetentionRule } from '#lib/privacy/rules-retention'
 import type { KnownCookie } from '#lib/privacy/view'
+import { t } from '#lib/translation/t'
 
 /** The table of data that is deleted automatically, and when. The cleanup job uses the same retention rules. */
 export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): ReactNode {
   return (
     <Table
-      caption="What we delete automatically, and when"
-      columns={[{ label: 'What' }, { label: 'How long' }, { label: 'Why' }]}
+      caption={t('What we delete automatically, and when')}
+      columns={[{ label: t('What') }, { label: t('How long') }, { label: t('Why') }]}
       rows={kept.map(({ what, why, seconds }) => ({
         key: what,
         cells: [
@@ -28,8 +29,8 @@ export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): Re
 export function CookieTable({ cookies }: { cookies: readonly KnownCookie[] }): ReactNode {
   return (
     <Table
-      caption="Our cookies"
-      columns={[{ label: 'Name ends with' }, { label: 'What it’s for' }, { label: 'Lasts' }]}
+      caption={t('Our cookies')}
+      columns={[{ label: t('Name ends with') }, { label: t('What it’s for') }, { label: t('Lasts') }]}
       rows={cookies.map(({ name, purpose, lasts }) => ({
         key: name,
         cells: [

@@ -4,6 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/resources/view-tags'
+import { t } from '#lib/translation/t'
 import { TagLinks } from './tag-links.tsx'
 
 /**
@@ -38,15 +39,15 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
   const placed = stageOrder.map((stage) => ({ stage, here: tags.filter((tag) => tag.stage === stage) }))
   return (
     <>
-      <ol aria-label="Adoption curve" className="card grid md:grid-cols-5 md:grid-rows-[minmax(16rem,auto)_auto]">
+      <ol aria-label={t('Adoption curve')} className="card grid md:grid-cols-5 md:grid-rows-[minmax(16rem,auto)_auto]">
         {placed.map(({ stage, here }, at) => (
           <li
             key={stage}
             className="relative grid min-h-24 min-w-0 content-start gap-y-2 border-line max-md:py-3 max-md:pl-24 max-md:not-first:border-t md:row-span-2 md:grid-rows-subgrid md:not-first:border-l"
           >
             <div className="md:order-last md:px-3">
-              <h3 className="text-body">{curveStages[stage].name}</h3>
-              <p className="text-fine text-muted">{curveStages[stage].who}</p>
+              <h3 className="text-body">{curveStages()[stage].name}</h3>
+              <p className="text-fine text-muted">{curveStages()[stage].who}</p>
             </div>
             <div className="flex items-end md:relative md:p-3">
               <CurveSlice at={at} upright className="absolute top-0 left-0 h-full w-20 fill-rim-soft md:hidden" />
@@ -57,10 +58,10 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
         ))}
       </ol>
       <details className="fold mt-4">
-        <summary>Show as a table</summary>
+        <summary>{t('Show as a table')}</summary>
         <Table
-          caption="Adoption curve"
-          columns={[{ label: 'Tag' }, { label: 'Place' }, { label: 'In the library', end: true }]}
+          caption={t('Adoption curve')}
+          columns={[{ label: t('Tag') }, { label: t('Place') }, { label: t('In the library'), end: true }]}
           rows={placed.flatMap(({ stage, here }) =>
             here.map(({ key, name, uses }) => ({
               key,
@@ -68,7 +69,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
                 <TextLink key="tag" href={paths.tag(name)} className="wrap-anywhere">
                   <bdi>{name}</bdi>
                 </TextLink>,
-                curveStages[stage].name,
+                curveStages()[stage].name,
                 uses,
               ],
             })),
@@ -80,7 +81,7 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
 }
 
 export function AdoptionStage({ stage }: { stage: CurveStage | null }): ReactNode {
-  if (!stage) return <p className="text-muted">Unknown. We haven’t placed it yet.</p>
+  if (!stage) return <p className="text-muted">{t('Unknown. We haven’t placed it yet.')}</p>
   return (
     <div className="max-w-72">
       <div className="mb-3 grid grid-cols-5">
@@ -88,10 +89,10 @@ export function AdoptionStage({ stage }: { stage: CurveStage | null }): ReactNod
           <CurveSlice key={each} at={at} className={cx('h-20 w-full', each === stage ? 'fill-rim' : 'fill-rim-soft')} />
         ))}
       </div>
-      <p className="font-semibold">{curveStages[stage].name}</p>
-      <p className="text-muted">{curveStages[stage].who}</p>
+      <p className="font-semibold">{curveStages()[stage].name}</p>
+      <p className="text-muted">{curveStages()[stage].who}</p>
       <p className="mt-2">
-        <TextLink href={`${paths.tags()}#curve`}>See the whole curve</TextLink>
+        <TextLink href={`${paths.tags()}#curve`}>{t('See the whole curve')}</TextLink>
       </p>
     </div>
   )

@@ -3,14 +3,16 @@ import { Section } from '#components/layout/page.tsx'
 import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDay } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
 import { type Backlink, type Backlinks, linkTargetPathOf } from '#lib/resources/mentions/view'
+import { t } from '#lib/translation/t'
 
-const kindNames = { topic: 'Topic', notes: 'Notes', page: 'Page', event: 'Event' }
+const kindNames = perLanguage(() => ({ topic: t('Topic'), notes: t('Notes'), page: t('Page'), event: t('Event') }))
 
 export const dayInWords = (day: string): string => formatDay(new Date(`${day}T12:00:00Z`), 'UTC')
 
 export function BacklinkSection({
-  title = 'Linked from',
+  title = t('Linked from'),
   backlinks: { items, page, hasOlder },
   path,
 }: {
@@ -24,9 +26,9 @@ export function BacklinkSection({
     <Section id="mentions" title={title}>
       <BacklinkList places={items} />
       {page > 1 || hasOlder ? (
-        <nav aria-label="More mentions" className="mt-5 flex gap-6">
-          {page > 1 ? <TextLink href={pathTo(items.length > 0 ? page - 1 : 1)}>Newer</TextLink> : null}
-          {hasOlder ? <TextLink href={pathTo(page + 1)}>Older</TextLink> : null}
+        <nav aria-label={t('More mentions')} className="mt-5 flex gap-6">
+          {page > 1 ? <TextLink href={pathTo(items.length > 0 ? page - 1 : 1)}>{t('Newer')}</TextLink> : null}
+          {hasOlder ? <TextLink href={pathTo(page + 1)}>{t('Older')}</TextLink> : null}
         </nav>
       ) : null}
     </Section>
@@ -45,7 +47,7 @@ export function BacklinkList({ places }: { places: readonly Backlink[] }): React
           href={linkTargetPathOf(place)}
           facts={
             <>
-              <bdi>{place.event ?? kindNames[place.kind]}</bdi> ·{' '}
+              <bdi>{place.event ?? kindNames()[place.kind]}</bdi> ·{' '}
               <time dateTime={place.day}>{dayInWords(place.day)}</time>
             </>
           }

@@ -14,6 +14,7 @@ import {
   librarySorts,
 } from '#lib/resources/view-library'
 import type { Filter } from '#lib/search/queries'
+import { t } from '#lib/translation/t'
 
 type Props = {
   listQuery: LibraryFilters
@@ -22,7 +23,7 @@ type Props = {
   href: (listQuery: LibraryFilters) => string
 }
 
-const discussedLabel = 'Discussed at our events'
+const discussedLabel = () => t('Discussed at our events')
 
 /** The kinds of item that always have a filter above the list. Other kinds are collapsed if there are many. */
 const mainKinds: readonly LibraryKind[] = ['page', 'book', 'paper', 'article', 'talk', 'tool']
@@ -43,14 +44,14 @@ export function LibraryFilter({ library, search, ...props }: LibraryFilterProps)
       : []
   const kinds = library.kinds
     .filter((one) => !foldedKinds.includes(one))
-    .map(({ kind, count }) => ({ kind, count, label: libraryKinds[kind].many }))
+    .map(({ kind, count }) => ({ kind, count, label: libraryKinds()[kind].many }))
   const unsearched = href({ ...listQuery, q: undefined })
   return (
     <>
       {/* The key resets the uncontrolled search field when the URL changes. */}
       <div key={href(listQuery)} className="min-w-0">
         <ListSearchForm
-          label="Search the library"
+          label={t('Search the library')}
           typed={listQuery.q ?? ''}
           filter={search}
           action={href({})}
@@ -59,8 +60,8 @@ export function LibraryFilter({ library, search, ...props }: LibraryFilterProps)
         />
         <div className="chips-row" hidden={all === 0}>
           <FilterLinks
-            label="Types"
-            links={[{ kind: undefined, count: all, label: 'All' }, ...kinds].map(({ kind, ...link }) => ({
+            label={t('Types')}
+            links={[{ kind: undefined, count: all, label: t('All') }, ...kinds].map(({ kind, ...link }) => ({
               ...link,
               href: href({ ...listQuery, kind }),
               current: kind === listQuery.kind,
@@ -78,14 +79,14 @@ function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
   if (!hasLibraryFilters(listQuery)) return null
   const { kind, q, tag, year, discussed } = listQuery
   const labels = {
-    kind: kind && libraryKinds[kind].many,
+    kind: kind && libraryKinds()[kind].many,
     q: q && `“${q}”`,
     tag: tag && (choices.tags.find(({ key }) => key === tagSlug(tag))?.name ?? tag),
     year,
-    discussed: discussed && discussedLabel,
+    discussed: discussed && discussedLabel(),
   }
   return (
-    <Chips label="Active filters" className="mb-4">
+    <Chips label={t('Active filters')} className="mb-4">
       {Object.entries(labels).map(([name, label]) =>
         label ? (
           <Chip key={name} href={href({ ...listQuery, [name]: undefined })} removable>
@@ -119,20 +120,20 @@ function MoreFilters({
     </Chip>
   )
   const groups = {
-    'Sort by': Object.entries(librarySorts).map(([each, label]) => toggle('sort', each, each === sort, label)),
-    Show: [toggle('discussed', true, Boolean(listQuery.discussed), discussedLabel)],
+    'Sort by': Object.entries(librarySorts()).map(([each, label]) => toggle('sort', each, each === sort, label)),
+    Show: [toggle('discussed', true, Boolean(listQuery.discussed), discussedLabel())],
     Tag: choices.tags.map(({ key, name, uses }) =>
       toggle('tag', key, key === tag, name, showsCounts ? uses : undefined),
     ),
   }
   const foldedGroups = {
-    'Other types': foldedKinds.map(({ kind, count }) => toggle('kind', kind, false, libraryKinds[kind].many, count)),
+    'Other types': foldedKinds.map(({ kind, count }) => toggle('kind', kind, false, libraryKinds()[kind].many, count)),
     'Year published': choices.years.map((year) => toggle('year', year, year === listQuery.year, String(year))),
   }
   return (
     <details className="fold fold-row library-more">
       <summary>
-        Filter and sort <span>{librarySorts[sort]}</span>
+        Filter and sort <span>{librarySorts()[sort]}</span>
       </summary>
       <div className="grid gap-6 pt-1 pb-6">
         {Object.entries(groups).map(([label, chips]) =>

@@ -1,5 +1,6 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
+import { perLanguage } from '#lib/language'
 import type { SavedResource } from '#lib/resources/view'
 import type { EntryForEditor } from '#lib/resources/view-library-page'
 
@@ -32,7 +33,7 @@ export function resourceFormValuesOf(resource: SavedResource): FormValues {
   return { ...textFields, otherNames, url: url ?? '', author: author ?? '', year: year === null ? '' : String(year) }
 }
 
-const fieldLabels = {
+const fieldLabels = perLanguage(() => ({
   title: 'title',
   otherNames: 'list of other names',
   url: 'web address',
@@ -45,9 +46,9 @@ const fieldLabels = {
   tags: 'list of tags',
   ideas: 'list of questions',
   sources: 'list of sources',
-}
+}))
 
 /** Merges the submitted form of a resource or library page with what another editor saved in the meantime. */
 export function mergeLibraryEdit(typed: FormValues, saved: FormValues): Conflict {
-  return mergeConcurrentEdit(fieldLabels, typed, saved)
+  return mergeConcurrentEdit(fieldLabels(), typed, saved)
 }

@@ -4,6 +4,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { formatMonth } from '#lib/date-format'
 import { itemKindName, itemPath, type LibraryItem } from '#lib/resources/view-library'
 import { minutesToRead } from '#lib/resources/view-library-page'
+import { t } from '#lib/translation/t'
 
 export const displayHostOf = (url: string): string | undefined => URL.parse(url)?.hostname.replace(/^www\./, '')
 
@@ -42,7 +43,7 @@ export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryIte
           </a>
         </>
       ) : null}{' '}
-      {item.page?.draft ? <Badge>Draft</Badge> : null}
+      {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
     </>
   )
 }

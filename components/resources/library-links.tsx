@@ -5,8 +5,8 @@ import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { entryKinds, isEntryKind } from '#lib/resources/view-library-page'
 
 function itemTypeLabelOf({ kind, type }: LibraryLink): string | null {
-  if (kind === 'page') return isEntryKind(type) ? entryKinds[type] : null
-  return resourceKinds[resourceKindOf(type)].one
+  if (kind === 'page') return isEntryKind(type) ? entryKinds()[type] : null
+  return resourceKinds()[resourceKindOf(type)].one
 }
 
 export function LibraryLinks({ title, links }: { title: string; links: readonly LibraryLink[] }): ReactNode {

@@ -3,6 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-library-page'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 export function LibraryPageSources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
@@ -30,7 +31,7 @@ export function LibraryPageSources({ sources }: { sources: readonly EntrySource[
 export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]; board: string | null }): ReactNode {
   if (ideas.length === 0) return null
   return (
-    <Section title="Bring one to the table" aside={board ? null : 'for the next event'}>
+    <Section title={t('Bring one to the table')} aside={board ? null : 'for the next event'}>
       <ul className="max-w-[40rem] border-line border-t">
         {ideas.map((idea) => (
           <li
@@ -42,7 +43,8 @@ export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]
             </span>
             {board ? (
               <TextLink href={paths.proposeIdea(board, idea)}>
-                Propose it<span className="sr-only">: {idea}</span>
+                {t('Propose it')}
+                <span className="sr-only">: {idea}</span>
               </TextLink>
             ) : null}
           </li>
@@ -55,9 +57,9 @@ export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]
 export function AdjacentPageLinks({ newer, older }: Pick<EntryView, 'newer' | 'older'>): ReactNode {
   if (!newer && !older) return null
   return (
-    <nav aria-label="More from the library" className="entry-neighbours">
-      {newer ? <AdjacentPageLink word="Newer" entry={newer} /> : null}
-      {older ? <AdjacentPageLink word="Older" entry={older} /> : null}
+    <nav aria-label={t('More from the library')} className="entry-neighbours">
+      {newer ? <AdjacentPageLink word={t('Newer')} entry={newer} /> : null}
+      {older ? <AdjacentPageLink word={t('Older')} entry={older} /> : null}
     </nav>
   )
 }

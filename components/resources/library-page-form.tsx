@@ -14,6 +14,7 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { textRefOfLibraryPage } from '#lib/notes/view-library-page-ref'
 import { type EntryStatus, entryKinds } from '#lib/resources/view-library-page'
 import type { TextHistory } from '#lib/site/rules-text-versions'
+import { t } from '#lib/translation/t'
 
 const scope = 'entry'
 
@@ -42,32 +43,34 @@ export function LibraryPageForm({ who, action, values, history, status }: Props)
         draft={{ who, name: `entry ${values.id}` }}
         saveIntent={saveIntentOf(isPublished)}
       />
-      <TextInput {...field('title')} label="Title" required />
+      <TextInput {...field('title')} label={t('Title')} required />
       <TextArea
         {...field('description')}
-        label="Description"
-        hint="One or two sentences, for lists and search engines."
+        label={t('Description')}
+        hint={t('One or two sentences, for lists and search engines.')}
         rows={2}
         required
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
         {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-        <Select key={typed.kind} {...field('kind')} label="Type">
-          {Object.entries(entryKinds).map(([kind, word]) => (
+        <Select key={typed.kind} {...field('kind')} label={t('Type')}>
+          {Object.entries(entryKinds()).map(([kind, word]) => (
             <option key={kind} value={kind}>
               {word}
             </option>
           ))}
         </Select>
-        <TextInput {...field('author')} label="Author" optional />
-        <TextInput {...field('day')} type="date" label="Date" required />
+        <TextInput {...field('author')} label={t('Author')} optional />
+        <TextInput {...field('day')} type="date" label={t('Date')} required />
       </div>
       <div className="grid gap-1.5">
         <MarkdownEditor
           {...field('markdown')}
           text={text}
-          label="Text"
-          hint="Markdown: ## before a section, ``` around code with its language, [^1] for a footnote, [[ for a link to the library. Paste or drop pictures."
+          label={t('Text')}
+          hint={t(
+            'Markdown: ## before a section, ``` around code with its language, [^1] for a footnote, [[ for a link to the library. Paste or drop pictures.',
+          )}
           long
         />
         <Autosave text={text} />
@@ -75,22 +78,22 @@ export function LibraryPageForm({ who, action, values, history, status }: Props)
       {state.preview ? <TextPreview tree={state.preview} /> : null}
       <TextInput
         {...field('tags')}
-        label="Tags"
+        label={t('Tags')}
         optional
-        hint="Put commas between them. People can search for tag:raft."
+        hint={t('Put commas between them. People can search for tag:raft.')}
       />
       <TextArea
         {...field('ideas')}
-        label="Questions for the table"
+        label={t('Questions for the table')}
         optional
-        hint="One per line. Readers can propose them for the next event."
+        hint={t('One per line. Readers can propose them for the next event.')}
         rows={4}
       />
       <TextArea
         {...field('sources')}
-        label="Based on"
+        label={t('Based on')}
         optional
-        hint="One source per line: what it is, then its web address if it has one."
+        hint={t('One source per line: what it is, then its web address if it has one.')}
         rows={3}
       />
       <SaveAndPublishButtons isPublished={isPublished} unpublish="withdraw" />

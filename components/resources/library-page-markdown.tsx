@@ -1,6 +1,7 @@
 import type { Root } from 'hast'
 import type { ComponentProps, ReactNode } from 'react'
 import { Markdown } from '#components/ui/markdown.tsx'
+import { t } from '#lib/translation/t'
 
 type Heading = 'h2' | 'h3' | 'h4'
 
@@ -10,7 +11,7 @@ function createAnchoredHeading(Tag: Heading) {
     return (
       <Tag id={id} dir="auto">
         {children}{' '}
-        <a href={`#${id}`} className="heading-anchor" aria-label="Link to this section" aria-describedby={id}>
+        <a href={`#${id}`} className="heading-anchor" aria-label={t('Link to this section')} aria-describedby={id}>
           #
         </a>
       </Tag>

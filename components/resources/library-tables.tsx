@@ -5,14 +5,15 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { itemKindName, type LibraryItem } from '#lib/resources/view-library'
 import { type DeadLink, linkProblems } from '#lib/resources/view-link-check'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 /** The organizers' table of resources and pages, including drafts. Each title links to the editor. */
 export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): ReactNode {
   return (
     <Table
-      caption="Resources and pages"
-      columns={[{ label: 'Title' }, { label: 'Type' }, { label: 'Author' }, { label: 'Year' }]}
+      caption={t('Resources and pages')}
+      columns={[{ label: t('Title') }, { label: t('Type') }, { label: t('Author') }, { label: t('Year') }]}
       rows={items.map((item) => ({
         key: item.id,
         cells: [
@@ -23,7 +24,7 @@ export function LibraryItemTable({ items }: { items: readonly LibraryItem[] }): 
             >
               {item.title}
             </TextLink>{' '}
-            {item.page?.draft ? <Badge>Draft</Badge> : null}
+            {item.page?.draft ? <Badge>{t('Draft')}</Badge> : null}
           </span>,
           itemKindName(item),
           item.author && (
@@ -43,7 +44,7 @@ export function DeadLinkTable({ caption, links }: { caption: string; links: read
   return (
     <Table
       caption={caption}
-      columns={[{ label: 'Resource' }, { label: 'Web address' }, { label: 'Reason' }]}
+      columns={[{ label: t('Resource') }, { label: t('Web address') }, { label: t('Reason') }]}
       rows={links.map(({ id, title, url, problem }) => ({
         key: id,
         cells: [
@@ -55,7 +56,7 @@ export function DeadLinkTable({ caption, links }: { caption: string; links: read
           <a key="url" href={url} rel="noopener" className="wrap-anywhere">
             {url}
           </a>,
-          linkProblems[problem],
+          linkProblems()[problem],
         ],
       }))}
     />

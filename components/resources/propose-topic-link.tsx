@@ -4,6 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { type NextBoard, toTopicTitle } from '#lib/resources/mentions/view'
+import { t } from '#lib/translation/t'
 
 type Props = { title: string; next: NextBoard | null; variant?: 'primary' | 'secondary'; children: ReactNode }
 
@@ -12,7 +13,8 @@ export function ProposeTopicLink({ title, next, variant = 'primary', children }:
   if (!next)
     return (
       <p className="text-muted">
-        You can propose this once there’s an upcoming event. <TextLink href={paths.subscribe()}>Get an email</TextLink>
+        You can propose this once there’s an upcoming event.{' '}
+        <TextLink href={paths.subscribe()}>{t('Get an email')}</TextLink>
       </p>
     )
   return (

@@ -11,6 +11,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { paths } from '#lib/paths'
 import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
+import { t } from '#lib/translation/t'
 
 const scope = 'resource'
 
@@ -40,42 +41,42 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
       <ErrorSummary failure={failure} scope={scope} />
       {state.values.existing ? (
         <p>
-          <TextLink href={paths.resource(state.values.existing)}>See it in the library</TextLink>
+          <TextLink href={paths.resource(state.values.existing)}>{t('See it in the library')}</TextLink>
         </p>
       ) : null}
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="revision" value={typed.revision ?? 0} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
-      <TextInput {...field('title')} label="Title" required />
+      <TextInput {...field('title')} label={t('Title')} required />
       <TextInput
         {...field('url')}
         inputMode="url"
         autoCapitalize="none"
-        label="Web address"
+        label={t('Web address')}
         optional={!isSuggestion}
         required={isSuggestion}
         placeholder="https://"
       />
       <div className="grid items-start gap-x-4 gap-y-6 sm:grid-cols-3">
         {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-        <Select key={typed.kind} {...field('kind')} label="Type">
+        <Select key={typed.kind} {...field('kind')} label={t('Type')}>
           {resourceKindOrder.map((kind) => (
             <option key={kind} value={kind}>
-              {resourceKinds[kind].one}
+              {resourceKinds()[kind].one}
             </option>
           ))}
         </Select>
-        <TextInput {...field('author')} label="Author" optional />
-        <TextInput {...field('year')} label="Year" optional inputMode="numeric" autoComplete="off" />
+        <TextInput {...field('author')} label={t('Author')} optional />
+        <TextInput {...field('year')} label={t('Year')} optional inputMode="numeric" autoComplete="off" />
       </div>
-      <TextArea {...field('line')} label="Why is it worth it?" optional hint="One sentence." rows={2} />
-      <TextInput {...field('tags')} label="Tags" optional hint="Put commas between them." />
+      <TextArea {...field('line')} label={t('Why is it worth it?')} optional hint={t('One sentence.')} rows={2} />
+      <TextInput {...field('tags')} label={t('Tags')} optional hint={t('Put commas between them.')} />
       {isSuggestion ? null : (
         <TextArea
           {...field('otherNames')}
-          label="Other names"
+          label={t('Other names')}
           optional
-          hint="Nicknames and short forms, one per line. Search finds it by these too."
+          hint={t('Nicknames and short forms, one per line. Search finds it by these too.')}
           rows={2}
         />
       )}

@@ -5,12 +5,13 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type ManagedResource, resourceKinds } from '#lib/resources/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Props = { id: string; others: readonly ManagedResource[]; merge: FormAction }
 
 export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
-  if (others.length === 0) return <p className="text-muted">No other resource has a title like that.</p>
+  if (others.length === 0) return <p className="text-muted">{t('No other resource has a title like that.')}</p>
   return (
     <ul className="max-w-[46rem] border-line border-t">
       {others.map((other) => (
@@ -20,7 +21,7 @@ export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
               <TextLink href={paths.resource(other.slug)}>{other.title}</TextLink>
             </p>
             <p className="fact text-muted">
-              {[resourceKinds[other.kind].one, other.author, other.url].filter(Boolean).join(' · ')}
+              {[resourceKinds()[other.kind].one, other.author, other.url].filter(Boolean).join(' · ')}
             </p>
           </div>
           <SingleButtonForm action={merge} fields={{ id, into: other.id }} className="shrink-0">
@@ -28,8 +29,10 @@ export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
               variant="secondary"
               size="small"
               question={`Merge into “${other.title}”?`}
-              text="That one stays. It gets this one’s tags and mentions, and old links lead to it. You can’t undo this."
-              yes="Merge"
+              text={t(
+                'That one stays. It gets this one’s tags and mentions, and old links lead to it. You can’t undo this.',
+              )}
+              yes={t('Merge')}
             >
               Merge<span className="sr-only"> into {other.title}</span>
             </ConfirmButton>

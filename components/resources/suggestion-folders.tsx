@@ -5,6 +5,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SuggestionFolder } from '#lib/resources/rules-suggestions'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type ButtonsProps = { folder?: string; count: number; decide: FormAction }
@@ -21,8 +22,8 @@ export function FolderButtons({ folder, count, decide }: ButtonsProps): ReactNod
           variant="secondary"
           size="small"
           question={`Add ${links} to the library?`}
-          text="Everyone will see their addresses, titles, notes and tags."
-          yes="Approve"
+          text={t('Everyone will see their addresses, titles, notes and tags.')}
+          yes={t('Approve')}
         >
           Approve {links}
           {which}
@@ -33,8 +34,8 @@ export function FolderButtons({ folder, count, decide }: ButtonsProps): ReactNod
           variant="quiet"
           size="small"
           question={`Dismiss ${links}?`}
-          text="You can’t undo this."
-          yes="Dismiss"
+          text={t('You can’t undo this.')}
+          yes={t('Dismiss')}
         >
           Dismiss{which}
         </ConfirmButton>
@@ -53,10 +54,10 @@ export function SuggestionFolders({ folders, total, decide }: Props): ReactNode 
   const inFolders = folders.reduce((sum, { count }) => sum + count, 0)
   if (inFolders < 2) return null
   return (
-    <ul aria-label="Folders" className="card card-small mb-8 grid gap-4">
+    <ul aria-label={t('Folders')} className="card card-small mb-8 grid gap-4">
       {folders.length > 1 ? (
         <li className={`${rowClass} border-line border-b pb-4`}>
-          <strong>All folders</strong>
+          <strong>{t('All folders')}</strong>
           <FolderButtons count={inFolders} decide={decide} />
         </li>
       ) : null}
@@ -73,7 +74,7 @@ export function SuggestionFolders({ folders, total, decide }: Props): ReactNode 
       {folders.length > maxFolders ? <li className="text-muted">These are the first {maxFolders}.</li> : null}
       {total > inFolders ? (
         <li className="text-fine text-muted">
-          Links that may be private or lead to a call are in no folder. Decide on them one by one.
+          {t('Links that may be private or lead to a call are in no folder. Decide on them one by one.')}
         </li>
       ) : null}
     </ul>

@@ -9,6 +9,7 @@ import { paths } from '#lib/paths'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/rules-suggestions'
 import { resourceKinds } from '#lib/resources/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 const listClass = 'border-line border-t'
@@ -48,7 +49,8 @@ function DismissButton({
   return (
     <SingleButtonForm action={decline} fields={{ url, folder }}>
       <SubmitButton size="small" variant="quiet">
-        Dismiss<span className="sr-only">: {url}</span>
+        {t('Dismiss')}
+        <span className="sr-only">: {url}</span>
       </SubmitButton>
     </SingleButtonForm>
   )
@@ -84,21 +86,23 @@ export function SuggestionList({ suggestions, folder = '', approve, decline }: S
             <>
               <SingleButtonForm action={approve} fields={{ id, folder }}>
                 <SubmitButton size="small" variant="secondary">
-                  Approve<span className="sr-only">: {title}</span>
+                  {t('Approve')}
+                  <span className="sr-only">: {title}</span>
                 </SubmitButton>
               </SingleButtonForm>
               <ButtonLink href={paths.organizeNewResource(url)} size="small" variant="quiet">
-                Edit first<span className="sr-only">: {title}</span>
+                {t('Edit first')}
+                <span className="sr-only">: {title}</span>
               </ButtonLink>
               <DismissButton url={url} folder={folder} decline={decline} />
             </>
           }
         >
           <p className="fact text-muted">
-            {[resourceKinds[kind].one, author, year, tags.join(', ')].filter(Boolean).join(' · ')}
+            {[resourceKinds()[kind].one, author, year, tags.join(', ')].filter(Boolean).join(' · ')}
           </p>
           {line ? <p dir={directionOf(line)}>{line}</p> : null}
-          {mayBePrivate ? <p className="text-fine font-semibold">This link may be private.</p> : null}
+          {mayBePrivate ? <p className="text-fine font-semibold">{t('This link may be private.')}</p> : null}
           {by === null ? null : (
             <p className="text-fine text-muted">
               Suggested by <bdi>{by}</bdi>
@@ -128,7 +132,8 @@ export function SuggestedLinksFromNotes({ links, decline }: SuggestedLinksFromNo
                 size="small"
                 variant="secondary"
               >
-                Add to library<span className="sr-only">: {url}</span>
+                {t('Add to library')}
+                <span className="sr-only">: {url}</span>
               </ButtonLink>
               <DismissButton url={url} decline={decline} />
             </>
@@ -151,7 +156,7 @@ export function PendingSuggestionsNotice({ count }: { count: number }): ReactNod
     <Notice silent className="mb-8">
       <p>
         <TextLink href={paths.organizeSuggestions()}>
-          {count === 1 ? 'Review 1 suggestion' : `Review ${count} suggestions`} for the library
+          {count === 1 ? t('Review 1 suggestion') : `Review ${count} suggestions`} for the library
         </TextLink>
       </p>
     </Notice>

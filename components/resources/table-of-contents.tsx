@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { TableOfContentsItems } from '#lib/resources/view-library-page'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 /** The table of contents: beside the text on wide screens, otherwise collapsed above it. Works without JavaScript. */
@@ -8,13 +9,13 @@ export function EntryTableOfContents({ contents }: { contents: TableOfContentsIt
   return (
     <>
       <details className="fold entry-contents-fold">
-        <summary>Contents</summary>
-        <nav aria-label="Contents, collapsed">
+        <summary>{t('Contents')}</summary>
+        <nav aria-label={t('Contents, collapsed')}>
           <ContentsList contents={contents} />
         </nav>
       </details>
-      <nav aria-label="Contents" className="entry-contents">
-        <p className="eyebrow mb-3">Contents</p>
+      <nav aria-label={t('Contents')} className="entry-contents">
+        <p className="eyebrow mb-3">{t('Contents')}</p>
         <ContentsList contents={contents} />
       </nav>
     </>

@@ -3,13 +3,14 @@ import { IconListRow } from '#components/search/icon-list-row.tsx'
 import { formatMonth } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import type { Discussion, TagView } from '#lib/resources/view-tags'
+import { t } from '#lib/translation/t'
 import { displayHostOf } from './library-item-list.tsx'
 
 export function TagDefinition({ tag: { definition, source } }: { tag: TagView }): ReactNode {
   return (
     <div className="grid min-w-0 max-w-[44rem] content-start gap-4 wrap-anywhere">
       <p dir="auto" className={definition ? 'font-prose text-lead whitespace-pre-line' : 'text-muted'}>
-        {definition || 'No definition yet.'}
+        {definition || t('No definition yet.')}
       </p>
       {source ? (
         <p className="fact text-muted">

@@ -14,7 +14,7 @@ export function mergeTagEdit(typed: FormValues, saved: FormValues): Conflict {
     (name, value) => {
       if (name !== 'stage') return null
       const stage = parseAdoptionStage(value)
-      return stage ? `“${curveStages[stage].name}”` : 'unknown'
+      return stage ? `“${curveStages()[stage].name}”` : 'unknown'
     },
   )
 }

@@ -9,6 +9,7 @@ import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { curveStages, stageOrder } from '#lib/resources/view-tags'
+import { t } from '#lib/translation/t'
 
 const scope = 'tag'
 
@@ -25,19 +26,30 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
-      <TextArea {...field('definition')} label="Definition" optional hint="What it is, in a few sentences." rows={5} />
-      <TextInput {...field('source')} type="url" label="Source" optional placeholder="https://" />
+      <TextArea
+        {...field('definition')}
+        label={t('Definition')}
+        optional
+        hint={t('What it is, in a few sentences.')}
+        rows={5}
+      />
+      <TextInput {...field('source')} type="url" label={t('Source')} optional placeholder="https://" />
       {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-      <Select key={typed.stage} {...field('stage')} label="Place on the adoption curve" hint="Who uses it today?">
-        <option value="">Unknown</option>
+      <Select
+        key={typed.stage}
+        {...field('stage')}
+        label={t('Place on the adoption curve')}
+        hint={t('Who uses it today?')}
+      >
+        <option value="">{t('Unknown')}</option>
         {stageOrder.map((stage) => (
           <option key={stage} value={stage}>
-            {curveStages[stage].name}
+            {curveStages()[stage].name}
           </option>
         ))}
       </Select>
       <div>
-        <SubmitButton>Save</SubmitButton>
+        <SubmitButton>{t('Save')}</SubmitButton>
       </div>
     </form>
   )

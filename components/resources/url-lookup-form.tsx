@@ -5,6 +5,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { UrlLookup } from '#lib/resources/rules-suggestions'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Props = { action: string; typed: string; errors: string[] | undefined; variant?: 'primary' | 'secondary' }
@@ -19,8 +20,8 @@ export function UrlLookupForm({ action, typed, errors, variant = 'primary' }: Pr
           name="url"
           inputMode="url"
           autoCapitalize="none"
-          label="Paste a link"
-          hint="We’ll fill in the title and author if we can."
+          label={t('Paste a link')}
+          hint={t('We’ll fill in the title and author if we can.')}
           placeholder="https://"
           defaultValue={typed}
           errors={errors}
@@ -28,7 +29,7 @@ export function UrlLookupForm({ action, typed, errors, variant = 'primary' }: Pr
         />
       </div>
       <Button type="submit" variant={variant}>
-        Continue
+        {t('Continue')}
       </Button>
     </form>
   )
@@ -38,7 +39,7 @@ export function UrlLookupForm({ action, typed, errors, variant = 'primary' }: Pr
 export function UrlLookupNotice({ found }: { found: UrlLookup }): ReactNode {
   if (found.is === 'in-library')
     return (
-      <Notice title="That’s already in the library." className="mb-8">
+      <Notice title={t('That’s already in the library.')} className="mb-8">
         <p dir={directionOf(found.title)} className="wrap-anywhere">
           <TextLink href={paths.resource(found.slug)}>{found.title}</TextLink>
         </p>
@@ -46,13 +47,13 @@ export function UrlLookupNotice({ found }: { found: UrlLookup }): ReactNode {
     )
   if (found.is === 'suggested')
     return (
-      <Notice title="That’s been suggested already." className="mb-8">
-        An organizer will look at it.
+      <Notice title={t('That’s been suggested already.')} className="mb-8">
+        {t('An organizer will look at it.')}
       </Notice>
     )
   return found.read ? null : (
-    <Notice title="We couldn’t read that page." className="mb-8">
-      Fill in its title yourself.
+    <Notice title={t('We couldn’t read that page.')} className="mb-8">
+      {t('Fill in its title yourself.')}
     </Notice>
   )
 }

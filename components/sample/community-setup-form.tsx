@@ -13,6 +13,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentZoneName } from '#lib/date-format'
 import { siteLanguage, suggestLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 const scope = 'welcome'
 const subscribeToNothing = () => () => undefined
@@ -43,51 +44,51 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
   return (
     <form action={submit} onSubmit={submitWithoutReset} className="grid gap-5">
       <ErrorSummary failure={failure} scope={scope} />
-      <TextInput {...field('name')} label="Community name" autoComplete="off" required />
+      <TextInput {...field('name')} label={t('Community name')} autoComplete="off" required />
       <TextInput
         {...field('tagline')}
-        label="What you’re about"
-        hint="One sentence for your home page."
+        label={t('What you’re about')}
+        hint={t('One sentence for your home page.')}
         maxLength={200}
         optional
       />
       <TextInput
         {...field('ownName')}
-        label="Your name"
-        hint="Events say “Hosted by” with this name."
+        label={t('Your name')}
+        hint={t('Events say “Hosted by” with this name.')}
         autoComplete="name"
         required
       />
       {asksEmail ? (
-        <TextInput {...field('email')} type="email" label="Your email" autoComplete="email" required />
+        <TextInput {...field('email')} type="email" label={t('Your email')} autoComplete="email" required />
       ) : null}
       <Checkbox
         scope={scope}
         name="isContact"
-        label="Use my email as the contact address"
-        hint="Replies to our emails go there. It’s shown on every page."
+        label={t('Use my email as the contact address')}
+        hint={t('Replies to our emails go there. It’s shown on every page.')}
         defaultChecked={!failure || typed.isContact === 'on'}
       />
       <AutocompleteInput
         key={timeZone}
         {...field('timeZone')}
-        label="Time zone"
-        hint="Type a city to change it."
+        label={t('Time zone')}
+        hint={t('Type a city to change it.')}
         options={zones}
         required
       />
       <LanguageField key={language} {...field('language')} />
-      <PictureField name="logo" scope={scope} label="Logo" optional errors={failure?.fields?.logo} />
+      <PictureField name="logo" scope={scope} label={t('Logo')} optional errors={failure?.fields?.logo} />
       <AccentColorField {...field('accent')} />
       {backupFolder ? (
-        <Notice silent title="This replaces the sample, and anything you added to it.">
+        <Notice silent title={t('This replaces the sample, and anything you added to it.')}>
           <p>
             We save a backup first, in <code className="text-fine wrap-anywhere">{backupFolder}</code>.
           </p>
         </Notice>
       ) : null}
       <div>
-        <SubmitButton>Start my community</SubmitButton>
+        <SubmitButton>{t('Start my community')}</SubmitButton>
       </div>
     </form>
   )

@@ -6,40 +6,50 @@ import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { FirstSteps } from '#lib/sample/setup-checklist'
+import { t } from '#lib/translation/t'
 
-const steps = [
-  {
-    key: 'event',
-    title: 'Create your first event',
-    hint: 'One date, or one that repeats.',
-    href: paths.organizeNewEvent(),
-  },
-  {
-    key: 'people',
-    title: 'Bring your people',
-    hint: 'Paste addresses, or upload a list.',
-    href: paths.organizeImport(),
-  },
-  { key: 'email', title: 'Send a test email', hint: 'Make sure invitations will arrive.', href: paths.organizeMail() },
-] as const
+const steps = perLanguage(
+  () =>
+    [
+      {
+        key: 'event',
+        title: t('Create your first event'),
+        hint: t('One date, or one that repeats.'),
+        href: paths.organizeNewEvent(),
+      },
+      {
+        key: 'people',
+        title: t('Bring your people'),
+        hint: t('Paste addresses, or upload a list.'),
+        href: paths.organizeImport(),
+      },
+      {
+        key: 'email',
+        title: t('Send a test email'),
+        hint: t('Make sure invitations will arrive.'),
+        href: paths.organizeMail(),
+      },
+    ] as const,
+)
 
 export function SetupChecklist({ done, hide }: { done: FirstSteps; hide: FormAction }): ReactNode {
   return (
     <Card as="section" aria-labelledby="first-steps" className="mb-10">
       <div className="flex flex-wrap items-center justify-between gap-x-4">
         <h2 id="first-steps" className="text-title">
-          {steps.every(({ key }) => done[key]) ? 'You’re all set' : 'First steps'}
+          {steps().every(({ key }) => done[key]) ? t('You’re all set') : t('First steps')}
         </h2>
         <SingleButtonForm action={hide} fields={{}}>
           <SubmitButton variant="quiet" size="small">
-            Hide checklist
+            {t('Hide checklist')}
           </SubmitButton>
         </SingleButtonForm>
       </div>
       <ol className="mt-5 grid gap-5 md:grid-cols-3">
-        {steps.map(({ key, title, hint, href }, at) => (
+        {steps().map(({ key, title, hint, href }, at) => (
           <li key={key} className="flex items-start gap-3">
             {done[key] ? (
               <span className="text-yes">
@@ -55,14 +65,14 @@ export function SetupChecklist({ done, hide }: { done: FirstSteps; hide: FormAct
             )}
             <div>
               <TextLink href={href}>{title}</TextLink>
-              <p className="text-muted">{done[key] ? 'Done' : hint}</p>
+              <p className="text-muted">{done[key] ? t('Done') : hint}</p>
             </div>
           </li>
         ))}
       </ol>
       <p className="mt-5 text-muted">
         Been meeting for a while?{' '}
-        <TextLink href={paths.organizeImport()}>Import your events, notes, and links</TextLink>.
+        <TextLink href={paths.organizeImport()}>{t('Import your events, notes, and links')}</TextLink>.
       </p>
     </Card>
   )

@@ -5,6 +5,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Filter } from '#lib/search/queries'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
+import { t } from '#lib/translation/t'
 
 /**
  * A form to search a list, which works without JavaScript. `otherFilters` are query parameters to submit with the
@@ -45,12 +46,12 @@ export function ListSearchForm({
           />
         </div>
         <Button type="submit" variant="secondary" className="mt-7">
-          Find
+          {t('Find')}
         </Button>
       </form>
       {filter?.similar ? (
-        <Notice title="No exact match." className="mb-6">
-          These come closest. <Link href={all}>Show everything</Link>
+        <Notice title={t('No exact match.')} className="mb-6">
+          These come closest. <Link href={all}>{t('Show everything')}</Link>
         </Notice>
       ) : null}
     </search>

@@ -6,6 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { toTopicTitle } from '#lib/resources/mentions/view'
 import { withoutFilters } from '#lib/search/rules-query'
+import { t } from '#lib/translation/t'
 
 type Props = {
   typed: string
@@ -21,7 +22,7 @@ export function NoSearchResults({ typed, wider, board, tags }: Props): ReactNode
   const canPropose = board !== null && wider === null && topic !== ''
   const action = canPropose && (
     <ButtonLink href={paths.proposeIdea(board, toTopicTitle(topic))} variant="secondary">
-      Propose it as a topic
+      {t('Propose it as a topic')}
     </ButtonLink>
   )
   return (
@@ -41,8 +42,8 @@ export function NoSearchResults({ typed, wider, board, tags }: Props): ReactNode
       </EmptyState>
       {tags.length > 0 ? (
         <section className="text-center">
-          <h2 className="eyebrow mb-3">Or browse by tag</h2>
-          <Chips label="Common tags" className="justify-center">
+          <h2 className="eyebrow mb-3">{t('Or browse by tag')}</h2>
+          <Chips label={t('Common tags')} className="justify-center">
             {tags.map(({ name }) => (
               <Chip key={name} href={paths.tag(name)}>
                 {name}

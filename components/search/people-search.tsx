@@ -1,16 +1,20 @@
 import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { type PeopleFilter, type PeopleQuery, peopleFilters } from '#lib/people/view-people-list'
+import { t } from '#lib/translation/t'
 import { ListSearchForm } from './list-search-form.tsx'
 
-const filterLabels: Record<PeopleFilter, string> = {
-  everybody: 'Everyone',
-  organizers: 'Organizers',
-  subscribers: 'Subscribers',
-  unsubscribed: 'Unsubscribed',
-  removed: 'Blocked',
-}
+const filterLabels = perLanguage(
+  (): Record<PeopleFilter, string> => ({
+    everybody: t('Everyone'),
+    organizers: t('Organizers'),
+    subscribers: t('Subscribers'),
+    unsubscribed: t('Unsubscribed'),
+    removed: t('Blocked'),
+  }),
+)
 
 type Props = {
   listQuery: PeopleQuery
@@ -23,7 +27,7 @@ type Props = {
 export function PeopleSearch({ listQuery: { search, show, sort }, similar, counts }: Props): ReactNode {
   const shown = (each: PeopleFilter) => (each === 'everybody' ? '' : each)
   const links = peopleFilters.map((each) => ({
-    label: filterLabels[each],
+    label: filterLabels()[each],
     href: paths.organizePeople({ q: search, show: shown(each), sort }),
     current: each === show,
     count: counts[each],
@@ -31,7 +35,7 @@ export function PeopleSearch({ listQuery: { search, show, sort }, similar, count
   return (
     <>
       <ListSearchForm
-        label="Search by name, email or tag"
+        label={t('Search by name, email or tag')}
         typed={search}
         filter={{ similar, problem: null }}
         action={paths.organizePeople()}
@@ -39,7 +43,7 @@ export function PeopleSearch({ listQuery: { search, show, sort }, similar, count
         all={paths.organizePeople({ show: shown(show), sort })}
         maxLength={100}
       />
-      <FilterLinks label="Show" links={links} />
+      <FilterLinks label={t('Show')} links={links} />
     </>
   )
 }

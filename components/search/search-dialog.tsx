@@ -4,6 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState 
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { ItemKindIcon } from './item-kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
@@ -42,7 +43,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes a native dialog
     <dialog
       ref={element}
-      aria-label="Search"
+      aria-label={t('Search')}
       className="question mt-[min(12dvh,6rem)] w-[min(40rem,calc(100vw-2rem))]"
       onClose={onClose}
       onClick={({ target }) => target === element.current && element.current.close()}
@@ -52,7 +53,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
           name="q"
           type="text"
           role="combobox"
-          aria-label="Search for"
+          aria-label={t('Search for')}
           aria-autocomplete="list"
           aria-expanded={count > 0}
           aria-controls={`${id}-list`}
@@ -69,10 +70,10 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
           }}
           onKeyDown={onKeyDown}
         />
-        <Button type="submit">Search</Button>
+        <Button type="submit">{t('Search')}</Button>
       </form>
-      {similar ? <p className="mt-3 text-fine text-muted">No exact match. These come closest.</p> : null}
-      <div id={`${id}-list`} role="listbox" aria-label="Suggestions" className={count > 0 ? 'mt-4' : undefined}>
+      {similar ? <p className="mt-3 text-fine text-muted">{t('No exact match. These come closest.')}</p> : null}
+      <div id={`${id}-list`} role="listbox" aria-label={t('Suggestions')} className={count > 0 ? 'mt-4' : undefined}>
         {found?.map((result, at) => (
           <SearchSuggestionOption
             key={`${result.kind} ${result.id}`}
@@ -85,7 +86,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
       </div>
       <p role="status" className={count > 0 ? 'sr-only' : 'mt-3 text-fine text-muted empty:hidden'}>
         {similar ? 'No exact match. ' : null}
-        {found && (count === 0 ? 'Nothing found.' : formatCount(count, 'suggestion.', 'suggestions.'))}
+        {found && (count === 0 ? t('Nothing found.') : formatCount(count, 'suggestion.', 'suggestions.'))}
       </p>
     </dialog>
   )

@@ -2,20 +2,22 @@ import type { ReactNode } from 'react'
 import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { kinds } from '#lib/search/rules-searchable-kinds'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
 import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kind-filter'
+import { t } from '#lib/translation/t'
 
-const filters = [
-  ['', 'Everything'] as const,
-  ...Object.entries(kinds).flatMap(([kind, { filter }]) => (filter ? [[kind, filter] as const] : [])),
-]
+const filters = perLanguage(() => [
+  ['', t('Everything')] as const,
+  ...Object.entries(kinds()).flatMap(([kind, { filter }]) => (filter ? [[kind, filter] as const] : [])),
+])
 
 /** The search field and its filters. A plain form and links, which work without JavaScript. */
 export function SearchForm({ typed, error }: { typed: string; error: string | null }): ReactNode {
   const kind = kindFilterValueOf(typed)
-  const links = filters.map(([each, label]) => ({
+  const links = filters().map(([each, label]) => ({
     label,
     href: paths.search(withKindFilter(typed, each)),
     current: each === kind,
@@ -29,21 +31,21 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
               scope="search"
               name="q"
               type="search"
-              label="Search for"
-              hint="Try paper from last spring, “at least once”, -word, tag:raft, after:2024."
+              label={t('Search for')}
+              hint={t('Try paper from last spring, “at least once”, -word, tag:raft, after:2024.')}
               defaultValue={typed.slice(0, maxQueryLength)}
               maxLength={maxQueryLength}
               errors={error === null ? undefined : [error]}
             />
           </div>
           <Button type="submit" className="mt-7">
-            Search
+            {t('Search')}
           </Button>
         </form>
       </search>
       {typed.trim() && error === null ? (
         <div className="chips-row">
-          <FilterLinks label="Show" links={links} />
+          <FilterLinks label={t('Show')} links={links} />
         </div>
       ) : null}
     </>

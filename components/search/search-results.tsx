@@ -1,19 +1,23 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
 import { resourceKindOf } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-searchable-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import { IconListRow } from './icon-list-row.tsx'
 import type { IconKind } from './item-kind-icon.tsx'
 
-const labels: Readonly<Record<string, string>> = {
-  cancelled: 'Canceled',
-  organizer: 'Organizer',
-  'study-notes': 'Study notes',
-  topic: 'Topic page',
-}
+const labels = perLanguage(
+  (): Readonly<Record<string, string>> => ({
+    cancelled: t('Canceled'),
+    organizer: t('Organizer'),
+    'study-notes': t('Study notes'),
+    topic: t('Topic page'),
+  }),
+)
 
 export function SearchResults({ results }: { results: readonly SearchResult[] }): ReactNode {
   return (
@@ -29,7 +33,7 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
             <>
               {resultDetailsOf(result)}
               {result.missing.length > 0 ? ` · Doesn’t match: ${result.missing.join(', ')}` : null}{' '}
-              {result.draft ? <Badge>Draft</Badge> : null}
+              {result.draft ? <Badge>{t('Draft')}</Badge> : null}
             </>
           }
         >
@@ -46,7 +50,7 @@ export function iconKindOf({ kind, label }: SearchResult): IconKind {
 }
 
 export function resultDetailsOf({ kind, label, event, date, mentioned }: SearchResult): string {
-  const what = label === null || label === 'member' ? kinds[kind].name : (labels[label] ?? capitalize(label))
+  const what = label === null || label === 'member' ? kinds()[kind].name : (labels()[label] ?? capitalize(label))
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
   return [what, event, day, mentionMonthsText(mentioned)].filter(Boolean).join(' · ')
 }

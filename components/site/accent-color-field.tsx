@@ -6,6 +6,7 @@ import { buttonClass } from '#components/ui/button-class.ts'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { Field, type FieldProps } from '#components/ui/field.tsx'
 import { accentCssVariablesOf, defaultAccent } from '#lib/site/rules-accent-color'
+import { t } from '#lib/translation/t'
 
 const swatches = {
   Cobalt: defaultAccent,
@@ -30,7 +31,11 @@ export function AccentColorField({ defaultValue = defaultAccent, ...field }: Pro
     return watchField(element, read)
   }, [])
   return (
-    <Field {...field} label="Accent color" hint="For buttons and covers. We choose the text on it to be readable.">
+    <Field
+      {...field}
+      label={t('Accent color')}
+      hint={t('For buttons and covers. We choose the text on it to be readable.')}
+    >
       {(control) => (
         <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
           <div className="flex flex-wrap items-center gap-2">
@@ -60,8 +65,8 @@ export function AccentColorField({ defaultValue = defaultAccent, ...field }: Pro
             style={accentCssVariablesOf(color)}
             className="flex items-center gap-3 noscript:hidden"
           >
-            <span className={`${buttonClass({ size: 'small' })} pointer-events-none`}>Save a seat</span>
-            <CountDots filled={4} total={7} label="Seats" />
+            <span className={`${buttonClass({ size: 'small' })} pointer-events-none`}>{t('Save a seat')}</span>
+            <CountDots filled={4} total={7} label={t('Seats')} />
           </div>
         </div>
       )}

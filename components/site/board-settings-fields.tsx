@@ -1,16 +1,20 @@
 import type { ComponentProps, ReactNode } from 'react'
 import { Checkbox, type FieldProps, Select, TextInput } from '#components/ui/field.tsx'
+import { perLanguage } from '#lib/language'
 import type { Admission } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { boardCheckboxes } from './board-settings-checkboxes.ts'
 
 type FieldOf = (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue?: string | undefined }
 
-export const admissionLabels: Record<Admission, string> = {
-  guests: 'Anyone, with just a name',
-  code: 'Anyone with the code or an RSVP',
-  members: 'Members who are signed in',
-  rsvps: 'Only people with an RSVP',
-}
+export const admissionLabels = perLanguage(
+  (): Record<Admission, string> => ({
+    guests: t('Anyone, with just a name'),
+    code: t('Anyone with the code or an RSVP'),
+    members: t('Members who are signed in'),
+    rsvps: t('Only people with an RSVP'),
+  }),
+)
 
 type Props = { field: FieldOf; values: Readonly<Record<string, string>> }
 
@@ -21,33 +25,42 @@ export function BoardSettingsFields({ field, values }: Props): ReactNode {
     const { defaultValue: _, ...rest } = field(name)
     return { ...rest, defaultChecked: values[name] === 'on' }
   }
-  const collapsedFields = ['romanVoteSeconds', 'noThumbLimit', 'admission', ...boardCheckboxes.map(({ name }) => name)]
+  const collapsedFields = [
+    'romanVoteSeconds',
+    'noThumbLimit',
+    'admission',
+    ...boardCheckboxes().map(({ name }) => name),
+  ]
   const hasCollapsedError = collapsedFields.some((name) => field(name).errors?.length)
   return (
     <>
       <div className="grid items-start gap-5 sm:grid-cols-3">
-        <TextInput {...input('votesEach')} label="Votes per person" inputMode="numeric" hint="1 to 10" />
-        <TextInput {...input('ladder')} label="Minutes per topic" hint="Like 5 or 7:30" />
-        <TextInput {...input('extensions')} label="Minutes per extension" hint="One, or several in order: 3, 2" />
+        <TextInput {...input('votesEach')} label={t('Votes per person')} inputMode="numeric" hint="1 to 10" />
+        <TextInput {...input('ladder')} label={t('Minutes per topic')} hint={t('Like 5 or 7:30')} />
+        <TextInput
+          {...input('extensions')}
+          label={t('Minutes per extension')}
+          hint={t('One, or several in order: 3, 2')}
+        />
       </div>
       <details key={`more ${hasCollapsedError}`} className="fold" open={hasCollapsedError}>
-        <summary>More options</summary>
+        <summary>{t('More options')}</summary>
         <div className="grid gap-4 pt-3">
-          <Select key={values.admission} {...input('admission')} label="Who can join">
-            {Object.entries(admissionLabels).map(([value, words]) => (
+          <Select key={values.admission} {...input('admission')} label={t('Who can join')}>
+            {Object.entries(admissionLabels()).map(([value, words]) => (
               <option key={value} value={value}>
                 {words}
               </option>
             ))}
           </Select>
-          <TextInput {...input('romanVoteSeconds')} label="Seconds for the thumb vote" inputMode="numeric" />
+          <TextInput {...input('romanVoteSeconds')} label={t('Seconds for the thumb vote')} inputMode="numeric" />
           <Checkbox
             key={`noThumbLimit ${values.noThumbLimit}`}
             {...box('noThumbLimit')}
-            label="No time limit on thumb votes"
-            hint="They stay open until the moderator decides."
+            label={t('No time limit on thumb votes')}
+            hint={t('They stay open until the moderator decides.')}
           />
-          {boardCheckboxes.map(({ name, ...words }) => (
+          {boardCheckboxes().map(({ name, ...words }) => (
             <Checkbox key={`${name} ${values[name]}`} {...box(name)} {...words} />
           ))}
         </div>

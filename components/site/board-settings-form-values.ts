@@ -5,7 +5,9 @@ import { boardCheckboxes } from './board-settings-checkboxes.ts'
 /** The form's values for board settings. `ladder` has a topic's first timebox, and `extensions` the later ones. */
 export function boardSettingsFormValuesOf(board: BoardDefaults): Record<string, string> {
   const { votesEach, admission, ladder, romanVoteSeconds: seconds } = board
-  const checked = boardCheckboxes.filter(({ name }) => board[name]).map(({ name }) => [name, 'on'])
+  const checked = boardCheckboxes()
+    .filter(({ name }) => board[name])
+    .map(({ name }) => [name, 'on'])
   return {
     votesEach: String(votesEach),
     admission,

@@ -5,6 +5,7 @@ import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { zoneName } from '#lib/date-format'
 import type { SiteView } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { HostedBy } from './hosted-by.tsx'
 
@@ -17,7 +18,7 @@ export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
   const { votesEach, ladder } = site.board
   const [first = 300, ...more] = ladder
   const facts = [
-    { icon: CalendarDays, name: site.frequency || 'Time zone', text: zoneName(site.timeZone) },
+    { icon: CalendarDays, name: site.frequency || t('Time zone'), text: zoneName(site.timeZone) },
     { icon: CircleDot, name: formatCount(votesEach, 'vote'), text: 'per person' },
     {
       icon: Coffee,
@@ -26,7 +27,7 @@ export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
     },
   ]
   return (
-    <aside aria-label="At a glance" className="grid gap-8 self-start">
+    <aside aria-label={t('At a glance')} className="grid gap-8 self-start">
       <Card className="grid gap-4">
         {facts.map(({ icon, name, text }) => (
           <div key={name} className="tile-row">
@@ -43,7 +44,7 @@ export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
       </Card>
       {site.topics.length > 0 ? (
         <div>
-          <h2 className="mb-4 text-lead">Popular topics</h2>
+          <h2 className="mb-4 text-lead">{t('Popular topics')}</h2>
           <ul className="grid grid-cols-2 gap-3">
             {site.topics.map((topic) => (
               <StickyNote

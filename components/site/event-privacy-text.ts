@@ -1,17 +1,18 @@
 import type { Privacy } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 
-const chathamHouseText = 'Chatham House: share what was said, but not who said it.'
+const chathamHouseText = () => t('Chatham House: share what was said, but not who said it.')
 
 /** The row about the Chatham House Rule on an event's page and its published notes. Empty if the rule doesn't apply. */
 export function privacySummaryRowsOf({ chathamHouse }: Privacy): { label: string; value: string }[] {
-  return chathamHouse ? [{ label: 'Rule', value: chathamHouseText }] : []
+  return chathamHouse ? [{ label: t('Rule'), value: chathamHouseText() }] : []
 }
 
 /** What a board says about its privacy. Empty if nothing is private. */
 export function boardPrivacyText({ chathamHouse, notesHidden }: Privacy): string {
   const texts = [
-    chathamHouse && chathamHouseText,
-    notesHidden && 'Only people who take part can read the board’s notes.',
+    chathamHouse && chathamHouseText(),
+    notesHidden && t('Only people who take part can read the board’s notes.'),
   ]
   return texts.filter(Boolean).join(' ')
 }

@@ -4,17 +4,18 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { mailtoLink } from '#components/ui/mailto.ts'
 import { paths } from '#lib/paths'
 import type { SiteText } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { SiteMarkdown } from './site-markdown.tsx'
 
 export function GetInvolvedSection({ text, contactEmail }: { text: SiteText; contactEmail: string | null }): ReactNode {
   return (
-    <Section id="join-in" title="Join in">
+    <Section id="join-in" title={t('Join in')}>
       <SiteMarkdown text={text} />
       <p className="mt-6 flex flex-wrap gap-3">
-        <ButtonLink href={paths.getInvolved()}>Get involved</ButtonLink>
+        <ButtonLink href={paths.getInvolved()}>{t('Get involved')}</ButtonLink>
         {contactEmail ? (
           <ButtonLink href={mailtoLink(contactEmail)} variant="secondary" plain>
-            Email us
+            {t('Email us')}
           </ButtonLink>
         ) : null}
       </p>

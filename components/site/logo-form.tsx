@@ -10,6 +10,7 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 const scope = 'logo'
 
@@ -21,8 +22,8 @@ export function LogoForm({ version, save, remove, open }: Props): ReactNode {
   const seen = String(version ?? 0)
   return (
     <CollapsibleFields
-      title="Logo"
-      summary={logoUrl ? 'On pages, emails, and link previews' : 'None yet'}
+      title={t('Logo')}
+      summary={logoUrl ? t('On pages, emails, and link previews') : t('None yet')}
       open={open || failure !== null}
     >
       <form action={submit} className="grid gap-6">
@@ -31,24 +32,24 @@ export function LogoForm({ version, save, remove, open }: Props): ReactNode {
         <PictureField
           name="logo"
           scope={scope}
-          label={logoUrl ? 'New picture' : 'Picture'}
+          label={logoUrl ? t('New picture') : t('Picture')}
           errors={failure?.fields?.logo}
           thumbnail={logoUrl}
           required
         />
         <div>
-          <SubmitButton variant="secondary">Use this logo</SubmitButton>
+          <SubmitButton variant="secondary">{t('Use this logo')}</SubmitButton>
         </div>
       </form>
       {logoUrl ? (
         <SingleButtonForm action={remove} fields={{ seen }}>
           <ConfirmButton
             variant="quiet"
-            question="Remove the logo?"
-            text="You can’t undo this. To bring it back, upload it again."
-            yes="Remove logo"
+            question={t('Remove the logo?')}
+            text={t('You can’t undo this. To bring it back, upload it again.')}
+            yes={t('Remove logo')}
           >
-            Remove logo
+            {t('Remove logo')}
           </ConfirmButton>
         </SingleButtonForm>
       ) : null}

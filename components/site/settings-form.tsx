@@ -11,8 +11,9 @@ import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
-import { languageOf, languages } from '#lib/language'
+import { languageOf, languages, perLanguage } from '#lib/language'
 import { defaultHeadline } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { AccentColorField } from './accent-color-field.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
 import { LanguageField } from './language-field.tsx'
@@ -20,32 +21,39 @@ import { hourCycleLabels, settingsCheckboxNames } from './settings-form-values.t
 
 const scope = 'site'
 
-const boardFields = ['votesEach', 'ladder', 'extensions', 'admission', 'romanVoteSeconds', ...settingsCheckboxNames]
+const boardFields = perLanguage(() => [
+  'votesEach',
+  'ladder',
+  'extensions',
+  'admission',
+  'romanVoteSeconds',
+  ...settingsCheckboxNames(),
+])
 
 type Text = { name: string; label: string; hint: string }
 const namesOf = (texts: Text[]) => texts.map(({ name }) => name)
 
-const aboutTexts: Text[] = [
-  { name: 'about', label: 'About', hint: 'Who you are. It comes first on the About page.' },
-  { name: 'format', label: 'Format', hint: 'How your events work.' },
-  { name: 'problems', label: 'Problems worth a coffee', hint: 'Questions your community keeps coming back to.' },
-  { name: 'credits', label: 'Who runs this', hint: 'Organizers, with links.' },
-  { name: 'call', label: 'Join in', hint: 'Your call for volunteers, speakers, and hosts.' },
-]
+const aboutTexts = perLanguage((): Text[] => [
+  { name: 'about', label: t('About'), hint: t('Who you are. It comes first on the About page.') },
+  { name: 'format', label: t('Format'), hint: t('How your events work.') },
+  { name: 'problems', label: t('Problems worth a coffee'), hint: t('Questions your community keeps coming back to.') },
+  { name: 'credits', label: t('Who runs this'), hint: t('Organizers, with links.') },
+  { name: 'call', label: t('Join in'), hint: t('Your call for volunteers, speakers, and hosts.') },
+])
 
-const policyTexts: Text[] = [
+const policyTexts = perLanguage((): Text[] => [
   {
     name: 'conduct',
-    label: 'Code of conduct',
-    hint: 'How you treat each other. Leave blank to use the standard one.',
+    label: t('Code of conduct'),
+    hint: t('How you treat each other. Leave blank to use the standard one.'),
   },
   {
     name: 'privacy',
-    label: 'Privacy: your additions',
-    hint: 'Who is responsible, where your server is, and who you share data with. We fill in the rest of the page.',
+    label: t('Privacy: your additions'),
+    hint: t('Who is responsible, where your server is, and who you share data with. We fill in the rest of the page.'),
   },
-  { name: 'imprint', label: 'Imprint', hint: 'Name and postal address, if your country requires them.' },
-]
+  { name: 'imprint', label: t('Imprint'), hint: t('Name and postal address, if your country requires them.') },
+])
 
 type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
@@ -69,8 +77,8 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">
-        <TextInput {...field('name')} label="Name" required />
-        <AutocompleteInput {...field('timeZone')} label="Time zone" options={zones} required />
+        <TextInput {...field('name')} label={t('Name')} required />
+        <AutocompleteInput {...field('timeZone')} label={t('Time zone')} options={zones} required />
         <LanguageField
           key={`language ${typed.language}`}
           {...field('language')}
@@ -82,8 +90,8 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
         <Select
           key={`times ${typed.hourCycle}`}
           {...field('hourCycle')}
-          label="Time format"
-          hint="For emails and previews. On the site, people see the format their browser uses."
+          label={t('Time format')}
+          hint={t('For emails and previews. On the site, people see the format their browser uses.')}
         >
           {Object.entries(hourCycleLabels).map(([value, words]) => (
             <option key={value} value={value}>
@@ -92,44 +100,44 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
           ))}
         </Select>
       </div>
-      <TextInput {...field('headline')} label="Headline" optional placeholder={defaultHeadline} />
+      <TextInput {...field('headline')} label={t('Headline')} optional placeholder={defaultHeadline()} />
       <TextInput
         {...field('tagline')}
-        label="Tagline"
+        label={t('Tagline')}
         optional
-        hint="One sentence below the headline on the home page."
+        hint={t('One sentence below the headline on the home page.')}
       />
       <TextInput
         {...field('hosts')}
-        label="Hosted by"
+        label={t('Hosted by')}
         optional
         placeholder={values.name}
-        hint="Shown on every event."
+        hint={t('Shown on every event.')}
       />
       <AccentColorField {...field('accent')} />
       <div className="border-line border-t">
         <CollapsibleFields
-          title="Contact and times"
-          summary={values.contactEmail || 'No contact address yet'}
+          title={t('Contact and times')}
+          summary={values.contactEmail || t('No contact address yet')}
           open={hasError(['contactEmail', 'frequency'])}
         >
           <TextInput
             {...field('contactEmail')}
             type="email"
-            label="Contact"
+            label={t('Contact')}
             optional
-            hint="Shown on every page, so people can reach you."
+            hint={t('Shown on every page, so people can reach you.')}
             autoComplete="off"
           />
-          <TextInput {...field('frequency')} label="How often you meet" optional placeholder="monthly" />
+          <TextInput {...field('frequency')} label={t('How often you meet')} optional placeholder="monthly" />
         </CollapsibleFields>
         <CollapsibleFields
-          title="About page"
-          summary="Who you are, format, popular topics"
-          open={hasError(['topics', ...namesOf(aboutTexts)])}
+          title={t('About page')}
+          summary={t('Who you are, format, popular topics')}
+          open={hasError(['topics', ...namesOf(aboutTexts())])}
         >
-          <p className="text-muted">These texts use Markdown.</p>
-          {aboutTexts.map(({ name, label, hint }) => (
+          <p className="text-muted">{t('These texts use Markdown.')}</p>
+          {aboutTexts().map(({ name, label, hint }) => (
             <MarkdownEditor
               key={name}
               {...field(name)}
@@ -139,29 +147,35 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
               hint={hint}
             />
           ))}
-          <TextArea {...field('topics')} label="Popular topics" optional hint="One topic per line." rows={5} />
+          <TextArea
+            {...field('topics')}
+            label={t('Popular topics')}
+            optional
+            hint={t('One topic per line.')}
+            rows={5}
+          />
         </CollapsibleFields>
         <CollapsibleFields
-          title="Policies"
-          summary="Code of conduct, privacy, imprint"
-          open={hasError(namesOf(policyTexts))}
+          title={t('Policies')}
+          summary={t('Code of conduct, privacy, imprint')}
+          open={hasError(namesOf(policyTexts()))}
         >
-          <p className="text-muted">These texts use Markdown.</p>
-          {policyTexts.map(({ name, label, hint }) => (
+          <p className="text-muted">{t('These texts use Markdown.')}</p>
+          {policyTexts().map(({ name, label, hint }) => (
             <TextArea key={name} {...field(name)} label={label} optional hint={hint} rows={6} />
           ))}
         </CollapsibleFields>
         <CollapsibleFields
-          title="New boards"
+          title={t('New boards')}
           summary={`Votes per person: ${values.votesEach}. Minutes per topic: ${values.ladder}.`}
-          open={hasError(boardFields)}
+          open={hasError(boardFields())}
         >
-          <p className="text-muted">Existing boards keep their settings.</p>
+          <p className="text-muted">{t('Existing boards keep their settings.')}</p>
           <BoardSettingsFields field={field} values={typed} />
         </CollapsibleFields>
       </div>
       <div>
-        <SubmitButton>Save</SubmitButton>
+        <SubmitButton>{t('Save')}</SubmitButton>
       </div>
     </form>
   )

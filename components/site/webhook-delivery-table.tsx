@@ -5,22 +5,24 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
+import { perLanguage } from '#lib/language'
 import { type DeliveryView, truncateWebhookUrl, webhookKindLabel } from '#lib/site/webhooks/view'
+import { t } from '#lib/translation/t'
 
-const states = {
-  sent: <Badge tone="yes">Delivered</Badge>,
-  waiting: <Badge>On its way</Badge>,
-  failed: <Badge tone="no">Failed</Badge>,
-}
+const states = perLanguage(() => ({
+  sent: <Badge tone="yes">{t('Delivered')}</Badge>,
+  waiting: <Badge>{t('On its way')}</Badge>,
+  failed: <Badge tone="no">{t('Failed')}</Badge>,
+}))
 
 type Props = { deliveries: readonly DeliveryView[]; zone: string; resend: FormAction }
 
 export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): ReactNode {
   return (
     <Table
-      caption="Latest messages"
+      caption={t('Latest messages')}
       showCaption
-      columns={[{ label: 'Message' }, { label: 'To' }, { label: 'Result' }]}
+      columns={[{ label: t('Message') }, { label: t('To') }, { label: t('Result') }]}
       rows={deliveries.map(({ id, url, kind, createdAt, tries, state, lastError }) => ({
         key: id,
         cells: [
@@ -34,7 +36,7 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
             {truncateWebhookUrl(url)}
           </span>,
           <div key="result" className="grid justify-items-start gap-2">
-            {states[state]}
+            {states()[state]}
             {lastError ? (
               <span dir="auto" className="text-fine wrap-anywhere">
                 {lastError}
@@ -44,7 +46,7 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
             {state === 'failed' ? (
               <SingleButtonForm action={resend} fields={{ id }}>
                 <SubmitButton variant="secondary" size="small">
-                  Send again
+                  {t('Send again')}
                 </SubmitButton>
               </SingleButtonForm>
             ) : null}

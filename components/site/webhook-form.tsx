@@ -7,6 +7,7 @@ import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, webhookFormats, webhookKindLabel, webhookKinds } from '#lib/site/webhooks/view'
+import { t } from '#lib/translation/t'
 
 export function WebhookForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'webhook' })
@@ -16,21 +17,21 @@ export function WebhookForm({ action }: { action: FormAction }): ReactNode {
       <TextInput
         {...field('url')}
         type="url"
-        label="New webhook"
-        hint="The address that your chat or program gave you for incoming webhooks."
+        label={t('New webhook')}
+        hint={t('The address that your chat or program gave you for incoming webhooks.')}
         placeholder="https://"
         autoComplete="off"
         required
       />
-      <Select key={typed.format} {...field('format')} label="Format">
+      <Select key={typed.format} {...field('format')} label={t('Format')}>
         {webhookFormats.map((format) => (
           <option key={format} value={format}>
-            {formatLabels[format]}
+            {formatLabels()[format]}
           </option>
         ))}
       </Select>
       <fieldset className="grid gap-2">
-        <legend className="field-label mb-2">What to send</legend>
+        <legend className="field-label mb-2">{t('What to send')}</legend>
         {webhookKinds.map((kind) => (
           <Checkbox
             key={kind}
@@ -43,7 +44,7 @@ export function WebhookForm({ action }: { action: FormAction }): ReactNode {
         {failure?.fields?.kinds ? <p className="field-error">{failure.fields.kinds.join(' ')}</p> : null}
       </fieldset>
       <div>
-        <SubmitButton variant="secondary">Add webhook</SubmitButton>
+        <SubmitButton variant="secondary">{t('Add webhook')}</SubmitButton>
       </div>
     </form>
   )

@@ -6,6 +6,7 @@ import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { formatLabels, truncateWebhookUrl, type WebhookView, webhookKindLabel } from '#lib/site/webhooks/view'
+import { t } from '#lib/translation/t'
 
 type Props = { webhooks: readonly WebhookView[]; test: FormAction; remove: FormAction }
 
@@ -17,16 +18,18 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
           <div>
             <p className="flex flex-wrap items-center gap-3">
               <span className="font-semibold wrap-anywhere">{truncateWebhookUrl(url)}</span>
-              {format === 'standard' ? null : <Badge>{formatLabels[format]}</Badge>}
-              {stopped ? <Badge tone="no">Stopped</Badge> : null}
+              {format === 'standard' ? null : <Badge>{formatLabels()[format]}</Badge>}
+              {stopped ? <Badge tone="no">{t('Stopped')}</Badge> : null}
             </p>
             <p className="text-muted">{kinds.map(webhookKindLabel).join(', ')}</p>
             {stopped ? (
-              <p className="text-fine">The server said this webhook is gone. A successful test starts it again.</p>
+              <p className="text-fine">
+                {t('The server said this webhook is gone. A successful test starts it again.')}
+              </p>
             ) : null}
           </div>
           <details className="fold">
-            <summary>Signing secret</summary>
+            <summary>{t('Signing secret')}</summary>
             <CopyableTextBox label={`Signing secret of ${truncateWebhookUrl(url)}`} text={secret} short />
           </details>
           <div className="flex flex-wrap items-start gap-3">
@@ -40,11 +43,11 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
               <ConfirmButton
                 variant="quiet"
                 size="small"
-                question="Remove this webhook?"
-                text="It won’t hear from this site anymore. This also deletes its log."
-                yes="Remove"
+                question={t('Remove this webhook?')}
+                text={t('It won’t hear from this site anymore. This also deletes its log.')}
+                yes={t('Remove')}
               >
-                Remove
+                {t('Remove')}
                 <span className="sr-only">: {truncateWebhookUrl(url)}</span>
               </ConfirmButton>
             </SingleButtonForm>

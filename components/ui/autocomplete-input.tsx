@@ -2,6 +2,7 @@
 
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { type ReactNode, useState } from 'react'
+import { t } from '#lib/translation/t'
 import { fold } from '#lib/unicode'
 import { Field, type FieldProps } from './field.tsx'
 import { useHydrated } from './use-hydrated.ts'
@@ -63,7 +64,7 @@ export function AutocompleteInput({ options, defaultValue, required, ...field }:
               <Autocomplete.Positioner sideOffset={4} className="popup-place">
                 <Autocomplete.Popup className="popup suggestions">
                   <Autocomplete.Empty className="px-3 text-fine text-muted">
-                    <span className="block py-2">No matches.</span>
+                    <span className="block py-2">{t('No matches.')}</span>
                   </Autocomplete.Empty>
                   <Autocomplete.List>
                     {(option: Suggestion) => (

@@ -1,6 +1,7 @@
 import { X } from 'lucide'
 import Link from 'next/link'
 import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
@@ -34,7 +35,7 @@ export function Chip({ href, current = false, removable = false, count, children
         aria-current={current ? 'page' : undefined}
         className={cx('chip', (current || removable) && 'chip-on')}
       >
-        {removable ? <span className="sr-only">Remove filter: </span> : null}
+        {removable ? <span className="sr-only">{t('Remove filter:')} </span> : null}
         {children} {count === undefined ? null : <span className="chip-count">{formatNumber(count)}</span>}
         {removable ? <Icon of={X} size={14} /> : null}
         <LinkProgress />

@@ -2,6 +2,7 @@
 
 import { type MouseEvent, type ReactNode, useId, useRef } from 'react'
 import { useFormStatus } from 'react-dom'
+import { t } from '#lib/translation/t'
 import { BusyDots } from './busy-dots.tsx'
 import { Button } from './button.tsx'
 import { type ButtonStyle, buttonClass } from './button-class.ts'
@@ -10,7 +11,7 @@ import { useNativeSubmitPending } from './use-native-submit-pending.ts'
 type Props = ButtonStyle & { question: string; text: string; yes: string; no?: string; children: ReactNode }
 
 /** A button that asks for confirmation before it submits: in a modal dialog, or without JavaScript in a popover. */
-export function ConfirmButton({ question, text, yes, no = 'Cancel', children, ...buttonStyle }: Props): ReactNode {
+export function ConfirmButton({ question, text, yes, no = t('Cancel'), children, ...buttonStyle }: Props): ReactNode {
   const id = useId()
   const dialog = useRef<HTMLDialogElement>(null)
   const [submitter, leaving] = useNativeSubmitPending()

@@ -2,6 +2,7 @@
 
 import { Upload } from 'lucide'
 import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react'
+import { t } from '#lib/translation/t'
 import { Field, type FieldProps } from './field.tsx'
 import { Icon } from './icon.tsx'
 
@@ -65,7 +66,7 @@ export function DropZone({
           </span>
           <span className="drop-words" aria-hidden="true">
             <b dir="auto">{first ? files.map(({ name }) => name).join(', ') : `Choose ${what}`}</b>
-            {first ? 'Choose again to change it' : `or drop ${multiple ? 'them' : 'it'} here`}
+            {first ? t('Choose again to change it') : `or drop ${multiple ? 'them' : 'it'} here`}
           </span>
           <input
             {...control}

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 import { fieldId } from './field.tsx'
 import { Notice } from './notice.tsx'
 
@@ -10,7 +11,7 @@ export function FormErrors({ failure, scope }: Props): ReactNode {
   // If the message is already listed for a field, use a generic title instead of repeating it.
   const repeated = fields.some(([, messages]) => messages.includes(failure.message))
   return (
-    <Notice tone="error" title={repeated ? 'Check the marked field.' : failure.message} first>
+    <Notice tone="error" title={repeated ? t('Check the marked field.') : failure.message} first>
       {fields.length > 0 ? (
         <ul className="grid gap-1">
           {fields.map(([name, messages]) => (

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-const script = `addEventListener('change', ({ target }) => {
+const script = () => `addEventListener('change', ({ target }) => {
   if (target.type === 'email' || target.inputMode === 'numeric') target.value = target.value.normalize('NFKC')
 }, true)`
 
@@ -8,7 +8,7 @@ const script = `addEventListener('change', ({ target }) => {
 export function FullWidthInputScript({ nonce }: { nonce: string }): ReactNode {
   return (
     <script nonce={nonce} suppressHydrationWarning>
-      {script}
+      {script()}
     </script>
   )
 }

@@ -1,1 +1,3 @@
-export const sameTimeText = 'That’s your local time'
+import { t } from '#lib/translation/t'
+
+export const sameTimeText = () => t('That’s your local time')

@@ -23,5 +23,5 @@ export function LocalTime({ start, end, zone }: Props): ReactNode {
   const hourCycle = useHourCycle()
   const reader = useDeviceZone()
   if (reader === null) return <span className="noscript:hidden">&nbsp;</span>
-  return formatViewerTime(start, end, zone, reader, hourCycle) ?? sameTimeText
+  return formatViewerTime(start, end, zone, reader, hourCycle) ?? sameTimeText()
 }

@@ -3,6 +3,7 @@
 import { Toast } from '@base-ui/react/toast'
 import { CircleCheck, X } from 'lucide'
 import { type ReactNode, useEffect, useRef } from 'react'
+import { t } from '#lib/translation/t'
 import { Icon } from './icon.tsx'
 import type { ToastMessage } from './toasts.ts'
 
@@ -38,7 +39,7 @@ function VisibleToasts(): ReactNode {
       <Toast.Content className="toast-content">
         <Icon of={CircleCheck} size={20} />
         <Toast.Title render={<p />} className="min-w-0 font-semibold" />
-        <Toast.Close aria-label="Close" className="toast-close">
+        <Toast.Close aria-label={t('Close')} className="toast-close">
           <Icon of={X} />
         </Toast.Close>
       </Toast.Content>

@@ -1,6 +1,7 @@
 'use client'
 
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { t } from '#lib/translation/t'
 import { buttonClass } from './button-class.ts'
 import {
   autosavedEvent,
@@ -161,12 +162,12 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
   return (
     <div ref={place} data-keeps-draft className="empty:hidden">
       {restored || autosave?.resumedAt ? (
-        <Notice title="We kept your unsaved changes.">
+        <Notice title={t('We kept your unsaved changes.')}>
           <p>
             {autosave?.resumedAt && !restored ? <>They’re from {autosave.resumedAt}. </> : null}
             Save them below, or{' '}
             <button {...discardButtonProps} className={buttonClass({ variant: 'quiet', size: 'small' })}>
-              Discard changes
+              {t('Discard changes')}
             </button>
           </p>
         </Notice>

@@ -6,8 +6,8 @@ import { operation, type Refusals } from '#lib/http/handler/api-operation'
 import { statusOfKind } from '#lib/result'
 
 const refusals: Partial<Record<keyof Refusals, string[]>> = {}
-for (const code of Object.keys(REFUSALS) as RefusalCode[]) {
-  const status = statusOfKind[REFUSALS[code][0]]
+for (const code of Object.keys(REFUSALS()) as RefusalCode[]) {
+  const status = statusOfKind[REFUSALS()[code][0]]
   refusals[status] = [...(refusals[status] ?? []), code]
 }
 

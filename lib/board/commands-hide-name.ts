@@ -8,6 +8,7 @@ import { removeWithRowsOfSpeaker } from '#lib/events/with/commands'
 import { newId } from '#lib/ids'
 import { lockPerson, setNameHidden } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /**
  * Hides a person's name on all their boards from everyone but moderators and themselves, or shows it again. Each board
@@ -17,7 +18,7 @@ export async function setNameHiddenOnAllBoards(
   actor: Actor,
   change: { personId: string; hidden: boolean },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return fail('forbidden', 'organizers-only', 'Only organizers hide names.')
+  if (!isOrganizer(actor)) return fail('forbidden', 'organizers-only', t('Only organizers hide names.'))
   const { personId, hidden } = change
   const exists = await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
@@ -28,7 +29,7 @@ export async function setNameHiddenOnAllBoards(
     await recordAuditEntry(tx, actor, { act, subject: 'person', subjectId: personId })
     return true
   })
-  if (!exists) return fail('not-found', 'no-such-person', 'We can’t find that person.')
+  if (!exists) return fail('not-found', 'no-such-person', t('We can’t find that person.'))
   const type = hidden ? 'hide-name' : 'restore-name'
   for (const { boardId, participantId } of await findBoardIdsByNameVisibility(db(), personId, !hidden))
     await transaction(async (tx) => {

@@ -1,6 +1,7 @@
 import { readTopicsToCarryOver } from '#lib/board/store/carry-over'
 import { db } from '#lib/db/client'
 import { isolateBidi, type MailBlock } from '#lib/mail/render-html-and-text'
+import { t } from '#lib/translation/t'
 
 const maxNamedTopics = 3
 
@@ -21,8 +22,10 @@ export async function buildCarryOverMailBlocks(
   return [
     {
       text: `Still interested? You proposed this before, and we didn’t get to it:\n${lines.join('\n')}\n`,
-      links: [{ label: waiting.length === 1 ? 'Bring it back or drop it' : 'Bring them back or drop them', url: link }],
+      links: [
+        { label: waiting.length === 1 ? t('Bring it back or drop it') : t('Bring them back or drop them'), url: link },
+      ],
     },
-    { small: 'If you do neither, someone else may bring it up.' },
+    { small: t('If you do neither, someone else may bring it up.') },
   ]
 }

@@ -106,7 +106,7 @@ export async function getCarryOverTopicsForRsvp(
       id,
       title,
       own,
-      by: nameHidden ? HIDDEN_NAME : by,
+      by: nameHidden ? HIDDEN_NAME() : by,
     })),
   }
 }

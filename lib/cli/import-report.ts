@@ -82,7 +82,7 @@ export function formatImportReport(report: Report, options: ImportOptions, usesS
   const isPeople = report.items.length === 0
   const lines = [
     ...(isPeople ? formatPeopleReport(report) : formatImportedItems(report, options)),
-    ...(usesSite ? outcomes.map((outcome) => `${outcomeLabels[outcome]}: ${report.counts[outcome]}`) : []),
+    ...(usesSite ? outcomes.map((outcome) => `${outcomeLabels()[outcome]}: ${report.counts[outcome]}`) : []),
     options.dryRun ? 'This was a dry run. Nothing was changed.' : formatImportSummary(report, options, isPeople),
   ]
   // Removes control characters, so that an imported file cannot send escape sequences to the terminal.
@@ -100,7 +100,7 @@ function formatPeopleReport({ found, problems, headers, columns, statusColumns, 
     `Found ${formatPeopleCount(found.people)}.`,
     ...columnKinds
       .filter((kind) => columns[kind])
-      .map((kind) => `${columnLabels[kind]}: column ${columns[kind]} (${headers[columns[kind] - 1]})`),
+      .map((kind) => `${columnLabels()[kind]}: column ${columns[kind]} (${headers[columns[kind] - 1]})`),
     ...statusColumns.flatMap(({ column, header, values }) => [
       `Values in column ${column}${header && ` (${header})`}:`,
       ...values.map(

@@ -2,8 +2,9 @@ import { z } from 'zod'
 import { operation } from '#lib/http/handler/api-operation'
 import { returnPath } from '#lib/people/schema'
 import { linkToken } from '#lib/text'
+import { tLater } from '#lib/translation/t'
 
-const choice = z.enum(['invitations', 'series'], 'Choose invitations or a seat at every event.')
+const choice = z.enum(['invitations', 'series'], { error: tLater('Choose invitations or a seat at every event.') })
 export type FutureEventsChoice = z.output<typeof choice>
 
 export const chooseFutureEvents = operation({

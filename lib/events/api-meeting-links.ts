@@ -2,7 +2,9 @@ import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { guestState, isActiveRsvp, type StateColumns } from '#lib/events/guests/rules'
 import { operation } from '#lib/http/handler/api-operation'
+import { perLanguage } from '#lib/language'
 import { linkToken } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
 
 /** In ms: how long before the start of an event its meeting opens. */
@@ -78,16 +80,18 @@ export function meetingUrlOrRefusalOf(
   return to === null ? { barrier: 'no-address' } : { to }
 }
 
-export const joinBarrierMessages: Readonly<Record<JoinBarrier, string>> = {
-  'event-canceled': 'This event is canceled.',
-  over: 'This event is over.',
-  canceled: 'Your RSVP is canceled, so you can’t join this event.',
-  unapproved: 'An organizer still has to approve your RSVP. We’ll email you.',
-  waitlisted: 'You’re on the waitlist. If a seat opens up for you, we’ll email you.',
-  'in-person': 'Your seat is in person, so there’s nothing to join online.',
-  early: 'The meeting isn’t open yet.',
-  'no-address': 'An organizer still has to add the meeting. Try again in a few minutes.',
-}
+export const joinBarrierMessages = perLanguage(
+  (): Readonly<Record<JoinBarrier, string>> => ({
+    'event-canceled': t('This event is canceled.'),
+    over: t('This event is over.'),
+    canceled: t('Your RSVP is canceled, so you can’t join this event.'),
+    unapproved: t('An organizer still has to approve your RSVP. We’ll email you.'),
+    waitlisted: t('You’re on the waitlist. If a seat opens up for you, we’ll email you.'),
+    'in-person': t('Your seat is in person, so there’s nothing to join online.'),
+    early: t('The meeting isn’t open yet.'),
+    'no-address': t('An organizer still has to add the meeting. Try again in a few minutes.'),
+  }),
+)
 
 export const joinMeeting = operation({
   method: 'POST',

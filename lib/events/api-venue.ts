@@ -3,6 +3,7 @@ import { type GuestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { altText, pictureFile } from '#lib/events/pictures/schema'
 import { operation } from '#lib/http/handler/api-operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
+import { t, tField } from '#lib/translation/t'
 import type { EventMode } from './schema.ts'
 import { eventParams } from './schema-organizer-api.ts'
 import { formatShortPlace, placeLabel } from './view.ts'
@@ -24,7 +25,7 @@ export function placeName({ mode, place }: { mode: EventMode; place: string | nu
 }
 
 export function splitPlaceLabel(label: string, place: string | null): [name: string, joint: string, rest: string] {
-  const name = place?.split(', ')[0] ?? 'Online'
+  const name = place?.split(', ')[0] ?? t('Online')
   const [, joint, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
   return joint && rest ? [name, joint, rest] : [label, '', '']
 }
@@ -52,8 +53,8 @@ export const venueBody = z.object({
     .nullish()
     .describe('The place as you last read it. With `revision`, it lets the site refuse a stale save.'),
   revision: revisionNumber.optional(),
-  directions: optional(prose('The directions', 1000)),
-  doorCode: optional(label('The door code', 60)),
+  directions: optional(prose(tField('The directions'), 1000)),
+  doorCode: optional(label(tField('The door code'), 60)),
   alt: optional(altText).describe('The photo’s alt text. Required if there is a photo.'),
   removePhoto: checkbox.optional(),
 })

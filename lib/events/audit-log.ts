@@ -2,6 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type AuditPage, type AuditRow, type AuditSubject, auditPageSize } from './schema-audit.ts'
 
 /** A page of the audit log, newest first; the last page if `page` is too high. For organizers. */
@@ -9,7 +10,7 @@ export async function getAuditLog(
   actor: Actor,
   filter: { subject: AuditSubject | null; page: number },
 ): Promise<Result<AuditPage>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const range = (page: number) => ({ limit: auditPageSize, offset: (page - 1) * auditPageSize })
   const asked = await listAuditEntries(filter.subject, range(filter.page))
   const pages = Math.max(1, Math.ceil(asked.total / auditPageSize))

@@ -10,6 +10,7 @@ import { deleteSessions, lockOrganizers, lockPerson, setPersonBlocked } from '#l
 import { deleteSubscriptionsOf } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { deleteInvitationsOfAddress } from './moderators.ts'
 import * as store from './store.ts'
 
@@ -18,11 +19,12 @@ import * as store from './store.ts'
  * they wrote stays. Idempotent. An organizer can't block themselves or the last organizer.
  */
 export async function blockPerson(actor: Actor, personId: string): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('block people')
-  if (actor.id === personId) return fail('conflict', 'not-yourself', 'You can’t block yourself. Ask another organizer.')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
+  if (actor.id === personId)
+    return fail('conflict', 'not-yourself', t('You can’t block yourself. Ask another organizer.'))
   return transaction(async (tx) => {
     const organizers = await lockOrganizers(tx)
-    if (!organizers.includes(actor.id)) return organizersOnly('block people')
+    if (!organizers.includes(actor.id)) return organizersOnly(t('Only organizers can block people.'))
     const person = await lockPerson(tx, personId)
     if (!person) return noSuchPerson()
     if (person.removedAt) return ok(null)
@@ -50,7 +52,7 @@ export async function blockPerson(actor: Actor, personId: string): Promise<Resul
 
 /** Unblocks a person, as a member without moderator roles. Their canceled RSVPs stay canceled. Idempotent. */
 export async function unblockPerson(actor: Actor, personId: string): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('block people')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can block people.'))
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return noSuchPerson()

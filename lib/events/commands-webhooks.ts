@@ -5,10 +5,12 @@ import { env } from '#lib/env'
 import { guestState, type RsvpState } from '#lib/events/guests/rules'
 import { seatsTakenLabel } from '#lib/events/seats/view'
 import type { Tasks } from '#lib/jobs/queue'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { webhookBody } from '#lib/site/webhooks/rules'
 import { addDeliveries } from '#lib/site/webhooks/store'
+import { t } from '#lib/translation/t'
 import { eventUrl } from './queries-calendar.ts'
 import { findEvent, findRsvpForWebhook } from './store.ts'
 import { readEvent } from './store-read.ts'
@@ -16,16 +18,18 @@ import { toEventView } from './view.ts'
 
 type WebhookJob = Tasks['tell-webhooks']
 
-const rsvpHeadlines: Record<RsvpState, string> = {
-  going: 'Someone has a seat',
-  offered: 'Someone was offered a seat',
-  waitlisted: 'Someone joined the waitlist',
-  'to-approve': 'Someone is waiting for approval',
-  cancelled: 'Someone canceled',
-  declined: 'An RSVP was declined',
-  removed: 'A guest was removed',
-  blocked: 'A guest was removed',
-}
+const rsvpHeadlines = perLanguage(
+  (): Record<RsvpState, string> => ({
+    going: t('Someone has a seat'),
+    offered: t('Someone was offered a seat'),
+    waitlisted: t('Someone joined the waitlist'),
+    'to-approve': t('Someone is waiting for approval'),
+    cancelled: t('Someone canceled'),
+    declined: t('An RSVP was declined'),
+    removed: t('A guest was removed'),
+    blocked: t('A guest was removed'),
+  }),
+)
 
 /**
  * Runs the job `tell-webhooks`, which is enqueued in the transaction of the change that it reports. Queues a message
@@ -55,13 +59,14 @@ export async function queueWebhookDeliveries({
     if (rsvp && status) {
       // If the RSVP has changed again since the job was enqueued, fall back to the status in the job's payload.
       const state = stored?.status === status ? guestState(stored, stored.person) : (status as RsvpState)
-      const summary = detail ? 'Someone changed their RSVP' : rsvpHeadlines[state]
+      const summary = detail ? t('Someone changed their RSVP') : rsvpHeadlines()[state]
       const { personId, mode, plusOnes } = rsvp
       const change = { id: subjectId, personId, status, state, mode, plusOnes }
       return [{ event, rsvp: change }, `${summary}: ${page.title}\n${seatsTakenLabel(page)}\n${event.url}`]
     }
     const times = { ...page, startsAt: new Date(page.startsAt), endsAt: new Date(page.endsAt) }
-    const headline = kind === 'event.published' ? 'New event' : page.status === 'cancelled' ? 'Canceled' : 'Updated'
+    const headline =
+      kind === 'event.published' ? t('New event') : page.status === 'cancelled' ? t('Canceled') : t('Updated')
     return [{ event }, `${headline}: ${page.title}\n${formatEventTime(times, hourCycle)}\n${event.url}`]
   })()
   const body = webhookBody(kind, at, data, text)

@@ -13,6 +13,7 @@ import { findChangedSettings } from '#lib/events/series/rules-inherited-settings
 import { lockSeriesOfEvent, markSettingsOverridden, setSkippedDates } from '#lib/events/series/store'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { storeEventUids } from './calendar-uids.ts'
 import { findUnusedEventSlug } from './commands-slugs.ts'
 import { mayEditEvents } from './policy.ts'
@@ -29,7 +30,7 @@ export async function createEvent(
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string; slug: string }>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const row = eventRowFromInput(input)
   if (!row.ok) return row
   const refusal = checkDaylightSavingTimes(input) ?? checkHasTimeAndPlace(row.value, new Date())
@@ -98,7 +99,7 @@ async function changeEvent(
   choices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<Outcome>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return runTransactionOrRollBack(async (tx) => {
     const changes = await lockAndComputeEventChanges(tx, id, request)
     if (!changes.ok) return changes
@@ -121,14 +122,14 @@ async function changeEvent(
 
 /** Deletes a draft that has no topics, notes or sent invitations. Its series then skips that date. */
 export async function deleteDraft(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const series = await lockSeriesOfEvent(tx, id)
     const seats = await store.lockSeats(tx, id)
     if (!seats) return noSuchEvent()
     const { event, now } = seats
     if (event.status !== 'draft')
-      return fail('conflict', 'not-a-draft', 'Only drafts can be deleted. Cancel or unpublish this event instead.')
+      return fail('conflict', 'not-a-draft', t('Only drafts can be deleted. Cancel or unpublish this event instead.'))
     const [plan] = await applyChanges(tx, actor, [{ event, removal: 'delete-draft' }])
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     if (series && event.seriesDate)

@@ -5,9 +5,11 @@ import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { db } from '#lib/db/client'
 import type { Prisma } from '#lib/db/generated/client'
 import { guestState, type RsvpState } from '#lib/events/guests/rules'
+import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/personal-calendar-url'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { personalMeetingUrlOf } from './meeting-links.ts'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries-calendar.ts'
 import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
@@ -52,16 +54,18 @@ function feedEntryOf(event: PublicEvent, community: string, overrides: EntryOver
   return { ...entry, title, description, tentative, stampedAt: event.updatedAt }
 }
 
-const waitingTexts: Partial<Record<RsvpState, { label: string; text: string }>> = {
-  'to-approve': { label: 'Waiting for approval', text: 'An organizer still has to approve your RSVP.' },
-  waitlisted: { label: 'Waitlist', text: 'You’re on the waitlist.' },
-  offered: { label: 'Seat offered', text: 'A seat opened up for you. Accept it with the link in our email.' },
-}
+const waitingTexts = perLanguage(
+  (): Partial<Record<RsvpState, { label: string; text: string }>> => ({
+    'to-approve': { label: t('Waiting for approval'), text: t('An organizer still has to approve your RSVP.') },
+    waitlisted: { label: t('Waitlist'), text: t('You’re on the waitlist.') },
+    offered: { label: t('Seat offered'), text: t('A seat opened up for you. Accept it with the link in our email.') },
+  }),
+)
 
 function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
   const { rsvp } = event
   const sequence = Math.max(event.sequence, rsvp?.sequence ?? 0)
-  const waits = rsvp && waitingTexts[rsvp.state]
+  const waits = rsvp && waitingTexts()[rsvp.state]
   if (waits)
     return feedEntryOf(event, community, {
       sequence,
@@ -73,7 +77,7 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
     event.status !== 'published' ? null : rsvp ? personalMeetingUrlOf({ ...rsvp, event }) : meetingUrlOf(event)
   const details = event.status === 'published' ? joinDetailsOf(event) : ''
   const intro = [
-    ...(rsvp ? [] : ['You moderate this event.']),
+    ...(rsvp ? [] : [t('You moderate this event.')]),
     ...(joinUrl ? [`Join online: ${joinUrl}`] : []),
     ...(details ? [details] : []),
   ]

@@ -10,6 +10,7 @@ import { type EventCard, isolateBidi, type MailBlock, type MailLink, renderMail 
 import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { storeEventUids } from './calendar-uids.ts'
 import { directionsAndQrCodeBlocks } from './mail-venue.ts'
 import { personalMeetingUrlOf } from './meeting-links.ts'
@@ -39,7 +40,7 @@ export const guestTimeZoneOf = (rsvp: RsvpForMail): string | null => rsvp.person
 function cardLocationLines(event: EventForMail, joinUrl: string | null | false): (string | MailLink)[] {
   const place = event.place ? [event.place] : []
   if (event.mode === 'in-person') return place
-  if (joinUrl) return [...place, { label: event.place ? 'Or join online' : 'Join online', url: joinUrl }]
+  if (joinUrl) return [...place, { label: event.place ? t('Or join online') : t('Join online'), url: joinUrl }]
   const later = joinUrl === null ? '. We’ll email you the link.' : ''
   return [...place, `${event.place ? 'Or online' : 'Online'}${later}`]
 }
@@ -94,16 +95,16 @@ export function eventMailSubjectOf(news: string, event: { title: string }): stri
 export function rsvpFooterReason(rsvp?: { importedFrom: string | null }): string {
   return rsvp?.importedFrom
     ? importedListFooter(rsvp.importedFrom)
-    : 'You got this email because of your RSVP to this event.'
+    : t('You got this email because of your RSVP to this event.')
 }
 
 /** The footer, unsubscribe link and headers of every email to a subscriber. `token` is their unsubscribe token. */
 export function subscriberFooter(token: string): { why: string; block: MailBlock; headers: Record<string, string> } {
   const { siteUrl } = env()
-  const leave = { label: 'Unsubscribe', url: siteUrl + paths.unsubscribe(token) }
+  const leave = { label: t('Unsubscribe'), url: siteUrl + paths.unsubscribe(token) }
   return {
-    why: 'You got this email because you asked to hear about future events.',
-    block: { text: 'Don’t want these emails?', links: [leave] },
+    why: t('You got this email because you asked to hear about future events.'),
+    block: { text: t('Don’t want these emails?'), links: [leave] },
     // Lets email programs unsubscribe with one request, without opening a page (RFC 8058).
     headers: {
       'List-Unsubscribe': `<${siteUrl}${paths.api.unsubscribe(token)}>`,
@@ -153,21 +154,21 @@ export async function calendarInvitationMail(
       ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guestSeatsText(plusOnes)}.` }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
       ...(await directionsAndQrCodeBlocks(rsvp, link)),
-      { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
+      { link: { label: t('See the topics'), url: env().siteUrl + paths.event(event.slug) } },
       {
-        text: 'Not in your calendar yet?',
+        text: t('Not in your calendar yet?'),
         links: [
-          { label: 'Add to Google Calendar', url: add.google },
-          { label: 'Add to Outlook.com', url: add.outlook },
-          { label: 'Add to Microsoft 365', url: add.microsoft365 },
-          { label: 'Add to another calendar', url: env().siteUrl + add.file },
+          { label: t('Add to Google Calendar'), url: add.google },
+          { label: t('Add to Outlook.com'), url: add.outlook },
+          { label: t('Add to Microsoft 365'), url: add.microsoft365 },
+          { label: t('Add to another calendar'), url: env().siteUrl + add.file },
         ],
       },
       {
         text: (await receivesCalendarReplies(db()))
-          ? 'Can’t make it? Answer “No” in your calendar, or cancel on our site.'
-          : 'Can’t make it? We don’t see replies from your calendar.',
-        links: [{ label: 'Change or cancel your RSVP', url: link }],
+          ? t('Can’t make it? Answer “No” in your calendar, or cancel on our site.')
+          : t('Can’t make it? We don’t see replies from your calendar.'),
+        links: [{ label: t('Change or cancel your RSVP'), url: link }],
       },
       ...(await extraQuestions({ personId: rsvp.person.id, eventId: event.id }, link)),
     ],
@@ -192,5 +193,5 @@ export function withCalendarCancellation(
 }
 
 export const upcomingEventsButton = (): MailBlock => ({
-  link: { label: 'See upcoming events', url: env().siteUrl + paths.events() },
+  link: { label: t('See upcoming events'), url: env().siteUrl + paths.events() },
 })

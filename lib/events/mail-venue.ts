@@ -2,6 +2,7 @@ import { env } from '#lib/env'
 import { qrPng } from '#lib/images/qr-png'
 import type { MailBlock } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { mapUrl } from './api-venue.ts'
 import { joinDetailsOf } from './rules.ts'
 import { readVenue } from './store-venue.ts'
@@ -20,7 +21,7 @@ export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<Mai
     ...online,
     ...(doorCode ? [{ text: `Door code: ${doorCode}` }] : []),
     ...(directions ? [{ text: directions }] : []),
-    { text: 'Not sure how to get there?', links: [{ label: 'Open the map', url: mapUrl(place) }] },
+    { text: t('Not sure how to get there?'), links: [{ label: t('Open the map'), url: mapUrl(place) }] },
   ]
 }
 
@@ -35,5 +36,5 @@ export async function directionsAndQrCodeBlocks(
   const blocks = await directionsBlocks(event)
   if (!event.place || event.mode === 'online') return blocks
   const png = (await qrPng(env().siteUrl + paths.organizeDoor(event.id, personId))).toString('base64')
-  return [...blocks, { picture: { name: 'check-in', png }, link: { label: 'Your QR code for the door', url: link } }]
+  return [...blocks, { picture: { name: 'check-in', png }, link: { label: t('Your QR code for the door'), url: link } }]
 }

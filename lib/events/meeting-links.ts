@@ -6,6 +6,7 @@ import { setCheckIn } from '#lib/events/check-in/store'
 import { linkRsvpToParticipant } from '#lib/events/check-in/store-attendance'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   isMeetingTime,
   type JoinBarrier,
@@ -36,10 +37,11 @@ const refusalCodes: Readonly<Record<JoinBarrier, string>> = {
 export async function checkInByMeetingLink(text: string): Promise<Result<{ to: string }>> {
   return transaction(async (tx) => {
     const rsvp = await resolveJoinLink(tx, text)
-    if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
+    if (!rsvp) return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
     const now = await readDatabaseTime(tx)
     const access = meetingUrlOrRefusalOf(rsvp, rsvp.event, now)
-    if ('barrier' in access) return fail('conflict', refusalCodes[access.barrier], joinBarrierMessages[access.barrier])
+    if ('barrier' in access)
+      return fail('conflict', refusalCodes[access.barrier], joinBarrierMessages()[access.barrier])
     if (now < rsvp.event.overAt) await setCheckIn(tx, rsvp.eventId, rsvp.personId, now, true)
     return ok(access)
   })

@@ -13,6 +13,7 @@ import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { ok, organizersOnly, type Result, wrongField } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { eventCard, eventMailSubjectOf, isOver } from './mail-parts.ts'
 import { mayEditEvents } from './policy.ts'
 import { meetingUrlOf, noSuchEvent } from './rules.ts'
@@ -20,7 +21,7 @@ import { addModerator, findEvent, lockSeats, removeModerator } from './store.ts'
 
 /** Deletes the invitation of a moderator who has not signed in yet. Idempotent. */
 export async function withdrawModeratorInvitation(actor: Actor, eventId: string, email: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const detail = { personId: null }
     if (await deleteModeratorInvitation(tx, eventId, email))
@@ -57,10 +58,10 @@ export async function assignModerator(
   email: string,
   claimed = false,
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
-    if (person?.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
+    if (person?.removedAt) return wrongField('email', t('That person is blocked. Unblock them first.'))
     if (!(await lockSeats(tx, eventId))) return noSuchEvent()
     if (claimed && !(person && (await holdsRole(tx, { eventId, personId: person.id, role: 'moderator' }))))
       return volunteerNotPendingError()
@@ -87,7 +88,7 @@ export async function assignModerator(
 
 /** Removes a moderator from an event. Idempotent. */
 export async function unassignModerator(actor: Actor, eventId: string, personId: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)
@@ -112,28 +113,28 @@ export async function getInvitedModerators(actor: Actor, eventId: string): Promi
   return isOrganizer(actor) ? listInvitedModerators(eventId) : []
 }
 
-const becauseModerator = 'You got this email because an organizer asked you to moderate.'
+const becauseModerator = () => t('You got this email because an organizer asked you to moderate.')
 
 /** The next steps in a moderator's email. A draft gets no links, because moderators can't see drafts. */
 function moderatorInstructionBlocks(event: Event & { invited: boolean }): MailBlock[] {
   const url = env().siteUrl
-  if (event.status === 'draft') return [{ text: 'It isn’t published yet. We’ll email you once it is.' }]
+  if (event.status === 'draft') return [{ text: t('It isn’t published yet. We’ll email you once it is.') }]
   if (isOver(event))
     return [
-      { text: 'This event is over. You can still edit its notes, and an organizer publishes them.' },
-      { link: { label: 'Edit notes', url: url + paths.organizeNotes(event.id) } },
+      { text: t('This event is over. You can still edit its notes, and an organizer publishes them.') },
+      { link: { label: t('Edit notes'), url: url + paths.organizeNotes(event.id) } },
     ]
   if (event.invited)
     return [
-      { text: 'Sign in with this email address to accept. You then run its board: phases, topics, and the timer.' },
-      { link: { label: 'Sign in to moderate', url: url + paths.signIn(paths.board(event.slug)) } },
+      { text: t('Sign in with this email address to accept. You then run its board: phases, topics, and the timer.') },
+      { link: { label: t('Sign in to moderate'), url: url + paths.signIn(paths.board(event.slug)) } },
     ]
   return [
-    { text: 'You run its board: phases, topics, and the timer. Afterward you can edit the notes.' },
-    { link: { label: 'Open the board', url: url + paths.board(event.slug) } },
+    { text: t('You run its board: phases, topics, and the timer. Afterward you can edit the notes.') },
+    { link: { label: t('Open the board'), url: url + paths.board(event.slug) } },
     {
-      text: 'Wondering who’ll be there?',
-      links: [{ label: 'See who’s going', url: url + paths.organizeEvent(event.id) }],
+      text: t('Wondering who’ll be there?'),
+      links: [{ label: t('See who’s going'), url: url + paths.organizeEvent(event.id) }],
     },
   ]
 }
@@ -144,15 +145,15 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
     if (!event || event.status === 'cancelled') return null
     const site = await getSite(visitor)
     return renderMail(
-      eventMailSubjectOf(published ? 'Published' : 'You’re moderating', event),
+      eventMailSubjectOf(published ? t('Published') : t('You’re moderating'), event),
       site,
       [
-        { text: published ? 'This event is published now.' : 'An organizer made you a moderator of this event.' },
+        { text: published ? t('This event is published now.') : t('An organizer made you a moderator of this event.') },
         await eventCard(event, site, meetingUrlOf(event)),
         ...moderatorInstructionBlocks(event),
-        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
+        { small: t('Can’t do it? Reply to this email, so we can ask someone else.'), asksForReply: true },
       ],
-      becauseModerator,
+      becauseModerator(),
     )
   },
   'moderator-released': async ({ eventId }, to) => {
@@ -160,14 +161,14 @@ export const roleMails: Pick<MailTemplates, 'moderator-chosen' | 'moderator-rele
     if (!event || (await findModeratedEvent(eventId, to))) return null
     const site = await getSite(visitor)
     return renderMail(
-      eventMailSubjectOf('You’re no longer moderating', event),
+      eventMailSubjectOf(t('You’re no longer moderating'), event),
       site,
       [
-        { text: 'You’re no longer a moderator of this event. If you have a seat, you keep it.' },
+        { text: t('You’re no longer a moderator of this event. If you have a seat, you keep it.') },
         await eventCard(event, site, false),
-        { link: { label: 'See upcoming events', url: env().siteUrl + paths.events() } },
+        { link: { label: t('See upcoming events'), url: env().siteUrl + paths.events() } },
       ],
-      'You got this email because you were a moderator of this event.',
+      t('You got this email because you were a moderator of this event.'),
     )
   },
 }

@@ -2,6 +2,7 @@ import type { Actor } from '#lib/auth/actor'
 import { getAllGuests } from '#lib/events/guests/queries'
 import type { ManagedGuest } from '#lib/events/guests/view'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { mayEditEvents } from './policy.ts'
 import { noSuchEvent } from './rules.ts'
 import { findEvent } from './store.ts'
@@ -9,7 +10,7 @@ import { type EditableEvent, toEditableEvent } from './view-editable-event.ts'
 
 /** An event for the API, with the same field names as a request to edit it. For organizers. */
 export async function getEditableEvent(actor: Actor, id: string): Promise<Result<EditableEvent>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const event = await findEvent(id)
   return event ? ok(toEditableEvent(event)) : noSuchEvent()
 }

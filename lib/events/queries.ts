@@ -20,6 +20,7 @@ import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { maySeeEvent } from './policy.ts'
 import {
   type AddToCalendarLinks,
@@ -174,9 +175,9 @@ export async function getRsvpLinkPageData(actor: Actor, text: string): Promise<R
   const link = token && (await findRsvpLink(db(), token.id))
   const verdict = token && link ? checkToken(token, rsvpTokenScope(link), new Date()) : 'bad'
   if (!link || verdict === 'bad')
-    return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
+    return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
   if (token && !isRsvpLinkValid(token, link, new Date()))
-    return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
+    return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
   const row = await findEvent(link.eventId)
   const event = row && (await rows.readEvent(row.slug, link.rsvp?.personId ?? null))
   if (!event || !maySeeEvent(actor, event)) return noSuchEvent()

@@ -3,6 +3,7 @@ import type { Event } from '#lib/db/generated/client'
 import { withRowsOf } from '#lib/events/with/rules'
 import { renderMarkdown } from '#lib/markdown/render'
 import { type Failure, ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { EventMode } from './schema.ts'
 import {
   type EventSettings,
@@ -77,8 +78,9 @@ export function eventRowFromInput(
   const { title, mode, links, date, timeZone, startTime = null, endTime = null } = input
   const times = startAndEndInstantsOf(input)
   if (!times)
-    return checkDaylightSavingTimes(input) ?? wrongField('startTime', 'Clocks skip that time. Choose another time.')
-  if (startTime && times.endsAt <= times.startsAt) return wrongField('endTime', 'The event has to end after it starts.')
+    return checkDaylightSavingTimes(input) ?? wrongField('startTime', t('Clocks skip that time. Choose another time.'))
+  if (startTime && times.endsAt <= times.startsAt)
+    return wrongField('endTime', t('The event has to end after it starts.'))
   const summary = renderMarkdown(input.summary)
   if (!summary.ok) return wrongField('summary', summary.failure.message)
   const { place = null, joinUrl = null, capacity = null } = input
@@ -102,6 +104,6 @@ export function checkHasTimeAndPlace(
   now: Date,
 ): { ok: false; failure: Failure } | null {
   if (date < localDateOf(now, timeZone)) return null
-  if (!startTime) return wrongField('startTime', 'The time is missing.')
-  return mode === 'online' || place ? null : wrongField('place', 'Tell people where to go.')
+  if (!startTime) return wrongField('startTime', t('The time is missing.'))
+  return mode === 'online' || place ? null : wrongField('place', t('Tell people where to go.'))
 }

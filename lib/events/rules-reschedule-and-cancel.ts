@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type EventState = { status: 'draft' | 'published' | 'cancelled'; endsAt: Date; overAt: Date }
 
@@ -17,11 +18,13 @@ export function checkReschedule(
   const [wasOver, isOver] = [before.endsAt <= now, after.endsAt <= now]
   if (!wasOver && isOver)
     return invalidDate(
-      'That time has passed, and people have already RSVP’d or were invited. Choose a later time, or cancel the event.',
+      t(
+        'That time has passed, and people have already RSVP’d or were invited. Choose a later time, or cancel the event.',
+      ),
     )
   if (wasOver && !isOver)
     return invalidDate(
-      'This event is over. Copy it for another day, so that people who had a seat aren’t invited again.',
+      t('This event is over. Copy it for another day, so that people who had a seat aren’t invited again.'),
     )
   return ok(null)
 }
@@ -34,7 +37,7 @@ export function isPostponed(before: { startsAt: Date; endsAt: Date }, after: { s
 const invalidDate = (message: string) => fail('invalid', 'invalid', message, { fields: { date: [message] } })
 
 export function checkMayCancelOrRestore(event: EventState, now: Date): Result<null> {
-  if (event.status === 'draft') return fail('conflict', 'event-draft', 'This is a draft, so no one has RSVP’d.')
-  if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')
+  if (event.status === 'draft') return fail('conflict', 'event-draft', t('This is a draft, so no one has RSVP’d.'))
+  if (now >= event.overAt) return fail('conflict', 'event-over', t('This event is over.'))
   return ok(null)
 }

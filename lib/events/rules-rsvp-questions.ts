@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '#lib/result'
 import { isCommonWord } from '#lib/search/rules-title-similarity'
 import { wordsOf } from '#lib/search/rules-words'
+import { t } from '#lib/translation/t'
 import { splitWords } from '#lib/unicode'
 
 /** A question as an organizer wrote it. Without choices, guests answer in their own words. */
@@ -62,7 +63,9 @@ export function questionsErrorOf(text: string): string | null {
   if (questions.length > questionSlots.length) return `Ask up to ${questionSlots.length} questions.`
   const wrong = questions.find(({ text: asked, choices }) => choices.length === 0 && asked.includes('|'))
   if (wrong) return `“${wrong.text.slice(0, 60)}” needs a question mark before its choices.`
-  return new Set(questions.map(({ text: asked }) => asked)).size < questions.length ? 'Ask each question once.' : null
+  return new Set(questions.map(({ text: asked }) => asked)).size < questions.length
+    ? t('Ask each question once.')
+    : null
 }
 
 /** All questions of an event: the current ones in order, then the withdrawn ones. */
@@ -153,14 +156,14 @@ export function checkRsvpAnswers(
     // Require an answer only if the form showed the question. Series regulars and added guests never see a form.
     const shown = asked.find((one) => hasCurrentOrFormerText(one, given[`question${slot}`]))
     if (!answer && shown?.required && (blank === 'clears' || !answerTo(shown, answers)))
-      return invalidAnswer(slot, 'Please answer this question.')
+      return invalidAnswer(slot, t('Please answer this question.'))
     if (!read || (!answer && blank === 'keeps')) continue
     const question = questions.find((one) => hasCurrentOrFormerText(one, read))
-    if (!question) return invalidAnswer(slot, 'This event doesn’t ask that question.')
+    if (!question) return invalidAnswer(slot, t('This event doesn’t ask that question.'))
     const before = answerTo(question, answers)
     if (answer === before?.answer) continue
     if (answer && question.choices.length > 0 && !question.choices.includes(answer))
-      return invalidAnswer(slot, 'Choose one of the answers.')
+      return invalidAnswer(slot, t('Choose one of the answers.'))
     answers = [...answers.filter((one) => one !== before), ...(answer ? [{ question: read, answer }] : [])]
   }
   const position = (answer: Answer) => asked.findIndex((question) => hasCurrentOrFormerText(question, answer.question))

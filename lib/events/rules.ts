@@ -1,27 +1,28 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
 import { normalizeSearchText } from '#lib/search/rules-words'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
 export function noSuchEvent(): ReturnType<typeof fail> {
-  return fail('not-found', 'no-such-event', 'We can’t find that event.')
+  return fail('not-found', 'no-such-event', t('We can’t find that event.'))
 }
 
 export function invalidLinkError(): ReturnType<typeof fail> {
-  return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
+  return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
 }
 
 export function noSuchSeries(): ReturnType<typeof fail> {
-  return fail('not-found', 'no-such-series', 'We can’t find that series.')
+  return fail('not-found', 'no-such-series', t('We can’t find that series.'))
 }
 
 type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 export function checkEventAcceptsRsvps(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
-  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
-  if (now >= event.overAt) return fail('conflict', 'event-over', 'This event is over.')
+  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
+  if (now >= event.overAt) return fail('conflict', 'event-over', t('This event is over.'))
   return ok(null)
 }
 
@@ -30,7 +31,7 @@ export function rsvpDeadline({ startsAt, rsvpHours }: { startsAt: Date; rsvpHour
   return rsvpHours === null ? null : new Date(startsAt.getTime() - rsvpHours * 3_600_000)
 }
 
-export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', 'RSVPs are closed.')
+export const rsvpsClosed = (): Result<never> => fail('conflict', 'rsvps-closed', t('RSVPs are closed.'))
 
 /** Checks that a new RSVP or an added plus-one comes before the RSVP deadline. */
 export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | null }, at: Date): Result<null> {
@@ -41,7 +42,8 @@ export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | n
 export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Result<null> {
   if (plusOnes <= event.plusOnes) return ok(null)
   const most = formatCount(event.plusOnes, 'person', 'people')
-  const message = event.plusOnes === 0 ? 'You can’t bring anyone along to this event.' : `You can bring up to ${most}.`
+  const message =
+    event.plusOnes === 0 ? t('You can’t bring anyone along to this event.') : `You can bring up to ${most}.`
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }
 
@@ -51,7 +53,7 @@ const maxRejoinsPerHour = 6
 /** Refuses someone who keeps canceling and RSVPing. `cancellations` is their cancellation emails in the last hour. */
 export function checkMayRsvpAgain(cancellations: number): Result<null> {
   if (cancellations < maxRejoinsPerHour) return ok(null)
-  const message = 'You’ve changed your RSVP too many times this hour. Try again later.'
+  const message = t('You’ve changed your RSVP too many times this hour. Try again later.')
   return fail('limited', 'too-many-changes', message, { retryAfter: 3_600 })
 }
 

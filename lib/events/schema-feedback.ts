@@ -1,16 +1,21 @@
 import { z } from 'zod'
 import type { TokenScope } from '#lib/auth/token'
 import { prose } from '#lib/text'
+import { t, tField } from '#lib/translation/t'
 
-const ratingError = 'Choose a number from 1 to 5.'
+const ratingError = () => t('Choose a number from 1 to 5.')
 
 /** What a guest can do with the link of a thank-you email. */
 export const feedbackBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('rate'),
-    value: z.coerce.number(ratingError).int(ratingError).min(1, ratingError).max(5, ratingError),
+    value: z.coerce
+      .number({ error: ratingError })
+      .int({ error: ratingError })
+      .min(1, { error: ratingError })
+      .max(5, { error: ratingError }),
   }),
-  z.object({ action: z.literal('comment'), comment: prose('The comment', 1000) }),
+  z.object({ action: z.literal('comment'), comment: prose(tField('The comment'), 1000) }),
   z
     .object({ action: z.literal('subscribe') })
     .describe('Subscribes to future events. The link proves the email address, so no confirmation is needed.'),

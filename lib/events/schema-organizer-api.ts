@@ -2,6 +2,7 @@ import { z } from 'zod'
 import { choiceFields, emailChoices } from '#lib/events/changes/schema'
 import { removalReason } from '#lib/events/guests/schema'
 import { emailAddress, id, label, revisionNumber } from '#lib/text'
+import { tField } from '#lib/translation/t'
 import {
   anyEventFields,
   cancelBody,
@@ -23,13 +24,15 @@ export const newEventBody = z.preprocess(
       timeZone: anyEventFields.timeZone.optional(),
       copyOf: id.optional(),
     })
-    .refine(hasBothTimes, timeMissing),
+    .refine(hasBothTimes, { error: timeMissing }),
 )
 
 /** The API's body to edit an event: all its fields, and the revision that the client read. */
 export const eventEditBody = z.preprocess(
   withoutUnusedFields,
-  z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
+  z
+    .object({ ...anyEventFields, revision: revisionNumber, ...choiceFields })
+    .refine(hasBothTimes, { error: timeMissing }),
 )
 
 export const eventStatusBody = z.discriminatedUnion('action', [
@@ -42,7 +45,7 @@ export const eventStatusBody = z.discriminatedUnion('action', [
 export type EventStatusAction = z.output<typeof eventStatusBody>
 
 export const guestActionBody = z.discriminatedUnion('action', [
-  z.object({ action: z.literal('add'), name: label('The name', 60), email: emailAddress, ...seatChoiceFields }),
+  z.object({ action: z.literal('add'), name: label(tField('The name'), 60), email: emailAddress, ...seatChoiceFields }),
   z.object({ action: z.literal('approve'), personId: id }),
   z.object({ action: z.literal('seat'), personId: id }),
   z.object({ action: z.literal('remove'), personId: id, reason: removalReason }),

@@ -2,6 +2,7 @@ import { z } from 'zod'
 import type { WithRow } from '#lib/events/with/rules'
 import { storedWithRows, withRowsAnswer, withRowsInput } from '#lib/events/with/schema'
 import { label, optional, prose, storableText, storableUrl, webAddress } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { questionsErrorOf } from './rules-rsvp-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md explains how to add one.
@@ -44,10 +45,10 @@ const integerUpTo = (most: number, error = `Enter a number from 0 to ${most}.`) 
 export const plusOnes = integerUpTo(20)
 
 const seats = z.coerce
-  .number('Enter a number.')
-  .int('Enter a whole number.')
-  .min(1, 'Enter at least 1 seat.')
-  .max(100_000, 'Enter a smaller number of seats.')
+  .number({ error: tLater('Enter a number.') })
+  .int({ error: tLater('Enter a whole number.') })
+  .min(1, { error: tLater('Enter at least 1 seat.') })
+  .max(100_000, { error: tLater('Enter a smaller number of seats.') })
 
 /** The definition of a setting for how many people a role needs. A blank field means none. */
 function roleHeadcountSetting(people: string) {
@@ -59,7 +60,7 @@ function roleHeadcountSetting(people: string) {
 export const eventSettings = {
   place: {
     ...textOrNull,
-    input: optional(label('The place', 200)),
+    input: optional(label(tField('The place'), 200)),
     visibility: 'derived',
     group: 'place',
     words: { saved: 'place', own: 'place' },
@@ -74,7 +75,7 @@ export const eventSettings = {
   },
   joinDetails: {
     ...text,
-    input: prose('How to join online', 1000).optional(),
+    input: prose(tField('How to join online'), 1000).optional(),
     visibility: 'private',
     group: 'link',
     words: { saved: 'text on how to join online', own: 'way to join online' },
@@ -127,7 +128,7 @@ export const eventSettings = {
   },
   questions: {
     ...text,
-    input: prose('The questions', 2000)
+    input: prose(tField('The questions'), 2000)
       // A full-width bar after the question separates choices too.
       .overwrite((lines) => lines.replace(/(?:[?？؟]| :: ).*/g, (choices) => choices.replaceAll('｜', '|')))
       .superRefine((lines, context) => {

@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import { isValidDateString, timeZone } from '#lib/dates'
+import { perLanguage } from '#lib/language'
 import { emailAddress, hasVisibleText, id, label, optional, optionalBoolean, prose, webAddress } from '#lib/text'
+import { t, tField, tLater } from '#lib/translation/t'
 import { pickFromEachSetting, plusOnes } from './schema-settings.ts'
 
 export const eventModes = ['in-person', 'online', 'hybrid'] as const
@@ -9,29 +11,30 @@ export type EventMode = (typeof eventModes)[number]
 /** How a guest attends a hybrid event with separate seats. */
 export const seatModes = ['in-person', 'online'] as const
 export type SeatMode = (typeof seatModes)[number]
-const seatMode = z.enum(seatModes, 'Choose how you’ll join.')
+const seatMode = z.enum(seatModes, { error: tLater('Choose how you’ll join.') })
 
 /** The query of the API’s list of events. By default, the list starts with the latest. */
 export const eventListQuery = z.object({
   limit: z.coerce
-    .number('Enter a number from 1 to 1000.')
-    .int('Enter a number from 1 to 1000.')
-    .min(1, 'Enter a number from 1 to 1000.')
-    .max(1000, 'Enter a number from 1 to 1000.')
+    .number({ error: tLater('Enter a number from 1 to 1000.') })
+    .int({ error: tLater('Enter a number from 1 to 1000.') })
+    .min(1, { error: tLater('Enter a number from 1 to 1000.') })
+    .max(1000, { error: tLater('Enter a number from 1 to 1000.') })
     .default(1000),
   cursor: z
     .string()
-    .regex(
-      /^\d{4}-[01]\d-[0-3]\dT[0-2]\d:[0-5]\d:[0-5]\d\.\d{3}Z_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/,
-      'Use the `next` value from an earlier answer.',
-    )
-    .refine((text) => !Number.isNaN(Date.parse(text.slice(0, 24))), 'Use the `next` value from an earlier answer.')
+    .regex(/^\d{4}-[01]\d-[0-3]\dT[0-2]\d:[0-5]\d:[0-5]\d\.\d{3}Z_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, {
+      error: tLater('Use the `next` value from an earlier answer.'),
+    })
+    .refine((text) => !Number.isNaN(Date.parse(text.slice(0, 24))), {
+      error: tLater('Use the `next` value from an earlier answer.'),
+    })
     .optional(),
 })
 
-const answer = optional(prose('The answer', 500, 'one'))
+const answer = optional(prose(tField('The answer'), 500, 'one'))
 
-const question = optional(prose('The question', 2000))
+const question = optional(prose(tField('The question'), 2000))
 
 /** A guest's answers, each paired with its question's text. Without question texts, answers are matched by position. */
 export const answers = {
@@ -45,9 +48,9 @@ export const seatChoiceFields = {
 }
 
 export const rsvpBody = z.object({
-  name: label('Your name', 60),
+  name: label(tField('Your name'), 60),
   email: emailAddress,
-  topic: optional(label('The topic', 140)),
+  topic: optional(label(tField('The topic'), 140)),
   ...seatChoiceFields,
   ...answers,
   subscribe: optionalBoolean.describe('Whether to subscribe to future events once the RSVP is confirmed.'),
@@ -59,9 +62,9 @@ export const resendLinkBody = z.object({ email: emailAddress })
 export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('confirm'),
-    name: label('Your name', 60).optional().describe('Ignored if the email address already has a name.'),
+    name: label(tField('Your name'), 60).optional().describe('Ignored if the email address already has a name.'),
     asPlusOne: optionalBoolean.describe('If the email address already has an RSVP, adds a plus-one to it.'),
-    topic: optional(label('The topic', 140)),
+    topic: optional(label(tField('The topic'), 140)),
     mode: optional(seatMode).describe('Defaults to the choice in the RSVP form.'),
     plusOnes: optional(plusOnes),
     ...answers,
@@ -74,8 +77,8 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
   z.object({
     action: z.literal('change'),
     id: optional(id).describe('An id for the topic, made by the client, so that a retry creates no duplicate.'),
-    name: label('Your name', 60).optional(),
-    topic: optional(label('The topic', 140)),
+    name: label(tField('Your name'), 60).optional(),
+    topic: optional(label(tField('The topic'), 140)),
     named: optionalBoolean,
   }),
   z.object({ action: z.literal('cancel') }),
@@ -107,13 +110,15 @@ export const rsvpActionBody = z.discriminatedUnion('action', [
 ])
 export type RsvpAction = z.output<typeof rsvpActionBody>
 
-export const timeOfDay = z.string('The time is missing.').regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter the time as 18:00.')
+export const timeOfDay = z
+  .string({ error: tLater('The time is missing.') })
+  .regex(/^([01]\d|2[0-3]):[0-5]\d$/, { error: tLater('Enter the time as 18:00.') })
 
 /** The maximum length of an event's links field, which also limits each label. */
 export const maxLinksLength = 4000
 
 /** One link per line: a label, then its URL. */
-const linkLines = prose('The links', maxLinksLength).transform((text, context) => {
+const linkLines = prose(tField('The links'), maxLinksLength).transform((text, context) => {
   const lines = text
     .split('\n')
     .map((line) => line.trim())
@@ -132,16 +137,16 @@ const linkLines = prose('The links', maxLinksLength).transform((text, context) =
 })
 
 export const eventFields = z.object({
-  title: label('The title', 120),
-  summary: prose('The summary', 4000).default(''),
+  title: label(tField('The title'), 120),
+  summary: prose(tField('The summary'), 4000).default(''),
   date: z
-    .string('The date is missing.')
-    .min(1, { error: 'The date is missing.', abort: true })
-    .refine(isValidDateString, 'Enter the date as 2026-12-10.'),
+    .string({ error: tLater('The date is missing.') })
+    .min(1, { error: tLater('The date is missing.'), abort: true })
+    .refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') }),
   startTime: timeOfDay,
   endTime: timeOfDay,
   timeZone,
-  mode: z.enum(eventModes, 'Choose a format.'),
+  mode: z.enum(eventModes, { error: tLater('Choose a format.') }),
   ...pickFromEachSetting('input'),
   links: linkLines.default([]),
 })
@@ -159,10 +164,10 @@ export function withoutUnusedFields(typed: unknown): unknown {
 
 export const hasPlace = (event: { mode: EventMode; place?: string | undefined }): boolean =>
   event.mode === 'online' || Boolean(event.place)
-export const placeMissing = { path: ['place'], error: 'Tell people where to go.' }
+export const placeMissing = perLanguage(() => ({ path: ['place'], error: t('Tell people where to go.') }))
 
 /** The form of an event. If the end time is before the start time, it is on the next day. */
-export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
+export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, { error: placeMissing }))
 export type EventInput = z.output<typeof eventBody>
 
 /** Time and place are optional, as the event may be past. `checkHasTimeAndPlace` requires them for upcoming events. */
@@ -171,17 +176,20 @@ export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOf
 /** Whether an event has both a start and an end, or neither. */
 export const hasBothTimes = (event: { startTime?: string | undefined; endTime?: string | undefined }): boolean =>
   !event.startTime === !event.endTime
-export const timeMissing = { path: ['endTime'], error: 'Enter both a start and an end. A past event can have neither.' }
+export const timeMissing = perLanguage(() => ({
+  path: ['endTime'],
+  error: t('Enter both a start and an end. A past event can have neither.'),
+}))
 
 /** The form of an event that may be in the past, and so may lack a time and place. */
 export const anyEventBody = z.preprocess(
   withoutUnusedFields,
-  z.object(anyEventFields).refine(hasBothTimes, timeMissing),
+  z.object(anyEventFields).refine(hasBothTimes, { error: timeMissing }),
 )
 export type AnyEventInput = z.output<typeof anyEventBody>
 
 export const cancelBody = z.object({
-  reason: prose('The reason', 1000).refine(hasVisibleText, 'Give a reason, in a sentence.'),
+  reason: prose(tField('The reason'), 1000).refine(hasVisibleText, { error: tLater('Give a reason, in a sentence.') }),
 })
 
 export const moderatorBody = z.object({ email: emailAddress })

@@ -10,6 +10,7 @@ import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from 
 import type { Bytes } from '#lib/site/pictures/queries'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { createPicture, type NewPicture } from '#lib/site/pictures/store'
+import { t } from '#lib/translation/t'
 import { staysOpenMs } from './api-meeting-links.ts'
 import type { EventAccess, PlaceInput, Venue, VenueInput } from './api-venue.ts'
 import { findPersonalMeetingPath } from './meeting-links.ts'
@@ -25,19 +26,22 @@ export async function saveVenue(
   input: VenueInput,
   upload: Bytes = new Uint8Array(),
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const { id, directions = '', doorCode = null } = input
   const event = await findEvent(id)
   if (!event) return noSuchEvent()
   const { place, mode } = event
-  if (!place || mode === 'online') return fail('conflict', 'no-place', 'This event has no place. Add one first.')
+  if (!place || mode === 'online') return fail('conflict', 'no-place', t('This event has no place. Add one first.'))
   if (input.revision !== undefined && input.place && input.place !== place)
-    return editConflict(`moved this event to ${place}`, 'Save again only if this is right for that place.')
+    return editConflict(
+      `Someone else just ${`moved this event to ${place}`}.`,
+      t('Save again only if this is right for that place.'),
+    )
   const photo = await preparePhotoChange(place, input, upload)
   if (!photo.ok) return photo
   return transaction(async (tx) => {
     if (!(await saveVenueRow(tx, place, { directions, doorCode }, await readDatabaseTime(tx), input.revision)))
-      return editConflict('saved this place')
+      return editConflict(t('Someone else just saved this place.'))
     if (photo.value) await applyVenuePhotoChange(tx, place, photo.value)
     await recordAuditEntry(tx, actor, {
       act: 'event-edited',
@@ -74,7 +78,7 @@ async function preparePhotoChange(
   if (!picture.value && !(await readVenuePhoto(place))) return ok(null)
   return alt
     ? ok({ picture: picture.value ?? 'same', alt })
-    : wrongField('alt', 'Say what the photo shows, for people who can’t see it.')
+    : wrongField('alt', t('Say what the photo shows, for people who can’t see it.'))
 }
 
 async function applyVenuePhotoChange(tx: Tx, place: string, { picture, alt }: PhotoChange): Promise<void> {
@@ -98,7 +102,7 @@ export async function getVenue(actor: Actor, place: string): Promise<Venue | nul
 export type EditablePlace = Venue & { place: string | null; photo: PictureView | null }
 
 export async function getEditablePlace(actor: Actor, eventId: string): Promise<Result<EditablePlace>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const event = isId(eventId) ? await findEvent(eventId) : null
   if (!event) return noSuchEvent()
   const venue = event.place === null ? null : await readVenue(event.place)

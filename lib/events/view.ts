@@ -1,7 +1,9 @@
 import type { Root } from 'hast'
 import type { z } from 'zod'
 import type { RsvpState } from '#lib/events/guests/rules'
+import { perLanguage } from '#lib/language'
 import { excerptOf } from '#lib/markdown/excerpt'
+import { t } from '#lib/translation/t'
 import type { Answer, Question } from './rules-rsvp-questions.ts'
 import type { EventMode, SeatMode } from './schema.ts'
 import type { eventView } from './schema-event-view.ts'
@@ -59,7 +61,7 @@ export function isPast(event: { overAt: string }, now: Date): boolean {
 /** The message on the page of a past event without notes. After 30 days, it no longer says "yet". */
 export function missingNotesText(event: { overAt: string }, now: Date): string {
   const days = (now.getTime() - Date.parse(event.overAt)) / 86_400_000
-  return days > 30 ? 'There are no notes from this event.' : 'Notes aren’t up yet.'
+  return days > 30 ? t('There are no notes from this event.') : t('Notes aren’t up yet.')
 }
 
 /** An event's mode as lowercase text, for use within a sentence. */
@@ -67,7 +69,9 @@ export function modeLabel(mode: EventMode): string {
   return mode === 'in-person' ? 'in person' : mode === 'online' ? 'online' : 'in person and online'
 }
 
-export const modeNames: Readonly<Record<SeatMode, string>> = { 'in-person': 'In person', online: 'Online' }
+export const modeNames = perLanguage(
+  (): Readonly<Record<SeatMode, string>> => ({ 'in-person': t('In person'), online: t('Online') }),
+)
 
 /** The start of an event's description as plain text, for search engines and link previews. */
 export function eventDescriptionExcerptOf(event: EventPageView, length: number): string {
@@ -87,8 +91,8 @@ export function previewDraftAsPublished(event: EventPageView): EventPageView {
 
 /** An event's place as short text, such as "Café Central, or online". It says nothing about the link to join. */
 export function formatShortPlace({ mode, place }: { mode: EventMode; place: string | null }): string {
-  if (mode === 'in-person') return place ?? 'In person'
-  return mode === 'online' || !place ? 'Online' : `${place}, or online`
+  if (mode === 'in-person') return place ?? t('In person')
+  return mode === 'online' || !place ? t('Online') : `${place}, or online`
 }
 
 /**
@@ -100,11 +104,11 @@ export function placeLabel(
   past: boolean,
   going = false,
 ): string {
-  const place = event.place ?? (event.mode === 'in-person' ? 'In person' : '')
-  if (past) return event.mode === 'online' ? 'Online' : event.place ? place : 'In person (place not recorded)'
+  const place = event.place ?? (event.mode === 'in-person' ? t('In person') : '')
+  if (past) return event.mode === 'online' ? t('Online') : event.place ? place : t('In person (place not recorded)')
   if (event.mode === 'in-person') return place
-  if (event.status === 'cancelled') return event.mode === 'online' ? 'Online' : `${place}, or online`
-  const link = going ? 'The link comes by email.' : 'We’ll email you the link.'
+  if (event.status === 'cancelled') return event.mode === 'online' ? t('Online') : `${place}, or online`
+  const link = going ? t('The link comes by email.') : t('We’ll email you the link.')
   return `${event.mode === 'online' ? 'Online' : `${place}, or online`}. ${link}`
 }
 

@@ -10,6 +10,7 @@ import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { getAllSubscribers } from '#lib/people/subscriptions/queries'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { boardToCsv, boardToMarkdown, exportedBoardOf } from './rules-board.ts'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import { type GuestColumns, type GuestList, guestListRowsAndColumns } from './rules-guests.ts'
@@ -27,7 +28,7 @@ export async function getBoardExportFile(
   const board = await getBoard(claim, boardId)
   if (!board.ok) return board
   const meeting = await readEventOfBoard(db(), boardId)
-  if (!meeting) return fail('not-found', 'no-such-board', 'We can’t find this board.')
+  if (!meeting) return fail('not-found', 'no-such-board', t('We can’t find this board.'))
   const { title, date, slug } = meeting
   const copy = exportedBoardOf(board.value, { title, date, address: env().siteUrl + paths.event(slug) })
   const name = `${slug}-board.${format}`
@@ -66,12 +67,13 @@ export async function getGuestsWorkbook(
   if (!list.ok) return list
   return ok({
     name: `guests-${list.value.slug}.xlsx`,
-    bytes: await toExcel(...guestListRowsAndColumns(list.value, columns), 'Guests'),
+    bytes: await toExcel(...guestListRowsAndColumns(list.value, columns), t('Guests')),
   })
 }
 
 async function getGuestListWithWalkIns(actor: Actor, eventId: string): Promise<Result<GuestList & { slug: string }>> {
-  if (actor.kind === 'member' && !maySeeEmailAddresses(actor)) return organizersOnly('manage events')
+  if (actor.kind === 'member' && !maySeeEmailAddresses(actor))
+    return organizersOnly(t('Only organizers can manage events.'))
   const all = await getAllGuests(actor, eventId)
   return all.ok ? ok({ ...all.value, walkIns: await getWalkIns(actor, eventId) }) : all
 }

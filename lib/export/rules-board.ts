@@ -2,8 +2,10 @@ import { authorsAreHidden, closingRoundTitle, isHiddenUntilVoting } from '#lib/b
 import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
 import { maskIfHidden } from '#lib/board/view/hidden-texts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
+import { perLanguage } from '#lib/language'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
+import { t } from '#lib/translation/t'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
@@ -111,15 +113,15 @@ export function boardToCsv({ topics, closing }: BoardCopy): string {
       'table name': topic.tableName ?? null,
     }
   })
-  const last = closing ? [{ details: closingRoundTitle, takeaways: closing.map(({ text }) => text).join('\n') }] : []
+  const last = closing ? [{ details: closingRoundTitle(), takeaways: closing.map(({ text }) => text).join('\n') }] : []
   const wasSplit = topics.some(({ table }) => table)
-  return toSpreadsheetSafeCsv([...rows, ...last], wasSplit ? [...columns, 'table', 'table name'] : columns)
+  return toSpreadsheetSafeCsv([...rows, ...last], wasSplit ? [...columns(), 'table', 'table name'] : columns())
 }
 
-const columns = [
+const columns = perLanguage(() => [
   ...['topic', 'details', 'proposed by', 'votes', 'status', 'order', 'minutes', 'extensions'],
   ...[...Object.values(columnByLineKind), 'merged into', 'introduced by'],
-]
+])
 
 /** A note with its owner and due date, such as "Measure it (Ana, 2026-12-01)". */
 function formatNoteWithOwnerAndDate({ text, owner, due }: TopicCopy['lines'][number]): string {
@@ -135,7 +137,7 @@ export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCop
     if (topic.mergedInto === null) drafts.push(toMeetingNotesTopic(topic))
     else if (last) last.merged = [...(last.merged ?? []), topic.title]
   }
-  const left = phase === 'closed' ? 'Not reached' : 'Not discussed yet'
+  const left = phase === 'closed' ? t('Not reached') : t('Not discussed yet')
   const head = `# ${escapeMarkdown(event.title)}\n\n${event.date}, <${event.address}>\n${tableNamesMarkdownOf(topics)}`
   const body = buildNotesDraftMarkdown(
     drafts,

@@ -1,34 +1,46 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import type { ManagedGuest } from '#lib/events/guests/view'
 import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#lib/events/rules-rsvp-questions'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { spreadsheetTime } from './rules-csv.ts'
 
-export const rsvpStateLabels: Record<RsvpState, string> = {
-  going: 'going',
-  offered: 'offered',
-  waitlisted: 'waitlist',
-  'to-approve': 'to approve',
-  cancelled: 'canceled',
-  declined: 'declined',
-  removed: 'removed',
-  blocked: 'blocked',
-}
+export const rsvpStateLabels = perLanguage(
+  (): Record<RsvpState, string> => ({
+    going: 'going',
+    offered: 'offered',
+    waitlisted: 'waitlist',
+    'to-approve': 'to approve',
+    cancelled: 'canceled',
+    declined: 'declined',
+    removed: 'removed',
+    blocked: 'blocked',
+  }),
+)
 
-const fixedColumns = [
+const fixedColumns = perLanguage(() => [
   'name',
   'email',
   'status',
   'joins',
   'brings',
-  'RSVP’d at (UTC)',
+  t('RSVP’d at (UTC)'),
   'checked in at (UTC)',
   'answers',
   'state',
-]
+])
 
-const shortColumns = ['name', 'email', 'state', 'joins', 'brings', 'RSVP’d at (UTC)', 'checked in at (UTC)']
+const shortColumns = perLanguage(() => [
+  'name',
+  'email',
+  'state',
+  'joins',
+  'brings',
+  t('RSVP’d at (UTC)'),
+  'checked in at (UTC)',
+])
 
-const noRsvp = 'no RSVP'
+const noRsvp = () => 'no RSVP'
 
 /** An event's guests, and those who came without an RSVP or email address. */
 export type GuestList = {
@@ -49,7 +61,7 @@ function questionColumns({ questions, guests }: GuestList): Map<string, Question
   const columns = new Map<string, Question>()
   for (const question of [...known, ...forgotten]) {
     let name = question.text
-    while (fixedColumns.includes(name) || columns.has(name)) name += ' (question)'
+    while (fixedColumns().includes(name) || columns.has(name)) name += ' (question)'
     columns.set(name, question)
   }
   return columns
@@ -72,8 +84,8 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
     name,
     email,
     // `status` keeps its few values, because other programs read it. The column `state` has the more detailed ones.
-    status: rsvpStateLabels[state === 'to-approve' ? state : status],
-    state: rsvpStateLabels[state],
+    status: rsvpStateLabels()[state === 'to-approve' ? state : status],
+    state: rsvpStateLabels()[state],
     joins: mode ?? '',
     brings: plusOnes,
     answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
@@ -83,8 +95,8 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   }))
   const others = walkIns.map(({ name, cameAt }) => ({
     name,
-    status: noRsvp,
-    state: rsvpStateLabels.going,
+    status: noRsvp(),
+    state: rsvpStateLabels().going,
     ...cellsOf([]),
     'checked in at (UTC)': spreadsheetTime(cameAt),
   }))
@@ -97,6 +109,9 @@ export type GuestColumns = 'all' | 'short'
 export function guestListRowsAndColumns(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
   const rows = guestRows(list)
   const questions = [...questionColumns(list).keys()]
-  if (which === 'all') return [rows, [...fixedColumns, ...questions]]
-  return [rows.map((row) => (row.status === noRsvp ? { ...row, state: noRsvp } : row)), [...shortColumns, ...questions]]
+  if (which === 'all') return [rows, [...fixedColumns(), ...questions]]
+  return [
+    rows.map((row) => (row.status === noRsvp() ? { ...row, state: noRsvp() } : row)),
+    [...shortColumns(), ...questions],
+  ]
 }

@@ -1,9 +1,12 @@
 import { z } from 'zod'
+import { tLater } from '#lib/translation/t'
 
 export const exportFormats = ['md', 'csv', 'json'] as const
 export type ExportFormat = (typeof exportFormats)[number]
 
-export const exportQuery = z.object({ format: z.enum(exportFormats, 'Choose md, csv or json.').default('json') })
+export const exportQuery = z.object({
+  format: z.enum(exportFormats, { error: tLater('Choose md, csv or json.') }).default('json'),
+})
 
 const line = z.strictObject({
   kind: z.enum(['note', 'takeaway', 'decision', 'action', 'link']),
@@ -49,6 +52,6 @@ export type TopicCopy = BoardCopy['topics'][number]
 export const excelType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 
 export const guestsExportQuery = z.object({
-  format: z.enum(['csv', 'xlsx'], 'Choose csv or xlsx.').default('csv'),
-  columns: z.enum(['all', 'short'], 'Choose all or short.').default('all'),
+  format: z.enum(['csv', 'xlsx'], { error: tLater('Choose csv or xlsx.') }).default('csv'),
+  columns: z.enum(['all', 'short'], { error: tLater('Choose all or short.') }).default('all'),
 })

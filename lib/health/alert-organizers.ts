@@ -7,6 +7,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-
 import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
 import { canEmailOrganizers, findHealthProblems } from './rules.ts'
 import { markProblemReported, saveHealthProblems } from './store.ts'
@@ -47,10 +48,14 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
       site,
       [
         { text: `${problem.title}. ${problem.advice}` },
-        { link: { label: 'Open Organize', url: env().siteUrl + paths.organize() } },
-        { small: 'If someone else runs your server, forward this to them. We’ll remind you each week while it lasts.' },
+        { link: { label: t('Open Organize'), url: env().siteUrl + paths.organize() } },
+        {
+          small: t(
+            'If someone else runs your server, forward this to them. We’ll remind you each week while it lasts.',
+          ),
+        },
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
 }

@@ -1,4 +1,5 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery-failures'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 /** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */
@@ -91,19 +92,19 @@ const checks: Record<CheckName, (facts: HealthFacts) => Finding> = {
     copyError === null
       ? null
       : {
-          title: 'A backup couldn’t be copied',
+          title: t('A backup couldn’t be copied'),
           advice: `${copyError} Check BACKUP_COPY. We try again every five minutes.`,
         },
 }
 
 function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
-  const next = 'Delete files that you don’t need, or enlarge the disk.'
+  const next = t('Delete files that you don’t need, or enlarge the disk.')
   if (database === 'disk-full' && !(embedded && disk))
-    return { title: 'The database’s disk is full', advice: `Changes can’t be saved. ${next}` }
+    return { title: t('The database’s disk is full'), advice: `Changes can’t be saved. ${next}` }
   if (!disk || (database !== 'disk-full' && disk.free >= lowDiskThreshold(disk.total))) return null
   const megabytes = Math.floor(disk.free / 1e6)
   return {
-    title: database === 'disk-full' || megabytes === 0 ? 'The disk is full' : 'The disk is almost full',
+    title: database === 'disk-full' || megabytes === 0 ? t('The disk is full') : t('The disk is almost full'),
     advice: `The disk with ${disk.folder} has ${megabytes} MB left. ${next}`,
   }
 }
@@ -111,35 +112,37 @@ function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
 function checkDatabase({ database, connectionRefusedAt, now }: HealthFacts): Finding {
   if (connectionRefusedAt && Math.abs(+now - +connectionRefusedAt) < (database === 'up' ? 15 : 1) * minute)
     return {
-      title: 'The database allows too few connections',
-      advice:
+      title: t('The database allows too few connections'),
+      advice: t(
         'It or its pooler refused some, so requests failed. Raise its limit (Pool Size at Supabase), or set DATABASE_CONNECTIONS a little below it.',
+      ),
     }
   if (database === 'down')
-    return { title: 'We can’t reach our database', advice: 'Check that PostgreSQL runs, and read its log.' }
+    return { title: t('We can’t reach our database'), advice: t('Check that PostgreSQL runs, and read its log.') }
   if (database !== 'read-only') return null
   return {
-    title: 'The database doesn’t save changes',
-    advice: 'It’s read-only or overloaded. Read its log, and check that DATABASE_URL doesn’t name a standby.',
+    title: t('The database doesn’t save changes'),
+    advice: t('It’s read-only or overloaded. Read its log, and check that DATABASE_URL doesn’t name a standby.'),
   }
 }
 
 function checkJobs({ jobs, uptime }: HealthFacts): Finding {
   if (jobs?.worker === 'down')
     return {
-      title: 'Emails and reminders have stopped',
-      advice: 'No worker takes jobs. Restart the site, or with WORKER=apart, its worker.',
+      title: t('Emails and reminders have stopped'),
+      advice: t('No worker takes jobs. Restart the site, or with WORKER=apart, its worker.'),
     }
   // After downtime, the schedule is overdue until its first run. So count only the time since the start.
   if (Math.min(uptime, jobs?.sinceSchedule ?? 0) * 1000 > 15 * minute)
     return {
-      title: 'Scheduled work has stopped',
-      advice:
+      title: t('Scheduled work has stopped'),
+      advice: t(
         'Reminders and automatic invitations haven’t run for 15 minutes. Check the server’s clock, and restart the site.',
+      ),
     }
   if (!jobs || jobs.oldest * 1000 < maxWaitMs) return null
   return {
-    title: 'Emails and reminders are late',
+    title: t('Emails and reminders are late'),
     advice: `A job has waited for ${Math.floor(jobs.oldest / 60)} minutes. Read the site’s log, and restart the site if this lasts.`,
   }
 }
@@ -148,7 +151,7 @@ function checkMail(facts: HealthFacts): Finding {
   const outage = findMailOutage(facts)
   if (!outage) return null
   const waiting = facts.mailFailures.reduce((sum, { count }) => sum + count, 0)
-  const what = isBroadcastServerFailure(outage) ? 'Email to subscribers' : 'Email'
+  const what = isBroadcastServerFailure(outage) ? t('Email to subscribers') : t('Email')
   return { title: `${what} isn’t going out (${formatCount(waiting, 'email')} waiting)`, advice: outage.reason }
 }
 
@@ -177,19 +180,21 @@ export function canEmailOrganizers(facts: HealthFacts): boolean {
 function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): Finding {
   if (!backup) return null
   if (backup.error)
-    return { title: 'The daily backup failed', advice: `${backup.error} We try again every five minutes.` }
+    return { title: t('The daily backup failed'), advice: `${backup.error} We try again every five minutes.` }
   if (backup.missingFile)
     return {
-      title: 'The last backup is missing',
+      title: t('The last backup is missing'),
       advice: `${backup.missingFile} is gone. We’ll make a new one. Find out what removed it.`,
     }
   // No alert in the first minutes after a start, when the worker may still be making a backup that is due.
   if (uptime * 1000 < maxWaitMs || (backup.madeAt && now.getTime() - backup.madeAt.getTime() < maxBackupAgeMs))
     return null
   return {
-    title: 'There’s no recent backup',
+    title: t('There’s no recent backup'),
     advice: backup.onVolume
-      ? 'No worker has finished one in the last day. Check that the worker runs, and read its log.'
-      : 'This container has no volume for backups. Mount one at /data. If your database has backups of its own, set BACKUPS=off.',
+      ? t('No worker has finished one in the last day. Check that the worker runs, and read its log.')
+      : t(
+          'This container has no volume for backups. Mount one at /data. If your database has backups of its own, set BACKUPS=off.',
+        ),
   }
 }

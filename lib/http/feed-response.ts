@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { isOutage, outageMessage } from '#lib/db/outage'
+import { t } from '#lib/translation/t'
 import { outageRetrySeconds } from './next-error-statuses.ts'
 
 /** A feed that programs poll, such as a calendar. `own` marks a personal feed, which shared caches must not store. */
@@ -31,7 +32,7 @@ export function outageResponse(error: unknown): Response {
 export async function feedResponse(request: Request, read: () => Promise<Feed | null>): Promise<Response> {
   try {
     const feed = await read()
-    if (!feed) return plainTextResponse(404, 'This address no longer works.')
+    if (!feed) return plainTextResponse(404, t('This address no longer works.'))
     const etag = `"${createHash('sha256').update(feed.text).digest('base64url').slice(0, 22)}"`
     const cacheControl = feed.own ? 'private, no-cache' : 'public, max-age=300'
     const headers = { etag, 'cache-control': cacheControl, ...(feed.own && { 'x-robots-tag': 'noindex' }) }

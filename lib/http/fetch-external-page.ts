@@ -1,5 +1,6 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
+import { t } from '#lib/translation/t'
 import { type Resolve, resolveHost } from './dns.ts'
 import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-ip-check.ts'
 
@@ -51,9 +52,9 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
         response.destroy()
       }
     }
-    throw errorWithCode('The redirects lead to no page.', 'BAD_REDIRECT')
+    throw errorWithCode(t('The redirects lead to no page.'), 'BAD_REDIRECT')
   } catch (error) {
-    throw signal.aborted ? errorWithCode('The request took too long.', 'ETIMEDOUT') : error
+    throw signal.aborted ? errorWithCode(t('The request took too long.'), 'ETIMEDOUT') : error
   }
 }
 
@@ -87,7 +88,7 @@ function sendRequest(
 ): Promise<IncomingMessage> {
   if (isPrivateHost(target.hostname, allows)) throw notPublicError()
   const client = target.protocol === 'https:' ? https : http
-  const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': 'Quorum (library)' }
+  const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': t('Quorum (library)') }
   const headers = { ...always, ...(cookie && { cookie }) }
   // Don't use Node's shared HTTP agent, so that no connection or proxy of another request is used.
   const options = { headers, agent: false, signal, maxHeaderSize, lookup: addressCheckingLookup(allows, resolve) }

@@ -3,6 +3,7 @@ import { env } from '#lib/env'
 import { problemResponse } from '#lib/http/handler/problem-response'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** How many bytes of an inbound email are kept, far more than a reply or a bounce has. The rest is discarded. */
 const maxBytes = 8 * 1024 * 1024
@@ -23,12 +24,12 @@ function secretOfAuthHeader(header: string | null): string {
 async function readInboundEmailBody(request: Request): Promise<Result<InboundBody>> {
   const { mailInboundSecret } = env()
   if (!mailInboundSecret)
-    return fail('not-found', 'inbound-off', 'This site takes no emails. Set MAIL_INBOUND_SECRET to change that.')
+    return fail('not-found', 'inbound-off', t('This site takes no emails. Set MAIL_INBOUND_SECRET to change that.'))
   const mark = (secret: string) => signWithSiteKey('inbound', secret)
   const secret = secretOfAuthHeader(request.headers.get('authorization'))
   if (!isEqualInConstantTime(mark(secret), mark(mailInboundSecret))) {
     if (secret) log().warn('the inbound hook got a wrong secret')
-    return fail('unauthenticated', 'wrong-secret', 'Send the secret in MAIL_INBOUND_SECRET as a bearer token.')
+    return fail('unauthenticated', 'wrong-secret', t('Send the secret in MAIL_INBOUND_SECRET as a bearer token.'))
   }
   const chunks: Uint8Array[] = []
   let room = maxBytes
@@ -38,7 +39,11 @@ async function readInboundEmailBody(request: Request): Promise<Result<InboundBod
       room -= chunk.byteLength
     }
   } catch {
-    return fail('malformed', 'malformed-body', 'The connection ended before the whole email was here. Send it again.')
+    return fail(
+      'malformed',
+      'malformed-body',
+      t('The connection ended before the whole email was here. Send it again.'),
+    )
   }
   const text = new TextDecoder().decode(Buffer.concat(chunks))
   return ok({ text, contentType: request.headers.get('content-type') ?? '', cut: room < 0 })
@@ -54,6 +59,6 @@ export async function handleInboundEmail<T>(
   if (received.ok) return ok({ done: received.value })
   const refusal = problemResponse(received.failure)
   // Amazon SNS sends its password only after a 401 with a WWW-Authenticate header.
-  if (refusal.status === 401) refusal.headers.set('www-authenticate', 'Basic realm="Inbound email"')
+  if (refusal.status === 401) refusal.headers.set('www-authenticate', t('Basic realm="Inbound email"'))
   return refusal
 }

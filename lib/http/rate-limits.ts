@@ -6,6 +6,7 @@ import { poolSizesOf } from '#lib/db/pool-sizes'
 import { env } from '#lib/env'
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type Limiters = { pool: pg.Pool; of: Record<Limit, RateLimiterPostgres> }
 
@@ -84,14 +85,14 @@ function tooManyRequests({ msBeforeNext }: RateLimiterRes, message: string): Res
  */
 function consumeRateLimitByIp(limit: Limit, address: string): Promise<Result<null>> {
   const key = counterKeyOf(`client-address ${limit}`, rateLimitKeyOf(address))
-  return consumeRateLimit(limit, key, 'Too many requests from your network. Wait a few minutes, then try again.')
+  return consumeRateLimit(limit, key, t('Too many requests from your network. Wait a few minutes, then try again.'))
 }
 
 function consumeRateLimitById(limit: Limit, id: string): Promise<Result<null>> {
   return consumeRateLimit(
     limit,
     counterKeyOf(`limited ${limit}`, id),
-    'You’ve done that too many times this hour. Try again later.',
+    t('You’ve done that too many times this hour. Try again later.'),
   )
 }
 
@@ -109,7 +110,7 @@ export async function limitGuestsPerNetwork(boardId: string, address: string): P
   const free = async () => {
     await limiters().of.guests.reward(key)
   }
-  const message = 'Too many guests have joined this board from your network. Sign in to join.'
+  const message = t('Too many guests have joined this board from your network. Sign in to join.')
   const taken = await consumeRateLimit('guests', key, message)
   if (taken.ok) return ok(free)
   await free()
@@ -123,7 +124,7 @@ const wrongCodesKeyOf = (boardId: string, address: string) =>
 export async function limitAdmissionCodeAttempts(boardId: string, address: string): Promise<Result<null>> {
   const tried = await limiters().of.codes.get(wrongCodesKeyOf(boardId, address))
   if (!tried || tried.consumedPoints < requestsPerWindow.codes) return ok(null)
-  return tooManyRequests(tried, 'Too many wrong codes from your network. Wait a few minutes, then try again.')
+  return tooManyRequests(tried, t('Too many wrong codes from your network. Wait a few minutes, then try again.'))
 }
 
 export async function countWrongAdmissionCode(boardId: string, address: string): Promise<void> {

@@ -1,6 +1,7 @@
 import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** The limit on search-as-you-type requests per person and minute; more than anyone types. */
 const person = { points: 120, duration: 60 }
@@ -24,6 +25,6 @@ export async function limitTypeaheadRequests(who: string | null, address: string
   } catch (refused) {
     if (!(refused instanceof RateLimiterRes)) throw refused
     const retryAfter = Math.max(1, Math.ceil(refused.msBeforeNext / 1000))
-    return fail('limited', 'too-fast', 'Too many searches at once. Try again in a moment.', { retryAfter })
+    return fail('limited', 'too-fast', t('Too many searches at once. Try again in a moment.'), { retryAfter })
   }
 }

@@ -11,6 +11,7 @@ import { importPeople } from '#lib/import/people/commands'
 import { checkConsent } from '#lib/import/people/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
+import { t } from '#lib/translation/t'
 import type { Source } from './planned-item-types.ts'
 import { type Plan, readFilesIntoPlan } from './read-files-into-plan.ts'
 import { type Comparison, reportOf } from './report.ts'
@@ -22,7 +23,7 @@ import { runAbortablePreview } from './yield-to-event-loop.ts'
 type OnProgress = (progress: Progress) => void
 
 const timeout = 30 * 60_000
-const notAnOrganizer = () => organizersOnly('import')
+const notAnOrganizer = () => organizersOnly(t('Only organizers can import.'))
 
 /**
  * Imports an uploaded file or archive. `clientLeft` signals a disconnect, which cancels a dry run but not an import.

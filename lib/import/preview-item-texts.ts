@@ -3,6 +3,7 @@ import { picturePlaceholder } from '#lib/import/markdown/to-site-markdown'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { markdownKindOfSiteText } from '#lib/site/view'
 import { truncateText } from '#lib/text'
+import { t } from '#lib/translation/t'
 import type { Item } from './planned-item-types.ts'
 import type { ReportText } from './view.ts'
 
@@ -37,28 +38,28 @@ function labeledTextsOfItem(item: Item): [label: string, markdown: string | unde
     case 'text': {
       const { field, text } = item
       const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
-      return [isSetting ? ['Text', asLines([text])] : ['Text', text, markdownKindOfSiteText(field)]]
+      return [isSetting ? [t('Text'), asLines([text])] : [t('Text'), text, markdownKindOfSiteText(field)]]
     }
     case 'event':
     case 'series':
       return [
-        ['Description', item.summary],
-        ['Links', item.kind === 'event' ? asLinks(item.links) : ''],
-        ['Notes', item.kind === 'event' ? item.notes : ''],
-        ['Only for guests', asLines([item.joinUrl, item.joinDetails])],
+        [t('Description'), item.summary],
+        [t('Links'), item.kind === 'event' ? asLinks(item.links) : ''],
+        [t('Notes'), item.kind === 'event' ? item.notes : ''],
+        [t('Only for guests'), asLines([item.joinUrl, item.joinDetails])],
       ]
     case 'entry':
       return [
-        ['Description', asLines([item.description])],
-        ['Text', item.markdown, 'article'],
-        ['Questions', asLines(item.ideas)],
-        ['Sources', asLinks(item.sources)],
+        [t('Description'), asLines([item.description])],
+        [t('Text'), item.markdown, 'article'],
+        [t('Questions'), asLines(item.ideas)],
+        [t('Sources'), asLinks(item.sources)],
       ]
     case 'resource':
-      return [['Description', asLines([item.description])]]
+      return [[t('Description'), asLines([item.description])]]
     case 'tag':
-      return [['Definition', asLines([item.definition])]]
+      return [[t('Definition'), asLines([item.definition])]]
     case 'topic':
-      return [['Details', item.details]]
+      return [[t('Details'), item.details]]
   }
 }

@@ -16,6 +16,7 @@ import { findExportRootFolder } from '#lib/import/formats/quorum-export'
 import type { PeopleList } from '#lib/import/people/people-from-table-or-text'
 import { readPeople } from '#lib/import/people/read-people-file'
 import { ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { Source, SourceFile, Verdict } from './planned-item-types.ts'
 import type { ImportOptions } from './schema.ts'
 import { type Progress, unsupportedFormatMessage } from './view.ts'
@@ -43,7 +44,7 @@ export function readFilesIntoPlan(
       return read.ok ? ok({ ...blank, ...read.value }) : read
     }
     if (source.files.some(({ path }) => officeMarkerFile.test(path)))
-      return refuseImportOfFile({ file: source.name ?? '', line: null, message: unsupportedFormatMessage })
+      return refuseImportOfFile({ file: source.name ?? '', line: null, message: unsupportedFormatMessage() })
     const [only] = source.files.length === 1 ? source.files : []
     if (only && (await isPeopleList(only, source, options))) {
       const read = await readPeople(await only.read(), options)
@@ -55,7 +56,7 @@ export function readFilesIntoPlan(
     const { items, problems, questions, pictures, leftOutFiles } = content
     if (items.length === 0)
       return refuseImportOfFile(
-        problems[0] ?? { file: source.name ?? '', line: null, message: 'We found nothing to import here.' },
+        problems[0] ?? { file: source.name ?? '', line: null, message: t('We found nothing to import here.') },
       )
     blank.source = { ...source, files: [...source.files, ...pictures.values()] }
     const skip = [...(options.skip ?? []), ...leftOutFiles]

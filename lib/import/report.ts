@@ -2,6 +2,7 @@ import { describePattern } from '#lib/events/series/rules'
 import type { ExportRow } from '#lib/import/community/view'
 import { countPeopleWithUnmappedStatus, type PersonEntry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-library-page'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { formatLongDate } from './find-dates-and-times.ts'
 import type { Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'
@@ -114,23 +115,29 @@ function previewDetailsOfItem(item: Item): (string | false | undefined)[] {
       return [
         formatLongDate(item.date),
         item.startTime && `${item.startTime} – ${item.endTime ?? '?'} ${item.timeZone}`,
-        item.mode === 'online' ? 'Online' : item.place,
-        item.notes && (item.notesHeld ? 'With notes as a draft' : 'With notes'),
-        item.status && (item.status === 'draft' ? 'Draft' : 'Canceled'),
+        item.mode === 'online' ? t('Online') : item.place,
+        item.notes && (item.notesHeld ? t('With notes as a draft') : t('With notes')),
+        item.status && (item.status === 'draft' ? t('Draft') : t('Canceled')),
       ]
     case 'series':
       return [describePattern(item.pattern), `${item.startTime} – ${item.endTime} ${item.timeZone}`]
     case 'resource':
-      return [item.status && 'Goes to Suggestions', item.url, item.author, item.year?.toString(), item.tags.join(', ')]
+      return [
+        item.status && t('Goes to Suggestions'),
+        item.url,
+        item.author,
+        item.year?.toString(),
+        item.tags.join(', '),
+      ]
     case 'entry':
       return [
-        entryKinds[item.type],
-        item.day ? formatLongDate(item.day) : 'Dated today',
+        entryKinds()[item.type],
+        item.day ? formatLongDate(item.day) : t('Dated today'),
         item.tags.join(', '),
-        item.status && 'Draft',
+        item.status && t('Draft'),
       ]
     case 'tag':
-      return ['With its definition']
+      return [t('With its definition')]
     case 'topic':
       return [item.list, item.votes > 0 && formatCount(item.votes, 'vote')]
   }

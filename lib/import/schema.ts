@@ -4,19 +4,27 @@ import { seatModes } from '#lib/events/schema'
 import { longestValue, meanings } from '#lib/import/people/view-status-meanings'
 import { personName } from '#lib/people/schema'
 import { emailAddress, id, label, optional, prose } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { facts, textKinds } from './planned-item-types.ts'
 
-const column = z.int('Use the number of a column.').min(0).max(16_384).optional()
+const column = z
+  .int({ error: tLater('Use the number of a column.') })
+  .min(0)
+  .max(16_384)
+  .optional()
 
 /** How to import files. docs/import.md explains each option. */
 export const importOptions = z.object({
   eventId: id.optional(),
-  mode: z.enum(seatModes, 'Choose in-person or online.').optional(),
+  mode: z.enum(seatModes, { error: tLater('Choose in-person or online.') }).optional(),
   columns: z.object({ email: column, name: column, lastName: column, status: column }).optional(),
   meanings: z
     .array(
       z.object({
-        column: z.int('Use the number of a column.').min(1, 'Columns count from 1.').max(16_384),
+        column: z
+          .int({ error: tLater('Use the number of a column.') })
+          .min(1, { error: tLater('Columns count from 1.') })
+          .max(16_384),
         value: z.string().max(longestValue).optional(),
         means: z.enum(meanings, `A value means one of: ${meanings.join(', ')}.`),
       }),
@@ -24,8 +32,8 @@ export const importOptions = z.object({
     .max(1000)
     .optional(),
   consent: z.enum(['agreed', 'ask']).optional(),
-  source: optional(label('The source', 100)),
-  message: optional(prose('The message', 1000)),
+  source: optional(label(tField('The source'), 100)),
+  message: optional(prose(tField('The message'), 1000)),
   draft: z.boolean().optional(),
   skip: z.array(z.string().max(3000)).max(10_000).optional(),
   as: z
@@ -49,7 +57,7 @@ export const importOptions = z.object({
     .optional(),
   publicLinks: z.boolean().optional(),
   publicUrls: z.array(z.string().max(3000)).max(1000).optional(),
-  dates: z.enum(['day-first', 'month-first'], 'Choose day-first or month-first.').optional(),
+  dates: z.enum(['day-first', 'month-first'], { error: tLater('Choose day-first or month-first.') }).optional(),
   timeZone: optional(timeZone),
   replaceTexts: z.boolean().optional(),
   replaceLinks: z.boolean().optional(),
@@ -67,8 +75,8 @@ export const importBody = importOptions.extend({
 export const newPersonBody = z.object({
   name: optional(personName),
   email: emailAddress,
-  consent: z.enum(['agreed', 'ask'], 'Say whether they agreed, or ask them first.'),
-  source: label('The source', 100),
+  consent: z.enum(['agreed', 'ask'], { error: tLater('Say whether they agreed, or ask them first.') }),
+  source: label(tField('The source'), 100),
   message: importOptions.shape.message,
 })
 export type NewPersonInput = z.output<typeof newPersonBody>

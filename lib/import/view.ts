@@ -1,4 +1,6 @@
 import type { z } from 'zod'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
 import type { importReport } from './schema-report.ts'
@@ -6,11 +8,14 @@ import type { importReport } from './schema-report.ts'
 export const maxRows = 50_000
 /** The largest upload. Even in base64, it fits the body limit of the reverse proxies in lib/cli/deploy. */
 export const maxBytes = 20_000_000
-export const tooManyRows = 'This list has more than 50,000 rows. Split it, and import each part.'
-export const tooManyBytes =
-  'This file is over 20 MB. Take out what you don’t need, or split it. Import a larger ZIP, such as an export, on the command line.'
-export const saveAsAdvice = 'Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.'
-export const unsupportedFormatMessage = `We can’t read this kind of file. ${saveAsAdvice}`
+export const tooManyRows = () => t('This list has more than 50,000 rows. Split it, and import each part.')
+export const tooManyBytes = () =>
+  t(
+    'This file is over 20 MB. Take out what you don’t need, or split it. Import a larger ZIP, such as an export, on the command line.',
+  )
+export const saveAsAdvice = () =>
+  t('Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.')
+export const unsupportedFormatMessage = () => `We can’t read this kind of file. ${saveAsAdvice()}`
 
 /** The limits of one import. */
 export const limits = {
@@ -34,39 +39,45 @@ export const limits = {
 /** How many upcoming events an imported series keeps scheduled. */
 export const seriesEventsAhead = 3
 
-export const textKindLabels: Record<TextKind, string> = {
-  community: 'About the community',
-  notes: 'Event with notes',
-  links: 'List of links',
-  page: 'Library page',
-  topic: 'Topic page',
-}
+export const textKindLabels = perLanguage(
+  (): Record<TextKind, string> => ({
+    community: t('About the community'),
+    notes: t('Event with notes'),
+    links: t('List of links'),
+    page: t('Library page'),
+    topic: t('Topic page'),
+  }),
+)
 
 /** The kinds of items, in the order of the preview. */
-export const kindNames: Record<ItemKind, { one: string; many: string }> = {
-  text: { one: 'site text', many: 'site texts' },
-  series: { one: 'series', many: 'series' },
-  event: { one: 'event', many: 'events' },
-  entry: { one: 'page', many: 'pages' },
-  resource: { one: 'resource', many: 'resources' },
-  tag: { one: 'tag', many: 'tags' },
-  topic: { one: 'topic', many: 'topics' },
-}
-export const itemKinds = Object.keys(kindNames) as ItemKind[]
+export const kindNames = perLanguage(
+  (): Record<ItemKind, { one: string; many: string }> => ({
+    text: { one: 'site text', many: 'site texts' },
+    series: { one: 'series', many: 'series' },
+    event: { one: 'event', many: 'events' },
+    entry: { one: 'page', many: 'pages' },
+    resource: { one: 'resource', many: 'resources' },
+    tag: { one: 'tag', many: 'tags' },
+    topic: { one: 'topic', many: 'topics' },
+  }),
+)
+export const itemKinds = Object.keys(kindNames()) as ItemKind[]
 
-export const textLabels: Record<PlannedText['field'], string> = {
-  name: 'Name',
-  about: 'About',
-  frequency: 'How often you meet',
-  format: 'Format',
-  topics: 'Popular topics',
-  problems: 'Problems',
-  credits: 'Who runs this',
-  call: 'Call for help',
-  conduct: 'Code of conduct',
-  privacy: 'Privacy',
-  imprint: 'Imprint',
-}
+export const textLabels = perLanguage(
+  (): Record<PlannedText['field'], string> => ({
+    name: t('Name'),
+    about: t('About'),
+    frequency: t('How often you meet'),
+    format: t('Format'),
+    topics: t('Popular topics'),
+    problems: t('Problems'),
+    credits: t('Who runs this'),
+    call: t('Call for help'),
+    conduct: t('Code of conduct'),
+    privacy: t('Privacy'),
+    imprint: t('Imprint'),
+  }),
+)
 
 /** The fields that a column can hold. If there is a `lastName` column, `name` is the first name. */
 export const columnKinds = ['email', 'name', 'lastName', 'status'] as const
@@ -76,20 +87,24 @@ export type ColumnKind = (typeof columnKinds)[number]
 export type Columns = Record<ColumnKind, number>
 export type ColumnChoice = { [K in ColumnKind]?: number | undefined }
 
-export const columnLabels: Record<ColumnKind, string> = {
-  email: 'Email address',
-  name: 'Name',
-  lastName: 'Last name',
-  status: 'Status',
-}
+export const columnLabels = perLanguage(
+  (): Record<ColumnKind, string> => ({
+    email: t('Email address'),
+    name: t('Name'),
+    lastName: t('Last name'),
+    status: t('Status'),
+  }),
+)
 
-export const outcomeLabels: Record<Outcome, string> = {
-  new: 'New',
-  known: 'Already here',
-  repeated: 'Repeated',
-  excluded: 'Left out',
-  unusable: 'Unusable',
-}
+export const outcomeLabels = perLanguage(
+  (): Record<Outcome, string> => ({
+    new: t('New'),
+    known: t('Already here'),
+    repeated: t('Repeated'),
+    excluded: t('Left out'),
+    unusable: t('Unusable'),
+  }),
+)
 
 /** The most entries that a report lists: rows per outcome, items per kind and outcome, and files. */
 export const maxListedRows = 500
@@ -112,7 +127,7 @@ export function formatPeopleCount(count: number): string {
 }
 
 export function formatItemCount(count: number, kind: ItemKind): string {
-  return formatCount(count, kindNames[kind].one, kindNames[kind].many)
+  return formatCount(count, kindNames()[kind].one, kindNames()[kind].many)
 }
 
 /** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */

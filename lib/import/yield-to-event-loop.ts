@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { setImmediate as pause } from 'node:timers/promises'
 import { fail, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** How long an import may block the event loop. It is short because one live vote takes several turns of the loop. */
 const maxBusyMs = 4
@@ -25,6 +26,6 @@ export async function runAbortablePreview<T>(signal: AbortSignal, work: () => Pr
     return await signals.run(signal, work)
   } catch (error) {
     if (error !== signal.reason) throw error
-    return fail('conflict', 'preview-stopped', 'The preview was stopped.')
+    return fail('conflict', 'preview-stopped', t('The preview was stopped.'))
   }
 }

@@ -2,6 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
+import { t } from '#lib/translation/t'
 import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
 import {
@@ -26,7 +27,9 @@ export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolea
   const mailId = await findBouncedMailId(tx, bounce.ids)
   if (!mailId) return false
   const response = redactSmtpResponse(bounce.reason || bounce.status)
-  const reason = response ? `It came back. The recipient’s server said: ${response}` : 'It came back without a reason.'
+  const reason = response
+    ? `It came back. The recipient’s server said: ${response}`
+    : t('It came back without a reason.')
   await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
   const isDead =
     isDeadAddress(bounce) ||

@@ -3,6 +3,7 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { runTransactionOrRollBack, transaction } from '#lib/db/client'
 import { enqueueJob, enqueueJobs, retryJobsNow } from '#lib/jobs/queue'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { enqueueMail } from './outbox.ts'
 import { checkMayResend } from './rules.ts'
 import * as store from './store.ts'
@@ -13,7 +14,7 @@ import { unsuppressAddress } from './store-suppressed-addresses.ts'
  * Sign-in emails are never sent again. It is safe to call twice.
  */
 export async function resendMail(actor: Actor, mailId: string): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('see emails')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {
     const mail = await store.lockMail(tx, mailId)
     if (!mail) return noSuchMail()
@@ -30,7 +31,7 @@ export async function resendMail(actor: Actor, mailId: string): Promise<Result<n
 
 /** Sends all failed emails again as `resendMail` does, except to addresses that bounced. It is safe to call twice. */
 export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('see emails')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {
     const ids = await store.resetFailedMailsForResend(tx)
     const jobs = ids.map((mailId) => ({ payload: { mailId }, key: `mail:${mailId}` }))
@@ -42,7 +43,7 @@ export async function resendFailedMails(actor: Actor): Promise<Result<null>> {
 
 /** Lets an organizer retry at once all emails that are waiting for another attempt. It is safe to call twice. */
 export async function retryMailsAsOrganizer(actor: Actor): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('see emails')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {
     if ((await retryJobsNow(tx, 'send-mail')) > 0)
       await recordAuditEntry(tx, actor, { act: 'mails-tried', subject: 'mail' })
@@ -51,11 +52,11 @@ export async function retryMailsAsOrganizer(actor: Actor): Promise<Result<null>>
 }
 
 const noSuchMail = () =>
-  fail('not-found', 'no-such-mail', 'We can’t find that email. We keep delivery records for 30 days.')
+  fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
 
 /** Sends a test email to the organizer who asks, at most three an hour. Returns its id, to show its status. */
 export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: string }>> {
-  if (!isOrganizer(actor)) return organizersOnly('see emails')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return runTransactionOrRollBack(async (tx) => {
     const payload = { personId: actor.id }
     const { id, dropped } = await enqueueMail(tx, { kind: 'test', to: actor.email, payload, limit: 'test' })
@@ -63,7 +64,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
       return fail(
         'limited',
         'too-many',
-        'You can send three test emails an hour. Check what happened to the last one.',
+        t('You can send three test emails an hour. Check what happened to the last one.'),
         {
           retryAfter: 3600,
         },
@@ -80,7 +81,7 @@ export async function sendTestMail(actor: Actor): Promise<Result<{ mailId: strin
 
 /** Unblocks an address that had bounced, and resumes its subscription. A second call changes nothing. */
 export async function unblockEmailAddress(actor: Actor, email: string): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('see emails')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see emails.'))
   return transaction(async (tx) => {
     if (await unsuppressAddress(tx, email))
       await recordAuditEntry(tx, actor, { act: 'address-allowed', subject: 'mail' })

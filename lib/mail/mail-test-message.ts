@@ -1,5 +1,6 @@
 import { visitor } from '#lib/auth/actor'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import type { MailTemplates } from './payload-and-template-types.ts'
 import { isolateBidi, organizerFooter, renderMail } from './render-html-and-text.ts'
 
@@ -10,10 +11,10 @@ export const testMails: Pick<MailTemplates, 'test'> = {
       `Test email from ${isolateBidi(site.name)}`,
       site,
       [
-        { text: 'It works: emails from this site reach you.' },
-        { small: 'Did it land in spam? The page that sent it lists the DNS records to check.' },
+        { text: t('It works: emails from this site reach you.') },
+        { small: t('Did it land in spam? The page that sent it lists the DNS records to check.') },
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
 }

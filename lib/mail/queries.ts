@@ -3,6 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { isId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   type DeliveryStatus,
   deliveryStatusOf,
@@ -30,7 +31,7 @@ export async function getFailedMails(
   actor: Actor,
   page = 1,
 ): Promise<Result<{ mails: FailedMail[]; page: number; pages: number; resendable: number }>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const [found, resendable] = await Promise.all([listFailedMails(page), countResendableMails()])
   return ok({
     ...found,
@@ -41,12 +42,12 @@ export async function getFailedMails(
 
 /** How many emails of each kind were sent, failed or dropped in the last 30 days. For organizers. */
 export async function getMailCounts(actor: Actor): Promise<Result<MailCount[]>> {
-  return isOrganizer(actor) ? ok(await countMails()) : organizersOnly('see this')
+  return isOrganizer(actor) ? ok(await countMails()) : organizersOnly(t('Only organizers can see this.'))
 }
 
 /** How many emails are waiting for another attempt, by reason. For organizers. */
 export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMails[]>> {
-  return isOrganizer(actor) ? ok(await countRetryingMails()) : organizersOnly('see this')
+  return isOrganizer(actor) ? ok(await countRetryingMails()) : organizersOnly(t('Only organizers can see this.'))
 }
 
 export type { SuppressedRecipient } from './store-suppressed-addresses.ts'
@@ -70,9 +71,10 @@ export type MailDelivery = {
 
 /** The delivery status of an email, without its content. For organizers. */
 export async function getDeliveryStatus(actor: Actor, id: string): Promise<Result<MailDelivery>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const mail = isId(id) ? await findMail(id) : null
-  if (!mail) return fail('not-found', 'no-such-mail', 'We can’t find that email. We keep delivery records for 30 days.')
+  if (!mail)
+    return fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
   const { kind, recipient, attempts, response, lastError, createdAt, sentAt, failedAt, droppedAt } = mail
   const at = sentAt ?? failedAt ?? droppedAt ?? createdAt
   return ok({ id, kind, recipient, status: deliveryStatusOf(mail), attempts, at, response, lastError })
@@ -82,7 +84,7 @@ export async function getDeliveryStatus(actor: Actor, id: string): Promise<Resul
 export async function getMailSenderSetup(
   actor: Actor,
 ): Promise<Result<{ from: string; host: string | null; records: SenderRecord[] }>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const { mailFrom, mailUrl } = env()
   const host = mailUrl ? new URL(mailUrl).hostname : null
   return ok({ from: senderAddressOf(mailFrom), host, records: senderDnsRecords(mailFrom) })

@@ -5,6 +5,7 @@ import { toMailHtml } from '#lib/markdown/mail-html'
 import { toPlainText } from '#lib/markdown/plain-text'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { accentShades, type Shades } from '#lib/site/rules-accent-color'
+import { t } from '#lib/translation/t'
 import { directionOf, hasRightToLeft } from '#lib/unicode'
 import type { MailPicture, RenderedMail } from './payload-and-template-types.ts'
 
@@ -45,7 +46,7 @@ export type MailBlock =
 /** The community that an email comes from. `contactEmail` is the Reply-To; without it, replies may go unread. */
 export type MailSender = { name: string; contactEmail: string | null; accent?: string | null; mailLogo?: string | null }
 
-export const organizerFooter = 'You got this email because you’re an organizer.'
+export const organizerFooter = () => t('You got this email because you’re an organizer.')
 
 /** Wraps a title or name in Unicode isolates, so that right-to-left text does not reorder the words around it. */
 export function isolateBidi(text: string): string {

@@ -1,3 +1,5 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { isDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 
 /** A failed delivery, as nodemailer reports it. */
@@ -100,38 +102,48 @@ export function isServerWideFailure(cause: DeliveryCause | null, command: string
 }
 
 /** What the operator should do about each cause. Null if only the server’s response can explain the failure. */
-export const adviceByCause: Readonly<Record<DeliveryCause, string | null>> = {
-  'dead-address': null,
-  recipient: null,
-  message: null,
-  password:
-    'The mail server didn’t accept our user name and password. Check them in MAIL_URL. Some providers want an app password.',
-  'no-passwords':
-    'Microsoft 365 has turned off passwords for sending email, app passwords too. Ask its administrator to allow Basic authentication for SMTP, or set MAIL_URL to another provider.',
-  login: 'The mail server wants us to sign in. Add a user name and password to MAIL_URL.',
-  encryption:
-    'We couldn’t agree on encryption with the mail server. In MAIL_URL, use smtps:// for port 465 and smtp:// for port 587.',
-  certificate:
-    'The mail server’s certificate isn’t valid for the name in MAIL_URL. Use the name your provider gives you, or renew the certificate.',
-  sender:
-    'The mail server doesn’t let us send from this address. Set MAIL_FROM to an address your account can send from.',
-  quota: 'The sending limit of the mail account is used up. We’ll keep trying. Raise the limit if this happens often.',
-  unreachable:
-    'We can’t reach the mail server. Check the host and port in MAIL_URL, and whether this machine can connect to them.',
-  busy: 'The mail server can’t take mail right now. We’ll keep trying.',
-  unknown: null,
-}
+export const adviceByCause = perLanguage(
+  (): Readonly<Record<DeliveryCause, string | null>> => ({
+    'dead-address': null,
+    recipient: null,
+    message: null,
+    password: t(
+      'The mail server didn’t accept our user name and password. Check them in MAIL_URL. Some providers want an app password.',
+    ),
+    'no-passwords': t(
+      'Microsoft 365 has turned off passwords for sending email, app passwords too. Ask its administrator to allow Basic authentication for SMTP, or set MAIL_URL to another provider.',
+    ),
+    login: t('The mail server wants us to sign in. Add a user name and password to MAIL_URL.'),
+    encryption: t(
+      'We couldn’t agree on encryption with the mail server. In MAIL_URL, use smtps:// for port 465 and smtp:// for port 587.',
+    ),
+    certificate: t(
+      'The mail server’s certificate isn’t valid for the name in MAIL_URL. Use the name your provider gives you, or renew the certificate.',
+    ),
+    sender: t(
+      'The mail server doesn’t let us send from this address. Set MAIL_FROM to an address your account can send from.',
+    ),
+    quota: t(
+      'The sending limit of the mail account is used up. We’ll keep trying. Raise the limit if this happens often.',
+    ),
+    unreachable: t(
+      'We can’t reach the mail server. Check the host and port in MAIL_URL, and whether this machine can connect to them.',
+    ),
+    busy: t('The mail server can’t take mail right now. We’ll keep trying.'),
+    unknown: null,
+  }),
+)
 
 /** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
 export function toMailFailure(error: unknown, setting: MailSetting): MailFailure {
   const { code, originalCode, command, responseCode, response } = error as DeliveryError
   if (!code && !responseCode)
-    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : 'Unknown.' }
+    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : t('Unknown.') }
   const failure = { errorCause: deliveryFailureCauseOf(error as DeliveryError), errorSetting: setting }
-  const advice = adviceByCause[failure.errorCause]?.replaceAll('MAIL_URL', setting)
+  const advice = adviceByCause()[failure.errorCause]?.replaceAll('MAIL_URL', setting)
   if (!responseCode)
     return { ...failure, lastError: `${advice ?? 'That isn’t a valid email address.'} (${originalCode ?? code})` }
-  const server = setting === 'MAIL_URL' ? 'The mail server' : `The mail server in ${setting}`
+  const server = setting === 'MAIL_URL' ? t('The mail server') : `The mail server in ${setting}`
   const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
   const errorResponse = response ? redactSmtpResponse(response) : null
   const lastError = [advice, refused, errorResponse && `It said: ${errorResponse}`].filter(Boolean).join(' ')

@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { MailKind } from './payload-and-template-types.ts'
 
 /** The links in these emails sign someone in or confirm an address. They are never resent; people request new ones. */
@@ -13,9 +14,9 @@ type MailState = { kind: string; sentAt: Date | null; droppedAt: Date | null; fa
 /** Checks whether an email can be resent. Returns `waiting` if it is already queued. */
 export function checkMayResend(mail: MailState): Result<'again' | 'waiting'> {
   if (!isResendableKind(mail.kind))
-    return fail('conflict', 'never-again', 'We don’t resend sign-in emails. People can ask for a new one.')
-  if (mail.sentAt) return fail('conflict', 'mail-sent', 'This email has already been sent.')
-  if (mail.droppedAt) return fail('conflict', 'mail-dropped', 'This email is out of date, so we won’t send it.')
+    return fail('conflict', 'never-again', t('We don’t resend sign-in emails. People can ask for a new one.'))
+  if (mail.sentAt) return fail('conflict', 'mail-sent', t('This email has already been sent.'))
+  if (mail.droppedAt) return fail('conflict', 'mail-dropped', t('This email is out of date, so we won’t send it.'))
   return ok(mail.failedAt ? 'again' : 'waiting')
 }
 
@@ -61,13 +62,17 @@ export function senderDnsRecords(mailFrom: string): SenderRecord[] {
       kind: 'DKIM',
       name: `(selector)._domainkey.${domain}`,
       example: 'v=DKIM1; k=rsa; p=(the public key)',
-      why: 'The public key for checking our emails’ signatures. Your provider’s settings show the selector. It’s also the s= value in the DKIM-Signature header of any email that arrived.',
+      why: t(
+        'The public key for checking our emails’ signatures. Your provider’s settings show the selector. It’s also the s= value in the DKIM-Signature header of any email that arrived.',
+      ),
     },
     {
       kind: 'DMARC',
       name: `_dmarc.${domain}`,
       example: `v=DMARC1; p=none; rua=mailto:postmaster@${domain}`,
-      why: 'Says what to do with emails that fail both checks, and where to report them. Large email providers expect one.',
+      why: t(
+        'Says what to do with emails that fail both checks, and where to report them. Large email providers expect one.',
+      ),
     },
   ]
 }

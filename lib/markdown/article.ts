@@ -2,17 +2,23 @@ import rehypeHighlight from 'rehype-highlight'
 import rehypeSanitize from 'rehype-sanitize'
 import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
+import { perLanguage } from '#lib/language'
 import type { Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { addHeadingIds, demoteHeadings, limitHighlighting } from './article-transforms.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
 import { linkify } from './wiki.ts'
 
-const footnotes = { footnoteLabel: 'Footnotes', footnoteLabelTagName: 'h2', footnoteLabelProperties: {} }
+const footnotes = perLanguage(() => ({
+  footnoteLabel: t('Footnotes'),
+  footnoteLabelTagName: 'h2',
+  footnoteLabelProperties: {},
+}))
 
 // Sanitize first. That is safe because the later plugins add only our own classes, ids and spans, no user input.
 const processor = unified()
-  .use(remarkRehype, footnotes)
+  .use(remarkRehype, footnotes())
   .use(rehypeSanitize, sanitizeSchema)
   .use(() => prefixFootnoteLabel)
   .use(() => demoteHeadings)

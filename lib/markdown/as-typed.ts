@@ -1,4 +1,5 @@
 import type * as Md from 'mdast'
+import { t } from '#lib/translation/t'
 import { linkTargetToUrl, storedPictureUrl } from './links.ts'
 
 /**
@@ -119,14 +120,14 @@ function toLinkOrLiteralText(node: Link, context: Context): Md.RootContent[] {
   if (!target || !('url' in target)) return [text(sourceOf(node, context))]
   const url = linkTargetToUrl(target.url, context.kind === 'article')
   if (url === null) return [text(sourceOf(node, context))]
-  const label = 'children' in node ? node.children : [text(node.alt || 'Picture')]
+  const label = 'children' in node ? node.children : [text(node.alt || t('Picture'))]
   const children = label.length > 0 ? label : [text(target.url)]
   // Show a link's title as text, because phones and emails have no tooltips. If several links share a definition, only
   // the first shows its title.
   const title = target.title ? [text(` (${target.title})`)] : []
   if (target !== node) target.title = null
   if (!('children' in node) && storedPictureUrl.test(url))
-    return [{ type: 'image', url, alt: node.alt || 'Picture' }, ...title]
+    return [{ type: 'image', url, alt: node.alt || t('Picture') }, ...title]
   return context.inLink ? [...children, ...title] : [{ type: 'link', url, children }, ...title]
 }
 

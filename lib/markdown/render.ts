@@ -7,6 +7,7 @@ import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
 import { type Processor, unified } from 'unified'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
 import { prefixFootnoteLabel } from './footnotes.ts'
@@ -83,7 +84,7 @@ const tooNestedFailure = () =>
   fail(
     'invalid',
     'text-too-nested',
-    'That has too many nested brackets, quotes, lists, or emphasis. Simplify it and try again.',
+    t('That has too many nested brackets, quotes, lists, or emphasis. Simplify it and try again.'),
   )
 
 /** Removes source positions, which pages do not need and which triple the size, and the marks after URLs. */

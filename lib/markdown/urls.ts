@@ -1,4 +1,5 @@
 import { withoutTrackingParameters } from '#lib/tracking'
+import { t } from '#lib/translation/t'
 import { leadingUrlOf } from '#lib/unicode'
 
 /** A web address found in a text: its offset, the text as typed, and the full URL. */
@@ -79,4 +80,4 @@ export function displayUrl(typed: string, url: string): string {
   return /^https?:/i.test(typed) ? url : url.replace(/^https?:\/\//, '')
 }
 
-export const missingUrlMessage = 'Add the web address, such as https://example.org/paper.'
+export const missingUrlMessage = () => t('Add the web address, such as https://example.org/paper.')

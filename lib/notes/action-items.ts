@@ -6,13 +6,14 @@ import { lruCache } from '#lib/lru'
 import { withoutHiddenComments } from '#lib/markdown/comments'
 import { renderMarkdown } from '#lib/markdown/render'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { updateNotesWithHistory } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
 import { type ActionChange, findActionItems, type OpenAction, withActionDone } from './rules-action-items.ts'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from './store.ts'
 
 const noSuchAction = () =>
-  fail('not-found', 'no-such-action', 'That action is no longer in the notes. Reload the page.')
+  fail('not-found', 'no-such-action', t('That action is no longer in the notes. Reload the page.'))
 
 /** Marks an action item in the notes as done or as open again. Idempotent. */
 export async function setActionDone(actor: Actor, { eventId, text, done }: ActionChange): Promise<Result<null>> {
@@ -21,7 +22,7 @@ export async function setActionDone(actor: Actor, { eventId, text, done }: Actio
     const meeting = await readEventWithNotes(tx, { id: eventId })
     if (!meeting?.notes) return noSuchAction()
     if (!(await maySetActionDone(tx, actor, meeting)))
-      return fail('forbidden', 'not-your-notes', 'Only organizers and moderators check off actions.')
+      return fail('forbidden', 'not-your-notes', t('Only organizers and moderators check off actions.'))
     const markdown = withoutHiddenComments(meeting.notes)
     const changed = withActionDone(markdown, text, done)
     if (changed === null) return noSuchAction()

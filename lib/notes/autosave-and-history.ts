@@ -32,6 +32,7 @@ import {
   readVersion,
   type VersionOwner,
 } from '#lib/site/store-text-versions'
+import { t } from '#lib/translation/t'
 import { loadNotesForEditor } from './commands.ts'
 import {
   type AutosaveInput,
@@ -56,7 +57,7 @@ async function storeAutosave(
     const text = await loadEditableText(tx, actor, ref)
     if (!text.ok) return text
     const { owner, editorId: authorId, saved } = text.value
-    if (!owner) return fail('invalid', 'no-autosave', 'Only notes and library pages are saved as you type.')
+    if (!owner) return fail('invalid', 'no-autosave', t('Only notes and library pages are saved as you type.'))
     const { formId, markdown, revision } = input
     await deleteAutosaves(tx, authorId, input)
     if (markdown !== saved.trim())
@@ -118,19 +119,21 @@ type EditableText = { editorId: string; owner: VersionOwner | null; saved: strin
 
 async function loadEditableText(tx: Tx, actor: Actor, { textKind, textId }: TextRef): Promise<Result<EditableText>> {
   if (actor.kind !== 'member')
-    return fail('unauthenticated', 'sign-in-first', 'You’re signed out. Sign in again in a new tab.')
+    return fail('unauthenticated', 'sign-in-first', t('You’re signed out. Sign in again in a new tab.'))
   const editorId = actor.id
   if (textKind === 'other')
-    return isOrganizer(actor) ? ok({ editorId, owner: null, saved: '' }) : organizersOnly('write this text')
+    return isOrganizer(actor)
+      ? ok({ editorId, owner: null, saved: '' })
+      : organizersOnly(t('Only organizers can write this text.'))
   if (textKind === 'notes') {
     const meeting = await loadNotesForEditor(tx, actor, textId ?? '')
     if (!meeting.ok) return meeting
     const { event, notes } = meeting.value
     return ok({ editorId, owner: { notesId: event.id, entryId: null }, saved: notes.markdown })
   }
-  if (!mayEditLibrary(actor)) return organizersOnly('edit the library')
+  if (!mayEditLibrary(actor)) return organizersOnly(t('Only organizers can edit the library.'))
   const entry = textId && isId(textId) ? await readEntry(tx, { id: textId }) : null
-  if (textId && !entry) return fail('not-found', 'no-such-entry', 'We can’t find that page.')
+  if (textId && !entry) return fail('not-found', 'no-such-entry', t('We can’t find that page.'))
   return ok({ editorId, owner: { notesId: null, entryId: entry?.id ?? null }, saved: entry?.markdown ?? '' })
 }
 
@@ -173,7 +176,7 @@ export async function getTextVersion(
   if (!text.ok) return text
   const { owner, editorId } = text.value
   const found = owner && isId(id) ? await readVersion(db(), owner, editorId, id) : null
-  if (!found) return fail('not-found', 'no-such-version', 'We no longer have that version.')
+  if (!found) return fail('not-found', 'no-such-version', t('We no longer have that version.'))
   return ok({ ...found, markdown: (await readWithdrawnBoardTextFilters(text.value)).fromVersion(found.markdown) })
 }
 

@@ -11,6 +11,7 @@ import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readPictureSizes } from '#lib/site/pictures/store'
 import { createVersions, deleteVersionsUnlessBeingEdited, saveVersion } from '#lib/site/store-text-versions'
+import { t } from '#lib/translation/t'
 import { saveBoardPrivacy } from './board-privacy.ts'
 import { scheduleThankYouEmails } from './commands-thank-you-emails.ts'
 import { mayEditNotes, mayPublishNotes } from './policy.ts'
@@ -28,8 +29,8 @@ import * as store from './store.ts'
 import { markNotesUnpublished } from './store.ts'
 import type { NotesExtras, NotesStatus } from './view.ts'
 
-const noNotes = () => fail('not-found', 'no-notes', 'This event has no notes yet.')
-const notPublished = () => fail('conflict', 'not-published', 'These notes aren’t published.')
+const noNotes = () => fail('not-found', 'no-notes', t('This event has no notes yet.'))
+const notPublished = () => fail('conflict', 'not-published', t('These notes aren’t published.'))
 
 /**
  * Drafts the notes from a board that was just closed. If someone has already saved a draft, it is kept, and the editors
@@ -98,7 +99,7 @@ async function emailNotesReviewRequest(
 
 // Formats for the draft, each simpler than the last. The next is tried if a draft exceeds the Markdown limits.
 const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
-const fallbackDraft = '*We couldn’t write down what was said here. It’s on the board.*\n'
+const fallbackDraft = () => '*We couldn’t write down what was said here. It’s on the board.*\n'
 
 /** If the draft notes exceed the Markdown limits, retries without links and with less text, so it never fails. */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {
@@ -106,7 +107,7 @@ export function renderDraft(topics: readonly DraftTopic[], closing: readonly str
     const draft = renderMarkdown(buildNotesDraftMarkdown(topics, style, closing))
     if (draft.ok) return draft.value
   }
-  return renderMarkdownOrThrow(fallbackDraft)
+  return renderMarkdownOrThrow(fallbackDraft())
 }
 
 /**
@@ -224,17 +225,23 @@ async function saveNotesAndSetStatus(
     const allowed = checkMayWriteNotes(actor, notes.status, status)
     if (!allowed.ok) return allowed
     if (Object.keys(input.board ?? {}).length > 0 && !mayEditNotes(actor, meeting.value))
-      return fail('forbidden', 'not-your-notes', 'Only organizers and this event’s moderators change its board.')
+      return fail('forbidden', 'not-your-notes', t('Only organizers and this event’s moderators change its board.'))
     if (intent === 'draft' && notes.status === 'published')
-      return editConflict('published these notes', 'If you save now, everyone can read your changes.')
+      return editConflict(
+        t('Someone else just published these notes.'),
+        t('If you save now, everyone can read your changes.'),
+      )
     if (input.revision !== notes.revision)
       return notes.fromBoard
-        ? editConflict('changed the board', 'The draft has changed with it. Check the text, then save again.')
-        : editConflict('saved these notes')
+        ? editConflict(
+            t('Someone else just changed the board.'),
+            t('The draft has changed with it. Check the text, then save again.'),
+          )
+        : editConflict(t('Someone else just saved these notes.'))
     const text = renderNotesMarkdown(input.markdown)
     if (!text.ok) return text
     if (status === null && notes.status === 'published' && text.value.markdown.trim() === '')
-      return invalidText('notes-empty', 'These notes are published, so they can’t be empty. Unpublish them instead.')
+      return invalidText('notes-empty', t('These notes are published, so they can’t be empty. Unpublish them instead.'))
     const willBePublic = (status ?? notes.status) === 'published'
     const publishCheck = willBePublic ? checkMayPublishNotes(text.value.markdown) : ok(null)
     if (!publishCheck.ok) return invalidText(publishCheck.failure.code, publishCheck.failure.message)
@@ -248,7 +255,7 @@ async function saveNotesAndSetStatus(
       ...(status && { status, publishedAt: publishedAtForStatus(notes, status, now) }),
     }
     if (!(await updateNotesWithHistory(tx, eventId, notes, change, actor.kind === 'member' ? actor.id : null)))
-      return editConflict('saved these notes')
+      return editConflict(t('Someone else just saved these notes.'))
     if (input.board) await saveBoardPrivacy(tx, actor, eventId, input.board)
     // Schedule the thank-you job on every save: some recipients may not have the notes yet, such as after an import.
     if (willBePublic) await scheduleThankYouEmails(tx, eventId, new Date(meeting.value.event.overAt))
@@ -319,15 +326,15 @@ async function resolveNotesExtras(tx: Tx, input: NotesInput): Promise<Result<Par
     return size ? [{ ...photo, ...size }] : []
   })
   if (photos.length === wanted.length) return ok({ ...extras, photos })
-  const message = 'We no longer have one of these photos. Remove it, then add it again.'
+  const message = t('We no longer have one of these photos. Remove it, then add it again.')
   return fail('invalid', 'no-such-picture', message, { fields: { photos: [message] } })
 }
 
 function checkMayWriteNotes(actor: Actor, before: NotesStatus, after: NotesStatus | null): Result<null> {
   if (mayPublishNotes(actor)) return ok(null)
-  if (after !== null) return organizersOnly('publish or unpublish notes')
+  if (after !== null) return organizersOnly(t('Only organizers can publish or unpublish notes.'))
   if (before === 'draft') return ok(null)
-  return fail('forbidden', 'already-published', 'These notes are published. Only an organizer can change them now.')
+  return fail('forbidden', 'already-published', t('These notes are published. Only an organizer can change them now.'))
 }
 
 function publishedAtForStatus(before: { publishedAt: Date | null }, status: NotesStatus, now: Date): Date | null {

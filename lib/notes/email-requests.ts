@@ -18,6 +18,7 @@ import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { badSubscriptionLink, confirmationDays, subscriptionRequestExpiry } from '#lib/people/subscriptions/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { notesRequestTokenScope } from './api-email-requests.ts'
 import { nextEventBlocks, notesMailBlocks } from './mail-thanks.ts'
 import { readEventWithNotes } from './store.ts'
@@ -33,7 +34,7 @@ export async function requestNotesByEmail(
   return transaction(async (tx) => {
     const event = (await readEventWithNotes(tx, { slug }))?.event
     if (!event || event.status === 'draft') return noSuchEvent()
-    if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event is canceled.')
+    if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event is canceled.'))
     const requestId = await createNotesRequest(tx, { eventId: event.id, email, subscribe })
     await enqueueMail(tx, { kind: 'notes-request', to: email, payload: { requestId }, limit: 'request' })
     return ok(null)
@@ -120,10 +121,10 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       site,
       [
         { text: `Would you like an email with the notes from ${title}${also}?` },
-        { link: { label: 'Review and confirm', url: env().siteUrl + paths.notesRequest(token) } },
+        { link: { label: t('Review and confirm'), url: env().siteUrl + paths.notesRequest(token) } },
         { small: `This link works for ${confirmationDays} days. Not you? Ignore this email, and nothing happens.` },
       ],
-      'You got this email because someone entered your email address on our site.',
+      t('You got this email because someone entered your email address on our site.'),
     )
   },
   'notes-sent': async ({ requestId }) => {
@@ -140,10 +141,10 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
       `Notes: ${isolateBidi(event.title)}`,
       site,
       [
-        { text: 'Here are the notes you asked for.' },
+        { text: t('Here are the notes you asked for.') },
         ...(await notesMailBlocks(event, notes, site.hourCycle, await nextEventBlocks(event, site.hourCycle))),
       ],
-      'You got this email because you asked for these notes.',
+      t('You got this email because you asked for these notes.'),
     )
   },
 }

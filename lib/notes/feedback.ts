@@ -20,6 +20,7 @@ import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { fail, ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 export type FeedbackLink = {
   title: string
@@ -82,7 +83,7 @@ export async function submitFeedback(
   return transaction(async (tx) => {
     const now = await readDatabaseTime(tx)
     const rsvp = await findRsvpByFeedbackToken(tx, text, now)
-    if (!rsvp) return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
+    if (!rsvp) return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
     if ((await lockPerson(tx, rsvp.personId))?.removedAt !== null) return personBlockedError()
     const guestId = guestIdFromCookie(cookies, rsvp.eventId)
     if (guestId) await linkRsvpToParticipant(tx, rsvp.id, guestId)

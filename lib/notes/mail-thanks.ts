@@ -19,6 +19,7 @@ import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { findActiveSubscriptionId } from '#lib/people/subscriptions/store'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import { readEventWithNotes, wereNotesEmailedBefore } from './store.ts'
 import type { NotesExtras } from './view.ts'
@@ -48,7 +49,7 @@ export async function nextEventBlocks(
   const button = guest && (await readRsvpButtonForGuest(db(), next, guest))
   return button
     ? [{ text }, button]
-    : [{ text, links: [{ label: 'See the next event', url: env().siteUrl + paths.event(next.slug) }] }]
+    : [{ text, links: [{ label: t('See the next event'), url: env().siteUrl + paths.event(next.slug) }] }]
 }
 
 /** The takeaways, then `beforeNotes`, then the event's card and the notes themselves. */
@@ -67,16 +68,16 @@ export async function notesMailBlocks(
     ({ text, topic }) => cutAtWord(text, 300) + (topic ? `\nOn “${cutAtWord(topic, 100)}”` : ''),
   )
   return [
-    ...(takeaways.length > 0 ? [{ heading: 'Takeaways', notes: takeaways }] : []),
+    ...(takeaways.length > 0 ? [{ heading: t('Takeaways'), notes: takeaways }] : []),
     ...beforeNotes,
-    ...(beforeNotes.length > 0 ? [{ text: 'Here’s what we talked about:' }] : []),
+    ...(beforeNotes.length > 0 ? [{ text: t('Here’s what we talked about:') }] : []),
     extras.photos.length > 0 ? { ...card, cover: photo } : card,
     { markdown: await resolveLinks(visitor, beginning, { source: `notes:${event.id}` }), siteUrl },
     {
-      text: beginning === tree ? 'Want to share the notes?' : 'There’s more.',
+      text: beginning === tree ? t('Want to share the notes?') : t('There’s more.'),
       links: [
         {
-          label: beginning === tree ? 'Open them on our site' : 'Read all the notes',
+          label: beginning === tree ? t('Open them on our site') : t('Read all the notes'),
           url: siteUrl + paths.notes(event.slug),
         },
       ],
@@ -107,14 +108,14 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
     const uncounted = !came && (await countAttendance(db(), event.id)) !== null
     const alreadySent =
       thankedAt !== null && (await wereNotesEmailedBefore(db(), { eventId: event.id, email: to }, thankedAt))
-    const aboutNotes = alreadySent ? 'We’ve already sent you the notes.' : 'The notes are below.'
+    const aboutNotes = alreadySent ? t('We’ve already sent you the notes.') : t('The notes are below.')
     const nextSteps = [
       ...(await nextEventBlocks(event, site.hourCycle, { id: rsvp.personId, email: to })),
       {
         text: uncounted
-          ? 'Were you there? Then tell us whether the hour was worth your time.'
-          : 'Was the hour worth your time?',
-        links: [{ label: 'Rate the event', url: feedback }],
+          ? t('Were you there? Then tell us whether the hour was worth your time.')
+          : t('Was the hour worth your time?'),
+        links: [{ label: t('Rate the event'), url: feedback }],
       },
     ]
     return renderMail(
@@ -127,8 +128,8 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
           ? []
           : [
               {
-                text: 'Want to hear about future events?',
-                links: [{ label: 'Email me about new events', url: feedback }],
+                text: t('Want to hear about future events?'),
+                links: [{ label: t('Email me about new events'), url: feedback }],
               },
             ]),
       ],

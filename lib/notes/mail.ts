@@ -2,25 +2,29 @@ import { visitor } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { readEventCard } from '#lib/events/mail-parts'
+import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { findPersonByEmail } from '#lib/people/store'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { checkMayEditAsNoteTaker } from './queries-edit-permission.ts'
 import { readEventWithNotes } from './store.ts'
 
-const draftReadyTexts = {
-  organizer: 'A draft of the notes is ready. Read it over, then publish it.',
-  editor: 'A draft of the notes is ready. Read it over and add what’s missing. An organizer publishes it.',
-}
+const draftReadyTexts = perLanguage(() => ({
+  organizer: t('A draft of the notes is ready. Read it over, then publish it.'),
+  editor: t('A draft of the notes is ready. Read it over and add what’s missing. An organizer publishes it.'),
+}))
 
-const draftIncompleteTexts = {
-  organizer:
+const draftIncompleteTexts = perLanguage(() => ({
+  organizer: t(
     'The board is closed. It has topics or notes that the saved draft lacks. Add what you want, then publish the notes.',
-  editor:
+  ),
+  editor: t(
     'The board is closed. It has topics or notes that the saved draft lacks. Add what you want. An organizer publishes the notes.',
-}
+  ),
+}))
 
 export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
   'notes-drafted': async ({ eventId, saved }, to) => {
@@ -39,12 +43,12 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
       `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolateBidi(event.title)}`,
       site,
       [
-        { text: (saved ? draftIncompleteTexts : draftReadyTexts)[publishes ? 'organizer' : 'editor'] },
+        { text: (saved ? draftIncompleteTexts() : draftReadyTexts())[publishes ? 'organizer' : 'editor'] },
         await readEventCard(db(), eventId, site),
-        { link: { label: 'Review the notes', url: env().siteUrl + paths.organizeNotes(event.id) } },
+        { link: { label: t('Review the notes'), url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],
       publishes
-        ? organizerFooter
+        ? organizerFooter()
         : `You got this email because you ${moderates ? 'moderated' : 'took notes at'} this event.`,
     )
   },

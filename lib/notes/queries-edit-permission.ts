@@ -4,6 +4,7 @@ import { seesNotes, viewKind } from '#lib/board/rules/policy'
 import { db, type Tx } from '#lib/db/client'
 import { maySeeEvent } from '#lib/events/policy'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { mayEditNotes } from './policy.ts'
 import type { EventWithNotes } from './store.ts'
 
@@ -11,7 +12,7 @@ const findNoteTakerRole = (tx: Tx, eventId: string, personId: string) =>
   tx.eventRole.findFirst({ where: { eventId, personId, role: 'note-taker' }, select: { accepted: true } })
 
 const refuse = (message: string) => fail('forbidden', 'not-your-notes', message)
-const notAnEditor = () => refuse('Only organizers and this event’s moderators and note-takers write its notes.')
+const notAnEditor = () => refuse(t('Only organizers and this event’s moderators and note-takers write its notes.'))
 
 export async function isNoteTaker(actor: Actor, eventId: string): Promise<boolean> {
   return actor.kind === 'member' && (await findNoteTakerRole(db(), eventId, actor.id)) !== null
@@ -26,7 +27,9 @@ export async function checkMayEditAsNoteTaker(tx: Tx, eventId: string, personId:
   if (!role) return notAnEditor()
   if (role.accepted || (await mayReadBoardNotes(tx, eventId, personId))) return ok(null)
   return refuse(
-    'This event’s notes are for people who took part. You can edit them once you have, or if an organizer gives you the role.',
+    t(
+      'This event’s notes are for people who took part. You can edit them once you have, or if an organizer gives you the role.',
+    ),
   )
 }
 
@@ -44,6 +47,6 @@ async function mayReadBoardNotes(tx: Tx, eventId: string, personId: string): Pro
 /** Whether the actor may open the editor of an event's notes, and save a draft. */
 export async function checkMayEditNotes(tx: Tx, actor: Actor, meeting: EventWithNotes): Promise<Result<null>> {
   if (mayEditNotes(actor, meeting)) return ok(null)
-  if (!maySeeEvent(actor, meeting.event)) return refuse('Only organizers see the notes of an unpublished event.')
+  if (!maySeeEvent(actor, meeting.event)) return refuse(t('Only organizers see the notes of an unpublished event.'))
   return actor.kind === 'member' ? checkMayEditAsNoteTaker(tx, meeting.event.id, actor.id) : notAnEditor()
 }

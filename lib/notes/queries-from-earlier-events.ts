@@ -4,6 +4,7 @@ import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
 import { isolateBidi, type MailBlock } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { getPreviousEventHighlights, type Highlights } from './queries-highlights.ts'
 
 /** Content from earlier events to show on an upcoming event's page. All of it is public and names no author. */
@@ -37,14 +38,14 @@ export async function teaserMailBlocks(
       .slice(0, 3)
   const proposed = shown(board?.topics)
   const [heading, notes] =
-    proposed.length > 0 ? ['On the table so far', proposed] : ['Topics that we didn’t get to', shown(waiting)]
+    proposed.length > 0 ? [t('On the table so far'), proposed] : [t('Topics that we didn’t get to'), shown(waiting)]
   const blocks: MailBlock[] = notes.length > 0 ? [{ heading, notes }] : []
   if (!lastTime) return blocks
   const [takeaway] = lastTime.takeaways
   const about = takeaway?.topic ? `, on “${isolateBidi(takeaway.topic)}”` : ''
-  const links = [{ label: 'Read the notes', url: env().siteUrl + paths.notes(lastTime.slug) }]
+  const links = [{ label: t('Read the notes'), url: env().siteUrl + paths.notes(lastTime.slug) }]
   return [
     ...blocks,
-    { text: takeaway ? `From last time${about}: “${isolateBidi(takeaway.text)}”` : 'Missed last time?', links },
+    { text: takeaway ? `From last time${about}: “${isolateBidi(takeaway.text)}”` : t('Missed last time?'), links },
   ]
 }

@@ -4,6 +4,7 @@ import { paths } from '#lib/paths'
 import { getSimilarInLibrary } from '#lib/resources/queries-similar-titles'
 import { fail, ok, type Result } from '#lib/result'
 import { findRecurringTopics, similarityKeywordsOf } from '#lib/search/rules-title-similarity'
+import { t } from '#lib/translation/t'
 import type { SimilarTopics } from './schema-similar-topics.ts'
 import * as store from './store-similar-topics.ts'
 
@@ -18,7 +19,7 @@ const maxSuggested = 8
 export async function getSimilarTopics(actor: Actor, boardId: string, typed: string): Promise<Result<SimilarTopics>> {
   const status = await store.readBoardEventStatus(db(), boardId)
   if (status === null || (status === 'draft' && !isOrganizer(actor)))
-    return fail('not-found', 'no-such-board', 'We can’t find that board.')
+    return fail('not-found', 'no-such-board', t('We can’t find that board.'))
   const words = similarityKeywordsOf(typed)
   if (words === null) return ok({ here: [], earlier: [] })
   const here = await store.findSimilarBoardTopics(db(), boardId, words, maxShown)

@@ -12,6 +12,7 @@ import { paths } from '#lib/paths'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { convertPictureToPngOrJpeg, type PictureCopy } from '#lib/site/pictures/queries'
 import { storedSlug } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 import { mayEditNotes, mayPublishNotes, mayReadNotes } from './policy.ts'
 import { checkMayEditNotes } from './queries-edit-permission.ts'
 import { checkMayStartNotes } from './rules.ts'
@@ -83,7 +84,7 @@ async function buildRecapPost({ event, notes }: store.EventWithNotes, came: numb
 export async function getNotesForEditor(actor: Actor, eventId: string): Promise<Result<NotesForEditor>> {
   if (actor.kind !== 'member') return signInFirst()
   const meeting = isId(eventId) ? await store.readEventWithNotes(db(), { id: eventId }) : null
-  if (!meeting) return fail('not-found', 'no-such-event', 'We can’t find that event.')
+  if (!meeting) return fail('not-found', 'no-such-event', t('We can’t find that event.'))
   const allowed = await checkMayEditNotes(db(), actor, meeting)
   if (!allowed.ok) return allowed
   const { event, board, notes } = meeting

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { id, optional, prose, revisionNumber } from '#lib/text'
+import { tField } from '#lib/translation/t'
 import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
 import { filterTextsContainedIn } from './rules-text-matching.ts'
 
@@ -56,9 +57,9 @@ export function buildWithdrawnLineFilters(
 export const textRef = z.object({ textKind: z.enum(['notes', 'page', 'other']), textId: optional(id) })
 export type TextRef = z.output<typeof textRef>
 
-export const markdownBody = z.object({ markdown: prose('The text', 40_000) })
+export const markdownBody = z.object({ markdown: prose(tField('The text'), 40_000) })
 
-export const linkNameBody = z.object({ typed: prose('The name', 140, 'one') })
+export const linkNameBody = z.object({ typed: prose(tField('The name'), 140, 'one') })
 
 export const autosaveIds = z.object({ formId: id, resumedId: optional(id) })
 

@@ -1,3 +1,4 @@
+import { t } from '#lib/translation/t'
 import {
   type BoardNotes,
   buildNotesDraftMarkdown,
@@ -100,7 +101,7 @@ function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
   if (sectionOf(lines, topic) || findUndiscussedTopicLine(lines, topic) >= 0) return lines
   const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
   if (topic.discussedOrder !== null)
-    return insertBlock(lines, (findTopLevelSection(lines, 'Takeaways') ?? left)?.from ?? lines.length, draft)
+    return insertBlock(lines, (findTopLevelSection(lines, t('Takeaways')) ?? left)?.from ?? lines.length, draft)
   return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)
 }
 
@@ -120,7 +121,7 @@ function withBoardLineUnderTopic(lines: string[], topic: DraftTopic, line: Draft
 }
 
 function withTakeaway(lines: string[], line: DraftLine): string[] {
-  const takeaways = findTopLevelSection(lines, 'Takeaways')
+  const takeaways = findTopLevelSection(lines, t('Takeaways'))
   if (takeaways) return insertBlock(lines, takeaways.next, lineMarkdown(line))
   return insertBlock(
     lines,

@@ -1,4 +1,5 @@
 import { formatDay, formatUpcomingDay } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import type { NotesEvent } from './view.ts'
 
@@ -20,7 +21,7 @@ export function socialMediaRecapOf(
   if (topics.length > maxTopics) list.push(`• and ${topics.length - maxTopics} more`)
   return [
     `Thank you to ${guests} who came to ${event.title} on ${formatDay(new Date(event.startsAt), event.timeZone)}.`,
-    list.length > 0 ? ['We talked about:', ...list].join('\n') : excerpt,
+    list.length > 0 ? [t('We talked about:'), ...list].join('\n') : excerpt,
     `Read the notes: ${url}`,
     next && `We meet again on ${formatUpcomingDay(next.startsAt, next.timeZone)}: ${next.url}`,
   ]

@@ -1,8 +1,9 @@
 import { z } from 'zod'
 import { maxSimilarityInputLength } from '#lib/search/rules-title-similarity'
 import { prose } from '#lib/text'
+import { tField } from '#lib/translation/t'
 
-export const similarQuery = z.object({ q: prose('Your search', maxSimilarityInputLength, 'one').default('') })
+export const similarQuery = z.object({ q: prose(tField('Your search'), maxSimilarityInputLength, 'one').default('') })
 
 /** Topics similar to a new one: on the same board (`here`), and in earlier notes or the library (`earlier`). */
 export const similarTopics = z.strictObject({

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { storedPictureUrl } from '#lib/markdown/links'
 import { prose, revisionNumber, webAddress } from '#lib/text'
+import { t, tField, tLater } from '#lib/translation/t'
 
 export const maxPhotos = 24
 
@@ -10,24 +11,24 @@ const clearableField = <T extends z.ZodType>(schema: T) =>
     .describe('Null or an empty string removes the saved value. Omit the field to keep it.')
 
 const photo = z.object({
-  url: z.string().regex(storedPictureUrl, 'That isn’t a picture on this site.'),
-  alt: prose('What a photo shows', 300, 'one'),
+  url: z.string().regex(storedPictureUrl, { error: tLater('That isn’t a picture on this site.') }),
+  alt: prose(tField('What a photo shows'), 300, 'one'),
 })
 
-const wholeNumberMessage = 'Enter a number, such as 12.'
+const wholeNumberMessage = () => t('Enter a number, such as 12.')
 
 export const notesBody = z.object({
-  markdown: prose('The text', 40_000),
+  markdown: prose(tField('The text'), 40_000),
   revision: revisionNumber,
   photos: z.array(photo).max(maxPhotos, `You can add up to ${maxPhotos} photos.`).optional(),
   recordingUrl: clearableField(webAddress),
   slidesUrl: clearableField(webAddress),
   came: clearableField(
     z.coerce
-      .number(wholeNumberMessage)
-      .int(wholeNumberMessage)
-      .min(1, wholeNumberMessage)
-      .max(100_000, wholeNumberMessage),
+      .number({ error: wholeNumberMessage })
+      .int({ error: wholeNumberMessage })
+      .min(1, { error: wholeNumberMessage })
+      .max(100_000, { error: wholeNumberMessage }),
   ),
   board: z
     .object({ notesHidden: z.boolean().exactOptional(), chathamHouse: z.boolean().exactOptional() })

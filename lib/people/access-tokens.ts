@@ -4,14 +4,16 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, transaction } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { maxTokensPerPerson, type TokenView } from './schema-access-tokens.ts'
 import { lockPerson } from './store.ts'
 
 /** Creates an access token for the actor. This is the only time that the token is available in plain text. */
 export async function makeAccessToken(actor: Actor, name: string): Promise<Result<{ token: string }>> {
-  if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage access tokens.'))
   return transaction(async (tx) => {
-    if ((await lockPerson(tx, actor.id))?.role !== 'organizer') return organizersOnly('manage access tokens')
+    if ((await lockPerson(tx, actor.id))?.role !== 'organizer')
+      return organizersOnly(t('Only organizers can manage access tokens.'))
     if ((await tx.accessToken.count({ where: { personId: actor.id } })) >= maxTokensPerPerson)
       return fail(
         'conflict',
@@ -27,7 +29,7 @@ export async function makeAccessToken(actor: Actor, name: string): Promise<Resul
 
 /** Revokes an access token, even another organizer's. Takes effect with the next request. Idempotent. */
 export async function revokeAccessToken(actor: Actor, id: string): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('manage access tokens')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage access tokens.'))
   return transaction(async (tx) => {
     const { count } = await tx.accessToken.deleteMany({ where: { id } })
     if (count === 1) await recordAuditEntry(tx, actor, { act: 'token-revoked', subject: 'site' })
@@ -37,7 +39,7 @@ export async function revokeAccessToken(actor: Actor, id: string): Promise<Resul
 
 /** The access tokens of all organizers. Only organizers may list them. */
 export async function getAccessTokens(actor: Actor): Promise<Result<TokenView[]>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   return ok(await listTokens())
 }
 

@@ -5,6 +5,7 @@ import type { Person } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { editConflict, ok, type Result } from '#lib/result'
 import { lockSite, readSite, saveHostAndContact } from '#lib/site/store'
+import { t } from '#lib/translation/t'
 import type { Handover } from './schema-manage-people.ts'
 
 /** Passes an organizer's duties to another organizer, and emails the successor. The caller has locked both people. */
@@ -16,7 +17,10 @@ export async function handOver(
   actor: Member,
 ): Promise<Result<null>> {
   if ((await lockSite(tx)) !== revision)
-    return editConflict('saved the settings', 'Check the host and the contact, then try again.')
+    return editConflict(
+      t('Someone else just saved the settings.'),
+      t('Check the host and the contact, then try again.'),
+    )
   const site = await readSite(tx)
   const contactEmail = typedContact ?? null
   if (site && (site.hosts !== hosts || site.contactEmail !== contactEmail)) {

@@ -7,11 +7,12 @@ import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
 /** Stands in for the browser hash in command-line sign-ins. No browser has it, so only the link works, not the code. */
-const commandLineBrowser = 'the command line'
+const commandLineBrowser = () => 'the command line'
 
 /**
  * Makes the person with this address an organizer, for `npm run organizer`. Returns a sign-in link, in case email
@@ -19,7 +20,7 @@ const commandLineBrowser = 'the command line'
  */
 export async function makeOrganizer(address: string): Promise<Result<{ email: string; link: string }>> {
   const email = parse(emailAddress, address)
-  if (!email.ok) return fail('invalid', 'invalid', 'That doesn’t look like an email address.')
+  if (!email.ok) return fail('invalid', 'invalid', t('That doesn’t look like an email address.'))
   return transaction(async (tx) => {
     await promoteToOrganizer(tx, email.value)
     return ok({ email: email.value, link: await createSignInLink(tx, email.value) })
@@ -40,7 +41,7 @@ export async function ensureFirstOrganizer(email: string): Promise<void> {
 }
 
 async function promoteToOrganizer(tx: Tx, email: string): Promise<void> {
-  const { person } = await store.lockOrCreatePersonByEmail(tx, email, 'Organizer')
+  const { person } = await store.lockOrCreatePersonByEmail(tx, email, t('Organizer'))
   await store.reinstateOrganizer(tx, person.id)
   await notify(tx, 'quorum_person', person.id)
   const detail = { role: 'organizer' } as const
@@ -52,10 +53,10 @@ async function createSignInLink(tx: Tx, email: string): Promise<string> {
   const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
   const id = await store.createSignInRequest(tx, {
     email,
-    browser: commandLineBrowser,
+    browser: commandLineBrowser(),
     returnTo: paths.organize(),
     expiresAt,
   })
-  await store.endSignInRequests(tx, { email, browser: commandLineBrowser, except: id, now })
+  await store.endSignInRequests(tx, { email, browser: commandLineBrowser(), except: id, now })
   return env().siteUrl + paths.signInLink(makeToken(id, expiresAt, signInTokenScope({ email })))
 }

@@ -2,6 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { transaction } from '#lib/db/client'
 import { editConflict, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { noSuchPerson } from './rules.ts'
 import { lockPerson } from './store.ts'
 import { saveTags } from './store-manage-people.ts'
@@ -11,14 +12,14 @@ export async function setPersonTags(
   actor: Actor,
   change: { personId: string; tags: string[]; seen?: string },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('give people tags')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can give people tags.'))
   const { personId, tags, seen = '' } = change
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     if (!person) return noSuchPerson()
     if (person.tags.join() === tags.join()) return ok(null)
     if (person.tags.join() !== seen)
-      return editConflict('changed these tags', 'Saving again replaces theirs with yours.')
+      return editConflict(t('Someone else just changed these tags.'), t('Saving again replaces theirs with yours.'))
     await saveTags(tx, personId, tags)
     await recordAuditEntry(tx, actor, { act: 'person-tagged', subject: 'person', subjectId: personId })
     return ok(null)

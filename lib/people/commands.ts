@@ -9,6 +9,7 @@ import { enqueueMail, wasMailDropped } from '#lib/mail/outbox'
 import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { handOver } from './commands-handover.ts'
 import {
@@ -72,10 +73,10 @@ export async function setRole(
   actor: Actor,
   change: { personId: string; role: 'member' | 'organizer'; handover?: Handover },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('change roles')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can change roles.'))
   return transaction(async (tx) => {
     const organizers = await store.lockOrganizers(tx)
-    if (!organizers.includes(actor.id)) return organizersOnly('change roles')
+    if (!organizers.includes(actor.id)) return organizersOnly(t('Only organizers can change roles.'))
     const person = await store.lockPerson(tx, change.personId)
     if (!person || person.removedAt) return noSuchPerson()
     const verdict = checkRoleChange(organizers, change)
@@ -84,7 +85,7 @@ export async function setRole(
       const { successorId } = change.handover
       const successor =
         successorId !== person.id && organizers.includes(successorId) && (await store.lockPerson(tx, successorId))
-      if (!successor) return refuse('successorId', 'Only another organizer can take over. Choose someone else.')
+      if (!successor) return refuse('successorId', t('Only another organizer can take over. Choose someone else.'))
       const handed = await handOver(tx, person, successor, change.handover, actor)
       if (!handed.ok) return handed
     }
@@ -98,14 +99,15 @@ export async function addOrganizer(
   actor: Actor,
   { email, name: typed }: { email: string; name?: string | undefined },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('change roles')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can change roles.'))
   return runTransactionOrRollBack(async (tx) => {
-    if (!(await store.lockOrganizers(tx)).includes(actor.id)) return organizersOnly('change roles')
+    if (!(await store.lockOrganizers(tx)).includes(actor.id))
+      return organizersOnly(t('Only organizers can change roles.'))
     const { person } = await store.lockOrCreatePersonByEmail(tx, email, '')
-    if (person.removedAt) return refuse('email', 'This person is blocked. Unblock them first.')
+    if (person.removedAt) return refuse('email', t('This person is blocked. Unblock them first.'))
     if (!person.name) {
       const name = typed ?? (await tx.subscription.findUnique({ where: { email } }))?.name
-      if (!name) return refuse('name', 'We don’t know their name yet. Enter it.')
+      if (!name) return refuse('name', t('We don’t know their name yet. Enter it.'))
       await store.savePersonNameAndTimeZone(tx, person.id, { name })
     }
     await applyRoleChange(tx, actor, person, 'organizer')
@@ -214,9 +216,9 @@ export async function signInByProvider(
 
 /** Local mode only: signs in as the first organizer or member of the sample community. */
 export async function signInLocally(role: 'organizer' | 'member', userAgent: string): Promise<Result<SignedIn>> {
-  if (env().mode !== 'local') return fail('not-found', 'not-found', 'We can’t find that page.')
+  if (env().mode !== 'local') return fail('not-found', 'not-found', t('We can’t find that page.'))
   const person = await store.findFirstPersonByRole(role)
-  if (!person) return fail('not-found', 'nobody-there', 'No one has that role yet.')
+  if (!person) return fail('not-found', 'nobody-there', t('No one has that role yet.'))
   return transaction(async (tx) => {
     const sessionId = await store.createSession(tx, person.id, userAgent, await readDatabaseTime(tx))
     return ok({ sessionId, email: person.email, to: role === 'organizer' ? paths.organize() : paths.home() })
@@ -253,7 +255,7 @@ async function beginSession(
   userAgent: string,
   now: Date,
 ): Promise<Result<SignedIn>> {
-  if (person.removedAt) return fail('forbidden', 'removed', 'This email address can no longer sign in.')
+  if (person.removedAt) return fail('forbidden', 'removed', t('This email address can no longer sign in.'))
   await store.markSignedIn(tx, person.id)
   const sessionId = await store.createSession(tx, person.id, userAgent, now)
   return ok({ sessionId, email: person.email, to: returnTo ?? paths.home() })

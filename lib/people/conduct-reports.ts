@@ -10,6 +10,7 @@ import { organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import type { ReportAnswer, ReportBody } from './schema-conduct-reports.ts'
 import { listOrganizerEmails } from './store-manage-people.ts'
 
@@ -29,17 +30,17 @@ export async function submitConductReport(_actor: Actor, report: ReportBody): Pr
 }
 
 export async function saveReportNoteAndStatus(actor: Actor, answer: ReportAnswer): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('read reports')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can read reports.'))
   return transaction(async (tx) => {
     const report = await lockReport(tx, answer.id)
     if (!report)
       return fail(
         'not-found',
         'no-such-report',
-        'We can’t find that report. We delete reports a year after they’re closed.',
+        t('We can’t find that report. We delete reports a year after they’re closed.'),
       )
     if (report.revision !== answer.revision)
-      return editConflict('saved this report', 'Saving again replaces their note with yours.')
+      return editConflict(t('Someone else just saved this report.'), t('Saving again replaces their note with yours.'))
     const { note, state } = answer
     const closedAt = state === 'closed' ? (report.closedAt ?? (await readDatabaseTime(tx))) : null
     await tx.report.update({ where: { id: report.id }, data: { note, closedAt, revision: { increment: 1 } } })
@@ -69,7 +70,7 @@ export async function getReports(
   actor: Actor,
   page = 1,
 ): Promise<Result<{ reports: ReportView[]; page: number; pages: number }>> {
-  if (!isOrganizer(actor)) return organizersOnly('read reports')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can read reports.'))
   return ok(await listReports(page))
 }
 
@@ -91,24 +92,24 @@ export const reportMails: Pick<MailTemplates, 'report-filed'> = {
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
     return renderMail(
-      open === 1 ? 'New report' : `${open} new reports`,
+      open === 1 ? t('New report') : `${open} new reports`,
       await getSite(visitor),
       [
         {
           text:
             open === 1
-              ? 'Someone sent a report under the code of conduct. You can only read it on the site.'
+              ? t('Someone sent a report under the code of conduct. You can only read it on the site.')
               : `${open} new reports came in under the code of conduct. You can only read them on the site.`,
         },
         {
           link: {
-            label: open === 1 ? 'Read the report' : 'Read the reports',
+            label: open === 1 ? t('Read the report') : t('Read the reports'),
             url: env().siteUrl + paths.organizeReports(),
           },
         },
-        { small: 'Every organizer gets this email. Agree on who answers.' },
+        { small: t('Every organizer gets this email. Agree on who answers.') },
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
 }

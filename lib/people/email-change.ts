@@ -9,6 +9,7 @@ import type { MailKind } from '#lib/mail/payload-and-template-types'
 import { moveSubscription } from '#lib/people/subscriptions/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   type AddressSide,
   addressChangeHours,
@@ -36,7 +37,7 @@ export async function requestAddressChange(
     const person = await lockPerson(tx, actor.id)
     if (!person) return signInFirst()
     if (person.email === input.email) {
-      const message = 'That’s already your email address.'
+      const message = t('That’s already your email address.')
       return fail('invalid', 'same-address', message, { fields: { email: [message] } })
     }
     const allowed = oldIsGone ? await checkMayChangeWithoutOldMailbox(tx, person, actor.sessionId) : ok(null)
@@ -58,7 +59,7 @@ export async function requestAddressChange(
     const { dropped } = await enqueueMail(tx, { kind: 'address-from', to: person.email, ...mail })
     // Refuse if the rate limit dropped the email to the old address, since its owner would have no chance to object.
     if (dropped && oldIsGone)
-      return fail('limited', 'too-many', 'You’ve asked too often. Try again in an hour.', { retryAfter: 3_600 })
+      return fail('limited', 'too-many', t('You’ve asked too often. Try again in an hour.'), { retryAfter: 3_600 })
     await enqueueMail(tx, { kind: 'address-to', to: input.email, ...mail })
     return ok(null)
   })
@@ -75,7 +76,7 @@ async function checkMayChangeWithoutOldMailbox(tx: Tx, person: Person, sessionId
     return fail(
       'conflict',
       'old-mailbox-needed',
-      'Organizers need their old mailbox for this. Add your new address as an organizer instead.',
+      t('Organizers need their old mailbox for this. Add your new address as an organizer instead.'),
     )
   const session = await tx.session.findUnique({ where: { id: sessionId } })
   const createdAccount = session && +session.createdAt - +person.createdAt < sessionCreatedWithAccountMs
@@ -85,7 +86,9 @@ async function checkMayChangeWithoutOldMailbox(tx: Tx, person: Person, sessionId
     : fail(
         'conflict',
         'old-mailbox-needed',
-        'This browser was signed in by an RSVP link, which isn’t enough here. Use one in which you signed in, or RSVP with your new address.',
+        t(
+          'This browser was signed in by an RSVP link, which isn’t enough here. Use one in which you signed in, or RSVP with your new address.',
+        ),
       )
 }
 

@@ -8,6 +8,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { findAddressChange } from './email-change.ts'
 import { isSignInRequestOpen, signInTokenScope } from './rules.ts'
 import {
@@ -28,8 +29,8 @@ const findChangeIfOpen = async (changeId: string) => {
   return change && isEmailChangePending(change, new Date()) ? change : null
 }
 
-const becauseEmailEntered = 'You got this email because someone entered your email address on our site.'
-const becauseHasAccount = 'You got this email because you have an account with us.'
+const becauseEmailEntered = () => t('You got this email because someone entered your email address on our site.')
+const becauseHasAccount = () => t('You got this email because you have an account with us.')
 
 export const peopleMails: Pick<MailTemplates, Kinds> = {
   'sign-in': async ({ requestId }) => {
@@ -41,16 +42,17 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       `Sign in to ${isolateBidi(site.name)}`,
       site,
       [
-        { text: 'Here’s your sign-in link.' },
-        { link: { label: 'Sign in on this device', url: link } },
-        { text: 'Signing in on another device? Type this code there:' },
+        { text: t('Here’s your sign-in link.') },
+        { link: { label: t('Sign in on this device'), url: link } },
+        { text: t('Signing in on another device? Type this code there:') },
         { code: signInCodeFor(request.id) },
         {
-          small:
+          small: t(
             'The link and the code work for 10 minutes. Not you? Ignore this email. No one can sign in without it.',
+          ),
         },
       ],
-      becauseEmailEntered,
+      becauseEmailEntered(),
     )
   },
   'address-from': async ({ changeId }) => {
@@ -65,23 +67,25 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           {
             text: `Someone signed in as you says that this mailbox is gone, and wants to use ${change.newEmail} instead.`,
           },
-          { text: 'Not you? You have three days to stop it. That also signs them out.' },
-          { link: { label: 'Review or stop it', url: addressLink(change, 'old') } },
+          { text: t('Not you? You have three days to stop it. That also signs them out.') },
+          { link: { label: t('Review or stop it'), url: addressLink(change, 'old') } },
         ],
-        becauseHasAccount,
+        becauseHasAccount(),
       )
     return renderMail(
       `Confirm your email change: ${isolateBidi(site.name)}`,
       site,
       [
         { text: `Someone signed in as you wants to change your email address to ${change.newEmail}.` },
-        { text: 'Nothing changes until you confirm from both addresses. We emailed the new one too.' },
-        { link: { label: 'Review and confirm', url: addressLink(change, 'old') } },
+        { text: t('Nothing changes until you confirm from both addresses. We emailed the new one too.') },
+        { link: { label: t('Review and confirm'), url: addressLink(change, 'old') } },
         {
-          small: 'This link works for 24 hours. Not you? Open it and choose No, then sign out everywhere in Settings.',
+          small: t(
+            'This link works for 24 hours. Not you? Open it and choose No, then sign out everywhere in Settings.',
+          ),
         },
       ],
-      becauseHasAccount,
+      becauseHasAccount(),
     )
   },
   'address-to': async ({ changeId }) => {
@@ -93,10 +97,10 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       site,
       [
         { text: `Someone with an account at ${isolateBidi(site.name)} wants to use this email address.` },
-        { link: { label: 'Review and confirm', url: addressLink(change, 'new') } },
-        { small: 'This link works for 24 hours. Not you? Ignore this email, and nothing changes.' },
+        { link: { label: t('Review and confirm'), url: addressLink(change, 'new') } },
+        { small: t('This link works for 24 hours. Not you? Ignore this email, and nothing changes.') },
       ],
-      becauseEmailEntered,
+      becauseEmailEntered(),
     )
   },
   'address-changed': async ({ changeId }, to) => {
@@ -112,12 +116,14 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         [
           {
             text: isDone
-              ? 'From now on, sign in with this address.'
-              : 'We couldn’t finish the change. That happens if you sign out meanwhile, or if this address gets an account of its own.',
+              ? t('From now on, sign in with this address.')
+              : t(
+                  'We couldn’t finish the change. That happens if you sign out meanwhile, or if this address gets an account of its own.',
+                ),
           },
-          { link: { label: 'Open Settings', url: env().siteUrl + paths.settings() } },
+          { link: { label: t('Open Settings'), url: env().siteUrl + paths.settings() } },
         ],
-        becauseHasAccount,
+        becauseHasAccount(),
       )
     if (!isDone) return null
     const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
@@ -125,11 +131,11 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       `Your email address has changed: ${isolateBidi(site.name)}`,
       site,
       [
-        { text: 'Your account has a new email address. You can’t sign in with this one anymore.' },
-        { text: 'Links in earlier emails to this address no longer work, and other browsers were signed out.' },
+        { text: t('Your account has a new email address. You can’t sign in with this one anymore.') },
+        { text: t('Links in earlier emails to this address no longer work, and other browsers were signed out.') },
         { small: `Not you? Please ${whom} right away.` },
       ],
-      'You got this email because this was the email address of your account.',
+      t('You got this email because this was the email address of your account.'),
     )
   },
   'handed-over': async ({ fromId }, to) => {
@@ -148,11 +154,11 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         {
           text: site.contactEmail
             ? `The contact address is ${site.contactEmail}. Everyone can see it, and replies go there.`
-            : 'The site has no contact address.',
+            : t('The site has no contact address.'),
         },
-        { link: { label: 'Review settings', url: env().siteUrl + paths.organizeSettings() } },
+        { link: { label: t('Review settings'), url: env().siteUrl + paths.organizeSettings() } },
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
   'role-changed': async ({ role }, to) => {
@@ -165,20 +171,20 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           `You’re an organizer now: ${isolateBidi(site.name)}`,
           site,
           [
-            { text: 'You’re an organizer now. You can plan events, publish notes, and help members.' },
-            { link: { label: 'Open Organize', url: home + paths.organize() } },
-            { small: 'Didn’t expect this? Reply to this email.', asksForReply: true },
+            { text: t('You’re an organizer now. You can plan events, publish notes, and help members.') },
+            { link: { label: t('Open Organize'), url: home + paths.organize() } },
+            { small: t('Didn’t expect this? Reply to this email.'), asksForReply: true },
           ],
-          organizerFooter,
+          organizerFooter(),
         )
       : renderMail(
           `You’re no longer an organizer: ${isolateBidi(site.name)}`,
           site,
           [
-            { text: 'You’re no longer an organizer. You’re still a member, and you keep your RSVPs.' },
-            { link: { label: 'See upcoming events', url: home + paths.events() } },
+            { text: t('You’re no longer an organizer. You’re still a member, and you keep your RSVPs.') },
+            { link: { label: t('See upcoming events'), url: home + paths.events() } },
           ],
-          'You got this email because you were an organizer.',
+          t('You got this email because you were an organizer.'),
         )
   },
   farewell: async () => {
@@ -187,17 +193,20 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
       `Your data is deleted: ${isolateBidi(site.name)}`,
       site,
       [
-        { text: 'We deleted your account, your name, and your email address. This is our last email.' },
+        { text: t('We deleted your account, your name, and your email address. This is our last email.') },
         {
-          text: 'What you wrote on boards stays there without your name, unless you chose to delete it. Published notes stay as they are. If they mention you, ask an organizer to change them.',
+          text: t(
+            'What you wrote on boards stays there without your name, unless you chose to delete it. Published notes stay as they are. If they mention you, ask an organizer to change them.',
+          ),
         },
-        { text: 'Reports you sent stay with the organizers, without your email address.' },
+        { text: t('Reports you sent stay with the organizers, without your email address.') },
         {
-          small:
+          small: t(
             'You’re welcome back anytime. You’d be starting fresh. If you unsubscribed from our emails, that still holds.',
+          ),
         },
       ],
-      'You got this email because you asked us to delete your data.',
+      t('You got this email because you asked us to delete your data.'),
     )
   },
 }

@@ -7,6 +7,7 @@ import { findSubscriberByEmail, findSubscription } from '#lib/people/subscriptio
 import type { Subscriber } from '#lib/people/subscriptions/view'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { byName } from '#lib/unicode'
 import { isSignInRequestOpen, noSuchPerson, signInTokenScope } from './rules.ts'
 import { type Successor, suggestHostAndContact } from './rules-handover.ts'
@@ -44,13 +45,13 @@ export async function getPeople(
   actor: Actor,
   query: PeopleQuery = { search: '', show: 'everybody', page: 1 },
 ): Promise<Result<PeoplePage>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   return ok(await searchPeople(query))
 }
 
 /** A person's details, for organizers. Also finds blocked people. */
 export async function getPersonDetails(actor: Actor, id: string): Promise<Result<ManagedPerson>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const person = isId(id) ? await readPersonDetails(id) : null
   return person ? ok(person) : noSuchPerson()
 }
@@ -61,7 +62,7 @@ type AccountAndSubscription =
 
 /** Finds someone by the id of their account or of their subscription, for organizers. */
 export async function getAccountAndSubscription(actor: Actor, id: string): Promise<Result<AccountAndSubscription>> {
-  if (!isOrganizer(actor)) return organizersOnly('see this')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see this.'))
   const found = isId(id) && ((await readPersonDetails(id)) ?? (await findSubscription(id)))
   if (!found) return noSuchPerson()
   const [account, subscriber] = await Promise.all([

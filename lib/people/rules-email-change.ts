@@ -1,5 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** How many hours the old and the new email address have to confirm a change. */
 export const addressChangeHours = 24
@@ -40,10 +41,10 @@ export function emailChangeTokenScope(
 }
 
 export function emailChangeEndedError(): ReturnType<typeof fail> {
-  return fail('conflict', 'address-change-ended', 'This link no longer works. You can start over in Settings.')
+  return fail('conflict', 'address-change-ended', t('This link no longer works. You can start over in Settings.'))
 }
 
 /** The error for an email address that has an account. Show it only to its owner, so that no one else learns this. */
 export function emailTakenError(): ReturnType<typeof fail> {
-  return fail('conflict', 'address-taken', 'This email address already has an account. Sign in with it instead.')
+  return fail('conflict', 'address-taken', t('This email address already has an account. Sign in with it instead.'))
 }

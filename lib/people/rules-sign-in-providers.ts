@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { personName } from './schema.ts'
 
 /** A person's profile from a provider, not validated yet. */
@@ -25,8 +26,9 @@ export function providerBadResponseError(provider: string): ReturnType<typeof fa
 }
 
 export function cookiesNeededError(): ReturnType<typeof fail> {
-  const message =
-    'Signing in needs cookies, and your browser didn’t keep ours. Allow cookies for this site, then try again.'
+  const message = t(
+    'Signing in needs cookies, and your browser didn’t keep ours. Allow cookies for this site, then try again.',
+  )
   return fail('conflict', 'cookies-needed', message)
 }
 

@@ -1,5 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** How many minutes a sign-in email is valid, and how many wrong codes end a sign-in request. */
 export const signInMinutes = 10
@@ -8,11 +9,11 @@ export const signInTries = 5
 export type SignInState = { endedAt: Date | null; expiresAt: Date; tries: number }
 
 export function personBlockedError(): ReturnType<typeof fail> {
-  return fail('forbidden', 'removed', 'This email address has been blocked from this site.')
+  return fail('forbidden', 'removed', t('This email address has been blocked from this site.'))
 }
 
 export function noSuchPerson(): ReturnType<typeof fail> {
-  return fail('not-found', 'no-such-person', 'We can’t find that person.')
+  return fail('not-found', 'no-such-person', t('We can’t find that person.'))
 }
 
 export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
@@ -22,12 +23,16 @@ export function isSignInRequestOpen(request: SignInState, now: Date): boolean {
 export function signInRequestEndedError(): { ok: false; failure: { kind: 'conflict'; code: string; message: string } } {
   return {
     ok: false,
-    failure: { kind: 'conflict', code: 'sign-in-ended', message: 'This code or link no longer works. Get a new one.' },
+    failure: {
+      kind: 'conflict',
+      code: 'sign-in-ended',
+      message: t('This code or link no longer works. Get a new one.'),
+    },
   }
 }
 
 export function nameRequiredError(): ReturnType<typeof fail> {
-  const message = 'You’re new here. What name should others see?'
+  const message = t('You’re new here. What name should others see?')
   return fail('invalid', 'name-needed', message, { fields: { name: [message] } })
 }
 
@@ -37,7 +42,7 @@ export function checkRoleChange(
   change: { personId: string; role: 'member' | 'organizer' },
 ): Result<null> {
   if (change.role === 'member' && organizerIds.every((id) => id === change.personId) && organizerIds.length > 0)
-    return fail('conflict', 'last-organizer', 'Someone has to run this site. Make someone else an organizer first.')
+    return fail('conflict', 'last-organizer', t('Someone has to run this site. Make someone else an organizer first.'))
   return ok(null)
 }
 

@@ -1,7 +1,8 @@
 import { z } from 'zod'
 import { id, label } from '#lib/text'
+import { tField } from '#lib/translation/t'
 
-export const tokenBody = z.object({ name: label('The name', 60) })
+export const tokenBody = z.object({ name: label(tField('The name'), 60) })
 
 export const tokenIdBody = z.object({ id })
 

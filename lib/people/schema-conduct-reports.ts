@@ -1,9 +1,10 @@
 import { z } from 'zod'
 import { emailAddress, hasVisibleText, id, optional, prose, revisionNumber } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 
 export const reportBody = z.object({
-  what: prose('What happened', 4000).refine(hasVisibleText, 'Tell us what happened.'),
-  place: optional(prose('Where and when', 300, 'one')),
+  what: prose(tField('What happened'), 4000).refine(hasVisibleText, { error: tLater('Tell us what happened.') }),
+  place: optional(prose(tField('Where and when'), 300, 'one')),
   contact: optional(emailAddress),
 })
 export type ReportBody = z.output<typeof reportBody>
@@ -12,7 +13,7 @@ export type ReportBody = z.output<typeof reportBody>
 export const reportAnswer = z.object({
   id,
   revision: revisionNumber,
-  note: prose('The note', 4000).default(''),
-  state: z.enum(['open', 'closed'], 'Choose whether to close it.'),
+  note: prose(tField('The note'), 4000).default(''),
+  state: z.enum(['open', 'closed'], { error: tLater('Choose whether to close it.') }),
 })
 export type ReportAnswer = z.output<typeof reportAnswer>

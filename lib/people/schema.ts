@@ -1,9 +1,10 @@
 import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { checkbox, emailAddress, id, label, linkToken, optional } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { withAsciiSigns } from '#lib/unicode'
 
-export const personName = label('Your name', 60).describe('The name that other people see.')
+export const personName = label(tField('Your name'), 60).describe('The name that other people see.')
 
 /**
  * Rejects anything but a local path, to prevent open redirects: no `//`, no backslash, and no segment that starts with
@@ -27,9 +28,9 @@ const newPersonName = optional(personName).describe(
 export const signInCodeBody = z.object({
   request: id.describe('The id that was returned when the sign-in email was requested.'),
   code: z
-    .string('The code is missing.')
+    .string({ error: tLater('The code is missing.') })
     .transform((text) => withAsciiSigns(text).replace(/\s/g, ''))
-    .pipe(z.string().regex(/^\d{6}$/, 'The code has 6 digits.'))
+    .pipe(z.string().regex(/^\d{6}$/, { error: tLater('The code has 6 digits.') }))
     .describe('The six-digit code from the sign-in email. Spaces are ignored.'),
   name: newPersonName,
 })
@@ -66,7 +67,7 @@ export const addressBody = z.object({ email: emailAddress, oldIsGone: checkbox }
 
 export const addressActionBody = z.object({
   token: linkToken,
-  action: z.enum(['confirm', 'refuse'], 'Use one of the buttons.'),
+  action: z.enum(['confirm', 'refuse'], { error: tLater('Use one of the buttons.') }),
 })
 
 export const sessionBody = z.object({ sessionId: id })

@@ -19,6 +19,7 @@ import { lockOrganizers, lockPerson } from '#lib/people/store'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { lockSite } from '#lib/site/store'
+import { t } from '#lib/translation/t'
 import { isRecentSignIn, recentSignInRequiredError } from './rules.ts'
 import * as store from './store-delete-person.ts'
 
@@ -37,7 +38,7 @@ export async function deleteOwnAccount(actor: Actor, input: { email: string; wor
     const began = await store.readSessionStart(tx, actor.sessionId)
     if (!person || !began) return signInFirst()
     if (!isRecentSignIn(began, await readDatabaseTime(tx))) return recentSignInRequiredError()
-    if (person.email !== input.email) return wrongAddress('That’s not your email address. Type the one shown above.')
+    if (person.email !== input.email) return wrongAddress(t('That’s not your email address. Type the one shown above.'))
     return checkNotLastOrganizer(person, organizers)
   }
   // Log the deletion without an actor, because the person no longer exists. The audit entry still has their id, which
@@ -50,15 +51,16 @@ export async function deletePersonAsOrganizer(
   actor: Actor,
   input: { personId: string; email: string; words: boolean },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('erase someone’s data')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can erase someone’s data.'))
   if (input.personId === actor.id)
-    return fail('conflict', 'not-yourself', 'To delete your own account, go to your settings.')
+    return fail('conflict', 'not-yourself', t('To delete your own account, go to your settings.'))
   const checkAllowed = async (tx: Tx): Promise<Result<Person>> => {
     const organizers = await lockOrganizers(tx)
-    if (!organizers.includes(actor.id)) return organizersOnly('erase someone’s data')
+    if (!organizers.includes(actor.id)) return organizersOnly(t('Only organizers can erase someone’s data.'))
     const person = await store.lockForDeletion(tx, input.personId)
     if (!person) return noSuchPerson()
-    if (person.email !== input.email) return wrongAddress('That’s not their email address. Type the one shown above.')
+    if (person.email !== input.email)
+      return wrongAddress(t('That’s not their email address. Type the one shown above.'))
     return checkNotLastOrganizer(person, organizers)
   }
   return deletePerson(input.personId, input.words, checkAllowed, actor)

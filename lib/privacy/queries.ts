@@ -95,7 +95,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
           const from = meetings.get(carriedBoardId ?? '')
           return { ...topic, ...(from && { carriedOverFrom: from }) }
         }),
-        lines: lines.map(({ topic, ...line }) => ({ ...line, topic: topic ? titleOf(topic) : closingRoundTitle })),
+        lines: lines.map(({ topic, ...line }) => ({ ...line, topic: topic ? titleOf(topic) : closingRoundTitle() })),
         votesForTopics: votes.map(({ topic }) => titleOf(topic)),
         thumbs: thumbs.map(({ value, round }) => ({ value, topic: titleOf(round.topic), at: round.openedAt })),
       })),

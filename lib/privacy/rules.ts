@@ -2,6 +2,7 @@ import { isHiddenUntilVoting, type Stage } from '#lib/board/model/state'
 import { HIDDEN_TEXT } from '#lib/board/view/hidden-texts'
 import { SECRET_TEXT } from '#lib/board/view/secret-topics'
 import { fail } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** How long after signing in a person may delete their account without signing in again. */
 export const recentSignInMinutes = 15
@@ -15,7 +16,7 @@ export function recentSignInRequiredError(): ReturnType<typeof fail> {
   return fail(
     'forbidden',
     'sign-in-again',
-    'Sign in again first, so no one else can delete your account from a browser you left open.',
+    t('Sign in again first, so no one else can delete your account from a browser you left open.'),
   )
 }
 
@@ -35,10 +36,10 @@ type Topic = {
 export function visibleTopicTitleFor(personId: string): (topic: Topic) => string {
   return ({ title, status, hidden, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title
-    if (status === 'removed') return 'A topic that is no longer on the board'
-    if (hidden) return HIDDEN_TEXT
+    if (status === 'removed') return t('A topic that is no longer on the board')
+    if (hidden) return HIDDEN_TEXT()
     return isHiddenUntilVoting({ stage: board.stage, settings: board }, { carried: carriedTopicId })
-      ? SECRET_TEXT
+      ? SECRET_TEXT()
       : title
   }
 }

@@ -1,44 +1,52 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
 /** A cookie as the privacy page describes it. `name` is the one in the code; browsers show it with a prefix. */
 export type KnownCookie = { name: string; purpose: string; lasts: string }
 
 /** Every cookie that the site sets. There are no third-party cookies. */
-export const cookies: readonly KnownCookie[] = [
+export const cookies = perLanguage((): readonly KnownCookie[] => [
   {
     name: 'session',
-    purpose: 'Keeps you signed in. It names your session and holds nothing else.',
+    purpose: t('Keeps you signed in. It names your session and holds nothing else.'),
     lasts: '90 days from your last visit',
   },
   {
     name: 'browser',
-    purpose:
+    purpose: t(
       'A random number. It brings back what you typed when a form couldn’t be accepted, and sign-in codes work only with it.',
+    ),
     lasts: 'one year',
   },
   {
     name: 'known',
-    purpose:
+    purpose: t(
       'Marks a browser that has signed in with an email address, without naming the address, so no one can lock you out by requesting your sign-in emails.',
+    ),
     lasts: 'one year',
   },
   {
     name: 'provider',
-    purpose: 'Used while you sign in with another account, to match its answer to you and bring you back to your page.',
+    purpose: t(
+      'Used while you sign in with another account, to match its answer to you and bring you back to your page.',
+    ),
     lasts: '15 minutes',
   },
   {
     name: 'guest',
-    purpose: 'Keeps you on a board as the same guest. One for each board you join without an account.',
+    purpose: t('Keeps you on a board as the same guest. One for each board you join without an account.'),
     lasts: '30 days',
   },
   {
     name: 'seat',
-    purpose:
+    purpose: t(
       'Remembers the invitation that you saved a seat with, to show your seat and fill in your name on the board. One for each event. “Not you?” deletes it.',
+    ),
     lasts: 'until a week after the event',
   },
   {
     name: 'theme',
-    purpose: 'Remembers your choice of light or dark colors. It’s only there once you choose.',
+    purpose: t('Remembers your choice of light or dark colors. It’s only there once you choose.'),
     lasts: 'one year',
   },
-]
+])

@@ -1,6 +1,8 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/api-operation'
+import { perLanguage } from '#lib/language'
 import { id, label, revisionNumber, tagLimits } from '#lib/text'
+import { t, tField, tLater } from '#lib/translation/t'
 import { otherNames, resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'
 
@@ -36,20 +38,20 @@ const resourceApiBody = resourceBody.extend({
   author: orNull(author),
   year: orNull(year),
   tags: z
-    .array(label('A tag', tagLimits.length).regex(/^[^,]*$/, 'A tag can’t have a comma.'))
+    .array(label(tField('A tag'), tagLimits.length).regex(/^[^,]*$/, { error: tLater('A tag can’t have a comma.') }))
     .max(tagLimits.count, `You can add up to ${tagLimits.count} tags.`)
     .default([])
     .transform((tags) => [...new Set(tags)]),
 })
 
-const example = {
-  title: 'A paper by API',
+const example = perLanguage(() => ({
+  title: t('A paper by API'),
   kind: 'paper',
-  author: 'Ana Example',
+  author: t('Ana Example'),
   year: 2014,
-  line: 'Short, and it changed how we retry.',
+  line: t('Short, and it changed how we retry.'),
   tags: ['retries'],
-}
+}))
 
 export const listResources = operation({
   method: 'GET',
@@ -60,10 +62,10 @@ export const listResources = operation({
   byToken: true,
   query: z.object({
     kind: kind.optional(),
-    tag: label('The tag', 100).optional(),
+    tag: label(tField('The tag'), 100).optional(),
     year: z.coerce.number().int().min(1).max(9999).optional(),
     discussed: z.stringbool().optional(),
-    url: label('The web address', 2000).optional(),
+    url: label(tField('The web address'), 2000).optional(),
     sort: librarySort.default('recent'),
     page: z.coerce.number().int().min(1).max(100_000).default(1),
     limit: z.coerce.number().int().min(1).max(200).default(50),
@@ -90,7 +92,7 @@ export const createResource = operation({
     'Adds a resource, which is public at once. `line` says in a sentence why it’s worth it, and search also finds it by its `otherNames`. A `url` that is in the library is refused, also with other tracking parameters.',
   byToken: true,
   body: resourceApiBody,
-  examples: [example, { ...example, url: 'https://example.org/retries.pdf' }],
+  examples: [example(), { ...example(), url: 'https://example.org/retries.pdf' }],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
   refusals: { ...organizerRefusals, 409: ['already-in-library'] },
 })
@@ -104,7 +106,7 @@ export const editResource = operation({
   byToken: true,
   params: resourceParams,
   body: resourceApiBody.extend({ revision: revisionNumber }),
-  examples: [{ ...example, revision: 0 }],
+  examples: [{ ...example(), revision: 0 }],
   answers: { 200: z.null() },
   refusals: { ...organizerRefusals, ...noSuchResource, 409: ['edited-meanwhile', 'already-in-library'] },
 })

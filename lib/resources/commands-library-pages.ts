@@ -7,14 +7,15 @@ import type { Rendered } from '#lib/markdown/render'
 import { editConflict, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { saveVersion } from '#lib/site/store-text-versions'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 import { mayEditLibrary } from './policy.ts'
 import type { EntryInput } from './schema.ts'
 import * as store from './store-library-pages.ts'
 import type { EntryForEditor, EntryStatus } from './view-library-page.ts'
 
-export const libraryEditRefusal = () => organizersOnly('edit the library')
-const noSuchEntry = () => fail('not-found', 'no-such-entry', 'We can’t find that page.')
-const notPublished = () => fail('conflict', 'not-published', 'This page isn’t published.')
+export const libraryEditRefusal = () => organizersOnly(t('Only organizers can edit the library.'))
+const noSuchEntry = () => fail('not-found', 'no-such-entry', t('We can’t find that page.'))
+const notPublished = () => fail('conflict', 'not-published', t('This page isn’t published.'))
 
 const auditActionByIntent = {
   draft: 'entry-saved',
@@ -142,8 +143,11 @@ export async function saveEntry(
     const entry = await store.readEntry(tx, { id: which.id })
     if (!entry) return noSuchEntry()
     if (entry.status === 'published' && intent === 'draft')
-      return editConflict('published this page', 'If you save now, everyone can read your changes.')
-    if (entry.revision !== which.revision) return editConflict('saved this page')
+      return editConflict(
+        t('Someone else just published this page.'),
+        t('If you save now, everyone can read your changes.'),
+      )
+    if (entry.revision !== which.revision) return editConflict(t('Someone else just saved this page.'))
     if (entry.status === 'published' && intent === 'save' && isEmpty(text.value)) return emptyEntryError()
     const now = await readDatabaseTime(tx)
     const status = statusAfter[intent]
@@ -155,7 +159,7 @@ export async function saveEntry(
       ...(isFirst && { publishedAt: now }),
     }
     const slug = await updateLibraryPageWithHistory(tx, entry, change, authorOf(actor))
-    if (slug === null) return editConflict('saved this page')
+    if (slug === null) return editConflict(t('Someone else just saved this page.'))
     await recordAuditEntry(tx, actor, { act: auditActionByIntent[intent], subject: 'library', subjectId: which.id })
     return ok({ slug })
   })
@@ -185,6 +189,6 @@ function renderLibraryPageMarkdown(markdown: string, intent: EntryIntent): Resul
 }
 
 const isEmpty = ({ markdown }: Rendered) => markdown.trim() === ''
-const emptyEntryError = () => invalidText('entry-empty', 'There’s nothing to publish yet. Write something first.')
+const emptyEntryError = () => invalidText('entry-empty', t('There’s nothing to publish yet. Write something first.'))
 const invalidText = (code: string, message: string) =>
   fail('invalid', code, message, { fields: { markdown: [message] } })

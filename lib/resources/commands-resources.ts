@@ -5,6 +5,7 @@ import { isId, newId } from '#lib/ids'
 import { findResourceByUrl, mergeMentions, readNormalizedUrlKeys } from '#lib/resources/mentions/store'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { librarySlugOf, numberedSlug } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 import { libraryEditRefusal } from './commands-library-pages.ts'
 import { mayEditLibrary } from './policy.ts'
 import { maxOtherNames, type ResourceInput } from './schema.ts'
@@ -12,7 +13,7 @@ import * as store from './store.ts'
 import { deleteSuggestionsByUrl } from './store.ts'
 import type { ResourceFields, SavedResource } from './view.ts'
 
-export const noSuchResource = () => fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
+export const noSuchResource = () => fail('not-found', 'no-such-resource', t('We can’t find that in the library.'))
 
 export const resourceRow = ({ url, author, year, ...rest }: ResourceInput) => ({
   ...rest,
@@ -68,7 +69,10 @@ export async function editResource(
     const claimed = input.url && key !== keyBefore ? await lockAndCheckUrlIsFree(tx, input.url, id) : ok(null)
     if (!claimed.ok) return claimed
     if (!(await store.updateResource(tx, id, revision, resourceRow(input))))
-      return editConflict('saved this resource', 'Check the marked fields: saving again replaces theirs with yours.')
+      return editConflict(
+        t('Someone else just saved this resource.'),
+        t('Check the marked fields: saving again replaces theirs with yours.'),
+      )
     await recordAuditEntry(tx, actor, { act: 'resource-edited', subject: 'library', subjectId: id })
     return ok(null)
   })
@@ -82,7 +86,7 @@ export async function mergeResource(actor: Actor, id: string, intoId: string): P
     await store.lockLibrary(tx)
     const [from, into] = [await store.readResource(tx, id), await store.readResource(tx, intoId)]
     if (!from || !into) return noSuchResource()
-    if (from.id === into.id) return fail('conflict', 'same-resource', 'Choose another resource to merge this into.')
+    if (from.id === into.id) return fail('conflict', 'same-resource', t('Choose another resource to merge this into.'))
     await mergeMentions(tx, from.id, into.id)
     await store.removeResource(tx, from.id)
     await store.updateResource(tx, into.id, into.revision, mergeResourceFields(from, into))

@@ -4,6 +4,7 @@ import { isId } from '#lib/ids'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { fail, ok, type Result } from '#lib/result'
 import { storedSlug } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 import { libraryEditRefusal } from './commands-library-pages.ts'
 import { mayEditLibrary, mayReadEntry } from './policy.ts'
 import * as store from './store.ts'
@@ -33,13 +34,13 @@ export async function getEntry(actor: Actor, slug: string): Promise<EntryView | 
 export async function getEntryForEditor(actor: Actor, id: string): Promise<Result<EntryForEditor>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const entry = isId(id) ? await entries.readEntry(db(), { id }) : null
-  return entry ? ok(entry) : fail('not-found', 'no-such-entry', 'We can’t find that page.')
+  return entry ? ok(entry) : fail('not-found', 'no-such-entry', t('We can’t find that page.'))
 }
 
 export async function getResourceForEditor(actor: Actor, id: string): Promise<Result<SavedResource>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const resource = isId(id) ? await store.readResource(db(), id) : null
-  return resource ? ok(resource) : fail('not-found', 'no-such-resource', 'We can’t find that in the library.')
+  return resource ? ok(resource) : fail('not-found', 'no-such-resource', t('We can’t find that in the library.'))
 }
 
 /** The slugs of resources, for the sitemap. All resources are public. */

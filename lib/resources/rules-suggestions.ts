@@ -94,5 +94,8 @@ function formatAuthors(authors: readonly string[]): string {
 function cleanAndTruncateForField(text: string, most: number): string {
   const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim()
   const short = line.length > most ? `${line.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, '')}…` : line
-  return prose('', most, 'one').pipe(label('', most)).catch('').parse(short)
+  return prose(() => '', most, 'one')
+    .pipe(label(() => '', most))
+    .catch('')
+    .parse(short)
 }

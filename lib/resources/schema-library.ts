@@ -8,7 +8,7 @@ import {
   librarySorts,
 } from './view-library.ts'
 
-export const librarySort = z.enum(Object.keys(librarySorts) as [LibrarySort])
+export const librarySort = z.enum(Object.keys(librarySorts()) as [LibrarySort])
 
 const libraryQuery = z.object({
   kind: optional(z.enum(libraryKindOrder as [LibraryKind])),

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { asWebUrl } from '#lib/markdown/urls'
 import { hasVisibleText, label, optional, prose, tagList, truncateText, webAddress } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { type ResourceKind, resourceKindOrder } from './view.ts'
 import { type EntryKind, entryKinds } from './view-library-page.ts'
 
@@ -15,7 +16,7 @@ const normalizeUrlInput = (value: unknown) =>
   (typeof value === 'string' && value.length < 10_000 && asWebUrl(value.trim())) || value
 
 /** Parses a library page's sources, one per line: a label, followed by a URL if the source has one. */
-const sourceLines = prose('The sources', 4000).transform((text) =>
+const sourceLines = prose(tField('The sources'), 4000).transform((text) =>
   linesOf(text).map((line) => {
     const [, words = '', last = ''] = /^(.*\s)?(\S+)$/.exec(line) ?? []
     const url = webAddress.safeParse(normalizeUrlInput(last))
@@ -28,10 +29,12 @@ const sourceLines = prose('The sources', 4000).transform((text) =>
 )
 
 /** Parses a library page's discussion questions, one per line. Each must be short enough for a topic's title. */
-const ideaLines = prose('The questions', 4000)
+const ideaLines = prose(tField('The questions'), 4000)
   .transform(linesOf)
-  .refine((lines) => lines.length <= 20, 'You can list up to 20 questions.')
-  .refine((lines) => lines.every((line) => line.length <= 140), 'A question can have up to 140 characters.')
+  .refine((lines) => lines.length <= 20, { error: tLater('You can list up to 20 questions.') })
+  .refine((lines) => lines.every((line) => line.length <= 140), {
+    error: tLater('A question can have up to 140 characters.'),
+  })
 
 const isDay = (text: string) => {
   const at = new Date(`${text}T00:00:00Z`)
@@ -40,15 +43,17 @@ const isDay = (text: string) => {
 
 /** The form that creates or edits an entry (a library page). */
 export const entryBody = z.object({
-  kind: z.enum(Object.keys(entryKinds) as [EntryKind], 'Choose a type.'),
-  title: label('The title', 120),
-  description: prose('The description', 300, 'one').refine(hasVisibleText, 'Describe it in a sentence.'),
-  author: optional(label('The author', 80)),
+  kind: z.enum(Object.keys(entryKinds()) as [EntryKind], { error: tLater('Choose a type.') }),
+  title: label(tField('The title'), 120),
+  description: prose(tField('The description'), 300, 'one').refine(hasVisibleText, {
+    error: tLater('Describe it in a sentence.'),
+  }),
+  author: optional(label(tField('The author'), 80)),
   day: z
-    .string('The date is missing.')
-    .regex(/^[12]\d{3}-\d\d-\d\d$/, 'Enter the date as 2026-11-21.')
-    .refine(isDay, 'That date doesn’t exist.'),
-  markdown: prose('The text', 40_000),
+    .string({ error: tLater('The date is missing.') })
+    .regex(/^[12]\d{3}-\d\d-\d\d$/, { error: tLater('Enter the date as 2026-11-21.') })
+    .refine(isDay, { error: tLater('That date doesn’t exist.') }),
+  markdown: prose(tField('The text'), 40_000),
   sources: sourceLines.default([]),
   ideas: ideaLines.default([]),
   tags: tagList.default([]),
@@ -60,33 +65,33 @@ export const entryIntent = z.enum(['draft', 'save', 'publish', 'withdraw']).catc
 export const maxOtherNames = 10
 
 export const otherNames = z
-  .array(label('A name', 200))
+  .array(label(tField('A name'), 200))
   .max(maxOtherNames, `You can add up to ${maxOtherNames} other names.`)
   .transform((names) => [...new Set(names)])
   .describe('Other names that people use for the resource. A name can be as long as a title.')
 
 /** The form that creates or edits a resource. If `otherNames` is omitted, an edit keeps the saved names. */
 export const resourceBody = z.object({
-  title: label('The title', 200),
-  otherNames: prose('The other names', 4000).transform(linesOf).pipe(otherNames).exactOptional(),
+  title: label(tField('The title'), 200),
+  otherNames: prose(tField('The other names'), 4000).transform(linesOf).pipe(otherNames).exactOptional(),
   url: optional(z.preprocess(normalizeUrlInput, webAddress)),
-  kind: z.enum(resourceKindOrder as [ResourceKind], 'Choose a type.'),
-  author: optional(label('The author', 120)),
+  kind: z.enum(resourceKindOrder as [ResourceKind], { error: tLater('Choose a type.') }),
+  author: optional(label(tField('The author'), 120)),
   year: optional(
     z.coerce
-      .number('Enter the year as a number.')
-      .int('Enter the year as a number.')
-      .min(1900, 'Enter a later year.')
-      .max(2100, 'Enter an earlier year.'),
+      .number({ error: tLater('Enter the year as a number.') })
+      .int({ error: tLater('Enter the year as a number.') })
+      .min(1900, { error: tLater('Enter a later year.') })
+      .max(2100, { error: tLater('Enter an earlier year.') }),
   ),
-  line: prose('The sentence', 300, 'one').default(''),
+  line: prose(tField('The sentence'), 300, 'one').default(''),
   tags: tagList.default([]),
 })
 export type ResourceInput = z.output<typeof resourceBody>
 
 /** A URL to suggest for the library, or to dismiss. It has the same length limit as a note on a board. */
 export const urlBody = z.object({
-  url: z.preprocess(normalizeUrlInput, webAddress.max(500, 'That web address is too long.')),
+  url: z.preprocess(normalizeUrlInput, webAddress.max(500, { error: tLater('That web address is too long.') })),
 })
 
 export const suggestionBody = resourceBody.omit({ otherNames: true }).extend(urlBody.shape)

@@ -10,6 +10,7 @@ import { findResourceByUrl, listLinksNotInLibrary } from '#lib/resources/mention
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
 import { withoutTrackingParameters } from '#lib/tracking'
+import { t } from '#lib/translation/t'
 import { libraryEditRefusal } from './commands-library-pages.ts'
 import { addResource, lockAndCheckUrlIsFree, resourceRow } from './commands-resources.ts'
 import { mayEditLibrary } from './policy.ts'
@@ -50,7 +51,7 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
 export async function approveSuggestion(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditLibrary(actor)) return libraryEditRefusal()
   const [suggestion] = isId(id) ? await listSuggestions(db(), { id }, 1) : []
-  if (!suggestion) return fail('not-found', 'no-such-suggestion', 'Someone already decided on that suggestion.')
+  if (!suggestion) return fail('not-found', 'no-such-suggestion', t('Someone already decided on that suggestion.'))
   const { title, url, kind, author, year, line, tags } = suggestion
   const fields = { title, url, kind, line, tags, author: author ?? undefined, year: year ?? undefined }
   const added = await addResource(actor, fields)
@@ -75,9 +76,9 @@ export async function decideSuggestionFolder(
     await lockLibrary(tx)
     const suggestions = await listSuggestions(tx, inFolder(folder), count + 1)
     if (suggestions.length === 0)
-      return fail('not-found', 'no-such-suggestion', 'Someone already decided on these links.')
+      return fail('not-found', 'no-such-suggestion', t('Someone already decided on these links.'))
     if (suggestions.length > count)
-      return fail('conflict', 'more-suggestions', 'More links have come in. Reload the page to see them.')
+      return fail('conflict', 'more-suggestions', t('More links have come in. Reload the page to see them.'))
     if (decision === 'approve') await addManyResources(tx, suggestions)
     await tx.suggestion.deleteMany({ where: inFolder(folder) })
     const act = decision === 'approve' ? 'suggestions-approved' : 'suggestions-dismissed'

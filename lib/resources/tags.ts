@@ -3,8 +3,10 @@ import { recordAuditEntry } from '#lib/auth/audit-log'
 import { db, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { alphabeticalSql } from '#lib/db/site-language'
+import { perLanguage } from '#lib/language'
 import { editConflict, fail, ok, type Result } from '#lib/result'
 import { searchText } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { byName } from '#lib/unicode'
 import { libraryEditRefusal } from './commands-library-pages.ts'
 import { mayEditLibrary } from './policy.ts'
@@ -26,9 +28,12 @@ export async function saveTag(actor: Actor, name: string, input: TagInput): Prom
   const { definition, source = null, stage = null, revision } = input
   return transaction(async (tx) => {
     const tag = await readTag(tx, searchText.parse(name))
-    if (!tag) return fail('not-found', 'no-such-tag', 'Nothing in the library has that tag anymore.')
+    if (!tag) return fail('not-found', 'no-such-tag', t('Nothing in the library has that tag anymore.'))
     if (!(await updateTag(tx, tag.key, revision, { definition, source, stage })))
-      return editConflict('saved this tag', 'Check the marked fields: saving again replaces theirs with yours.')
+      return editConflict(
+        t('Someone else just saved this tag.'),
+        t('Check the marked fields: saving again replaces theirs with yours.'),
+      )
     await recordAuditEntry(tx, actor, { act: 'tag-saved', subject: 'library' })
     return ok(null)
   })
@@ -40,10 +45,10 @@ const itemsShown = 6
 
 /** The kinds of library items that have their own section on a tag's page. All other kinds share a final section. */
 const featured: readonly LibraryKind[] = ['page', 'talk', 'interview']
-const sections = [
-  ...featured.map((kind) => ({ title: libraryKinds[kind].many, kind, kinds: [kind] })),
-  { title: 'From the library', kind: undefined, kinds: libraryKindOrder.filter((kind) => !featured.includes(kind)) },
-]
+const sections = perLanguage(() => [
+  ...featured.map((kind) => ({ title: libraryKinds()[kind].many, kind, kinds: [kind] })),
+  { title: t('From the library'), kind: undefined, kinds: libraryKindOrder.filter((kind) => !featured.includes(kind)) },
+])
 
 /** A tag by any of its spellings; null if there is none. */
 export async function getTag(_actor: Actor, name: string): Promise<TagView | null> {
@@ -56,13 +61,13 @@ export async function getCommonTags(_actor: Actor, limit: number): Promise<{ nam
 }
 
 export async function getTagPage(_actor: Actor, tag: TagView): Promise<TagPage> {
-  const shelfOf = async ({ kinds, ...section }: (typeof sections)[number]) => {
+  const shelfOf = async ({ kinds, ...section }: ReturnType<typeof sections>[number]) => {
     const items = await listLibraryItems(db(), { tag: tag.key, kinds }, 'recent', { offset: 0, limit: itemsShown + 1 })
     return { ...section, items: items.slice(0, itemsShown), hasMore: items.length > itemsShown }
   }
   const [discussions, ...shelves] = await Promise.all([
     listTagDiscussions(db(), tag, discussionsShown),
-    ...sections.map(shelfOf),
+    ...sections().map(shelfOf),
   ])
   return { tag, discussions, shelves: shelves.filter(({ items }) => items.length > 0) }
 }

@@ -1,13 +1,18 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 /** The kinds of library pages (entries). The community writes these itself, while resources were made elsewhere. */
-export const entryKinds = {
-  article: 'Article',
-  topic: 'Topic page',
-  'study-notes': 'Study notes',
-} as const
+export const entryKinds = perLanguage(
+  () =>
+    ({
+      article: t('Article'),
+      topic: t('Topic page'),
+      'study-notes': t('Study notes'),
+    }) as const,
+)
 
-export type EntryKind = keyof typeof entryKinds
+export type EntryKind = keyof ReturnType<typeof entryKinds>
 export type EntryStatus = 'draft' | 'published'
 export type EntrySource = { label: string; url: string | null }
 
@@ -50,7 +55,7 @@ export type EntryForEditor = EntryItem & {
 }
 
 export function isEntryKind(text: string): text is EntryKind {
-  return Object.hasOwn(entryKinds, text)
+  return Object.hasOwn(entryKinds(), text)
 }
 
 function textOf(node: RootContent | ElementContent): string {

@@ -1,19 +1,26 @@
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { type ResourceKind, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-library-page.ts'
 
 /** The kinds of item in the library: pages (our own, or imported from other authors), and each kind of resource. */
-export const libraryKinds = { page: { one: 'Page', many: 'Pages' }, ...resourceKinds } as const
-export type LibraryKind = keyof typeof libraryKinds
-export const libraryKindOrder = Object.keys(libraryKinds) as LibraryKind[]
+export const libraryKinds = perLanguage(
+  () => ({ page: { one: t('Page'), many: t('Pages') }, ...resourceKinds() }) as const,
+)
+export type LibraryKind = keyof ReturnType<typeof libraryKinds>
+export const libraryKindOrder = Object.keys(libraryKinds()) as LibraryKind[]
 
-export const librarySorts = {
-  recent: 'Recently mentioned',
-  mentions: 'Most mentioned',
-  title: 'Title',
-  added: 'Recently added',
-} as const
-export type LibrarySort = keyof typeof librarySorts
+export const librarySorts = perLanguage(
+  () =>
+    ({
+      recent: t('Recently mentioned'),
+      mentions: t('Most mentioned'),
+      title: t('Title'),
+      added: t('Recently added'),
+    }) as const,
+)
+export type LibrarySort = keyof ReturnType<typeof librarySorts>
 
 /** The filters, order and page of the library's list. All filters apply together. `year` is the publication year. */
 export type LibraryFilters = {
@@ -60,7 +67,7 @@ export function itemPath({ kind, slug }: LibraryItem): string {
 }
 
 export function itemKindName(item: LibraryItem): string {
-  return item.page ? entryKinds[item.page.kind] : resourceKinds[item.kind].one
+  return item.page ? entryKinds()[item.page.kind] : resourceKinds()[item.kind].one
 }
 
 export function hasLibraryFilters({ kind, tag, year, discussed, q }: LibraryFilters): boolean {

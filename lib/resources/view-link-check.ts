@@ -1,18 +1,24 @@
-/** The label for each link problem. The keys are stored; in old rows, `silent` can mean any failed request. */
-export const linkProblems = {
-  gone: 'The page is gone',
-  'no-site': 'The site doesn’t exist',
-  failing: 'The site reported an error',
-  lookup: 'We couldn’t look up the site’s name',
-  offline: 'We couldn’t connect to the site',
-  slow: 'The site took too long',
-  insecure: 'We don’t trust the site’s certificate or encryption',
-  redirects: 'We couldn’t follow its redirects',
-  private: 'It’s a private address',
-  silent: 'We got no answer that we could read',
-} as const
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-export type LinkProblem = keyof typeof linkProblems
+/** The label for each link problem. The keys are stored; in old rows, `silent` can mean any failed request. */
+export const linkProblems = perLanguage(
+  () =>
+    ({
+      gone: t('The page is gone'),
+      'no-site': t('The site doesn’t exist'),
+      failing: t('The site reported an error'),
+      lookup: t('We couldn’t look up the site’s name'),
+      offline: t('We couldn’t connect to the site'),
+      slow: t('The site took too long'),
+      insecure: t('We don’t trust the site’s certificate or encryption'),
+      redirects: t('We couldn’t follow its redirects'),
+      private: t('It’s a private address'),
+      silent: t('We got no answer that we could read'),
+    }) as const,
+)
+
+export type LinkProblem = keyof ReturnType<typeof linkProblems>
 
 /** The problems that prove that a link is dead. A link with another problem may work in a browser, or work later. */
 export const deadProblems: readonly LinkProblem[] = ['gone', 'no-site']

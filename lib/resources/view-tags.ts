@@ -1,17 +1,22 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { LibraryItem, LibraryKind } from './view-library.ts'
 
 /** The stages of the adoption curve, in order: the adopter categories of Everett Rogers. */
-export const curveStages = {
-  innovators: { name: 'Innovators', who: 'A few people experiment with it.' },
-  'early-adopters': { name: 'Early adopters', who: 'The first teams use it in production.' },
-  'early-majority': { name: 'Early majority', who: 'It’s proven, and spreading.' },
-  'late-majority': { name: 'Late majority', who: 'Most teams use it.' },
-  laggards: { name: 'Laggards', who: 'Even the last holdouts use it.' },
-} as const
+export const curveStages = perLanguage(
+  () =>
+    ({
+      innovators: { name: t('Innovators'), who: t('A few people experiment with it.') },
+      'early-adopters': { name: t('Early adopters'), who: t('The first teams use it in production.') },
+      'early-majority': { name: t('Early majority'), who: t('It’s proven, and spreading.') },
+      'late-majority': { name: t('Late majority'), who: t('Most teams use it.') },
+      laggards: { name: t('Laggards'), who: t('Even the last holdouts use it.') },
+    }) as const,
+)
 
-export type CurveStage = keyof typeof curveStages
+export type CurveStage = keyof ReturnType<typeof curveStages>
 
-export const stageOrder = Object.keys(curveStages) as CurveStage[]
+export const stageOrder = Object.keys(curveStages()) as CurveStage[]
 
 export function parseAdoptionStage(text: string | null): CurveStage | null {
   return stageOrder.find((stage) => stage === text) ?? null

@@ -1,25 +1,31 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
 /** The kinds of resources, in the order in which the library shows them. */
-export const resourceKinds = {
-  book: { one: 'Book', many: 'Books' },
-  course: { one: 'Course', many: 'Courses' },
-  paper: { one: 'Paper', many: 'Papers' },
-  article: { one: 'Article', many: 'Articles' },
-  talk: { one: 'Talk', many: 'Talks' },
-  video: { one: 'Video', many: 'Videos' },
-  interview: { one: 'Interview', many: 'Interviews' },
-  discussion: { one: 'Discussion', many: 'Discussions' },
-  list: { one: 'List', many: 'Lists' },
-  site: { one: 'Site', many: 'Sites' },
-  tool: { one: 'Tool', many: 'Tools' },
-  problem: { one: 'Problem', many: 'Problems' },
-} as const
+export const resourceKinds = perLanguage(
+  () =>
+    ({
+      book: { one: t('Book'), many: t('Books') },
+      course: { one: t('Course'), many: t('Courses') },
+      paper: { one: t('Paper'), many: t('Papers') },
+      article: { one: t('Article'), many: t('Articles') },
+      talk: { one: t('Talk'), many: t('Talks') },
+      video: { one: t('Video'), many: t('Videos') },
+      interview: { one: t('Interview'), many: t('Interviews') },
+      discussion: { one: t('Discussion'), many: t('Discussions') },
+      list: { one: t('List'), many: t('Lists') },
+      site: { one: t('Site'), many: t('Sites') },
+      tool: { one: t('Tool'), many: t('Tools') },
+      problem: { one: t('Problem'), many: t('Problems') },
+    }) as const,
+)
 
-export type ResourceKind = keyof typeof resourceKinds
+export type ResourceKind = keyof ReturnType<typeof resourceKinds>
 
-export const resourceKindOrder = Object.keys(resourceKinds) as ResourceKind[]
+export const resourceKindOrder = Object.keys(resourceKinds()) as ResourceKind[]
 
 export function isResourceKind(text: string): text is ResourceKind {
-  return Object.hasOwn(resourceKinds, text)
+  return Object.hasOwn(resourceKinds(), text)
 }
 
 /** Parses a stored resource kind. An unknown kind, as written by a later release, counts as `site`. */

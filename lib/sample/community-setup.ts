@@ -20,6 +20,7 @@ import type { Bytes } from '#lib/site/pictures/queries'
 import { convertLogo } from '#lib/site/queries-logo'
 import { customAccentOf } from '#lib/site/rules-accent-color'
 import { readSite, saveLogo } from '#lib/site/store'
+import { t } from '#lib/translation/t'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
 
@@ -43,11 +44,17 @@ export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db
   if (stage === 'sample' && env().mode === 'production')
     return isOrganizer(actor)
       ? ok({ organizer: actor, backupFolder: processBackupSaver().folder, name: '' })
-      : organizersOnly('replace the sample')
+      : organizersOnly(t('Only organizers can replace the sample.'))
   if (stage !== 'empty')
-    return fail('conflict', 'already-started', 'This community is already set up. You can change it in Site settings.')
+    return fail(
+      'conflict',
+      'already-started',
+      t('This community is already set up. You can change it in Site settings.'),
+    )
   const organizer = isOrganizer(actor) ? actor : null
-  return organizer || local ? ok({ organizer, backupFolder: null, name }) : organizersOnly('set up this site')
+  return organizer || local
+    ? ok({ organizer, backupFolder: null, name })
+    : organizersOnly(t('Only organizers can set up this site.'))
 }
 
 /**
@@ -65,7 +72,9 @@ export async function setUpCommunity(
   const { name, ownName, timeZone, tagline, language = defaultLanguage } = input
   const email = organizer?.email ?? input.email
   if (!email)
-    return fail('invalid', 'invalid', 'Check the marked field.', { fields: { email: ['Enter your email address.'] } })
+    return fail('invalid', 'invalid', t('Check the marked field.'), {
+      fields: { email: [t('Enter your email address.')] },
+    })
   const logo = input.logo.length > 0 ? await convertLogo(input.logo) : ok(null)
   if (!logo.ok) return logo
   const backup = backupFolder ? await backUpSample() : ok(null)

@@ -8,7 +8,7 @@ import { unwrapLines } from '#prisma/seed/unwrap-lines'
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
   if (!(await createSite(tx, { name, stage: 'empty' }))) return false
-  await createSiteTexts(tx, renderTexts(defaultSiteTexts))
+  await createSiteTexts(tx, renderTexts(defaultSiteTexts()))
   return true
 }
 

@@ -3,11 +3,12 @@ import { timeZone } from '#lib/dates'
 import { personName } from '#lib/people/schema'
 import { accent, language } from '#lib/site/schema'
 import { checkbox, emailAddress, label, optional, prose } from '#lib/text'
+import { tField } from '#lib/translation/t'
 
 /** The form that sets up a new community. `email` is omitted if the organizer is already signed in. */
 export const newCommunity = z.object({
-  name: label('The community’s name', 80),
-  tagline: prose('What you’re about', 200, 'one').optional(),
+  name: label(tField('The community’s name'), 80),
+  tagline: prose(tField('What you’re about'), 200, 'one').optional(),
   ownName: personName,
   email: optional(emailAddress),
   /** Whether the organizer’s address becomes the public contact address. */

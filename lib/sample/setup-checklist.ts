@@ -2,6 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Which steps of a new community’s setup checklist are done. Adding a past event doesn’t complete `event`. */
 export type FirstSteps = { event: boolean; people: boolean; email: boolean }
@@ -19,7 +20,7 @@ export async function getSetupChecklist(actor: Actor): Promise<FirstSteps | null
 
 /** Hides the setup checklist for all organizers, or a public site's offer to replace the sample. Idempotent. */
 export async function hideSetupChecklist(actor: Actor): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('hide the checklist')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can hide the checklist.'))
   await db().site.updateMany({
     where: { stage: { in: env().mode === 'production' ? ['starting', 'sample'] : ['starting'] } },
     data: { stage: 'ready' },

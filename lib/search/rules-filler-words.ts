@@ -60,7 +60,7 @@ const kindWords: readonly (readonly [words: string, kinds: readonly string[]])[]
 
 const kindsByWord = new Map([
   ...kindWords.flatMap(([words, named]) => words.split(' ').map((word) => [word, named] as const)),
-  ...itemKinds.flatMap((kind) => kinds[kind].words.map((word) => [word, indexKindValuesOf(kind)] as const)),
+  ...itemKinds.flatMap((kind) => kinds()[kind].words.map((word) => [word, indexKindValuesOf(kind)] as const)),
 ])
 
 /** The kinds of items that a lowercase search word such as “paper” or “papers” refers to. */

@@ -1,3 +1,6 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
 /** The kinds of items in the search, in the order of the filters. `search_item` in prisma/sql/search.sql indexes them. */
 export const itemKinds = ['event', 'topic', 'notes', 'page', 'resource', 'person'] as const
 export type ItemKind = (typeof itemKinds)[number]
@@ -15,24 +18,39 @@ type Kind = {
   numerous?: true
 }
 
-export const kinds: Readonly<Record<ItemKind, Kind>> = {
-  event: { name: 'Event', filter: 'Events', words: ['event', 'meetup', 'meeting'], seenBy: 'everyone', date: 'event' },
-  topic: { name: 'Topic', filter: 'Topics', words: ['topic'], seenBy: 'everyone', date: 'event', numerous: true },
-  notes: { name: 'Notes', filter: 'Notes', words: ['notes', 'recap'], seenBy: 'everyone', date: 'event' },
-  page: { name: 'Page', filter: 'Pages', words: ['page'], seenBy: 'everyone', date: 'own' },
-  resource: {
-    name: 'Resource',
-    filter: 'Resources',
-    words: ['resource', 'link'],
-    seenBy: 'everyone',
-    date: 'own',
-    numerous: true,
-  },
-  person: { name: 'Member', filter: null, words: [], seenBy: 'members', date: null },
-}
+export const kinds = perLanguage(
+  (): Readonly<Record<ItemKind, Kind>> => ({
+    event: {
+      name: t('Event'),
+      filter: t('Events'),
+      words: ['event', 'meetup', 'meeting'],
+      seenBy: 'everyone',
+      date: 'event',
+    },
+    topic: {
+      name: t('Topic'),
+      filter: t('Topics'),
+      words: ['topic'],
+      seenBy: 'everyone',
+      date: 'event',
+      numerous: true,
+    },
+    notes: { name: t('Notes'), filter: t('Notes'), words: ['notes', 'recap'], seenBy: 'everyone', date: 'event' },
+    page: { name: t('Page'), filter: t('Pages'), words: ['page'], seenBy: 'everyone', date: 'own' },
+    resource: {
+      name: t('Resource'),
+      filter: t('Resources'),
+      words: ['resource', 'link'],
+      seenBy: 'everyone',
+      date: 'own',
+      numerous: true,
+    },
+    person: { name: t('Member'), filter: null, words: [], seenBy: 'members', date: null },
+  }),
+)
 
 export function filterSearchableKinds(test: (kind: Kind) => unknown): ItemKind[] {
-  return itemKinds.filter((kind) => test(kinds[kind]))
+  return itemKinds.filter((kind) => test(kinds()[kind]))
 }
 
 /** The values of `kind` in the index for this kind. The site's own pages are indexed as `about`, but shown as pages. */

@@ -6,14 +6,16 @@ import { siteLanguage } from '#lib/language'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, type Failure, fail, ok, organizersOnly, type Result } from '#lib/result'
 import { checkPicture } from '#lib/site/pictures/rules'
+import { t } from '#lib/translation/t'
 import { mayEditSite } from './policy.ts'
 import { customAccentOf } from './rules-accent-color.ts'
 import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
 import { markdownKindOfSiteText, type SiteTextKey, type SiteTexts, siteTextKeys } from './view.ts'
 
-const logoChanged = () => editConflict('changed the logo', 'Reload the page to see it, then try again.')
-const noSite = () => fail('conflict', 'no-site', 'Name the site first, then add a logo.')
+const logoChanged = () =>
+  editConflict(t('Someone else just changed the logo.'), t('Reload the page to see it, then try again.'))
+const noSite = () => fail('conflict', 'no-site', t('Name the site first, then add a logo.'))
 
 function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> {
   const texts: Partial<SiteTexts> = {}
@@ -23,13 +25,13 @@ function renderTexts(input: Pick<SiteSettings, SiteTextKey>): Result<SiteTexts> 
     if (rendered.ok) texts[key] = rendered.value
     else fields[key] = [rendered.failure.message]
   }
-  if (Object.keys(fields).length > 0) return fail('invalid', 'invalid', 'Check the marked fields.', { fields })
+  if (Object.keys(fields).length > 0) return fail('invalid', 'invalid', t('Check the marked fields.'), { fields })
   return ok(texts as SiteTexts)
 }
 
 /** Saves the settings, unless they were changed since `revision`. The board’s defaults apply only to new boards. */
 export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('change site settings')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
   const { revision, about, format, problems, credits, call, conduct, privacy, imprint, ...given } = input
   const { contactEmail = null, accent: color, extensions = [], noThumbLimit, language = siteLanguage(), ...row } = given
   const accent = customAccentOf(color)
@@ -39,7 +41,10 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
   if (!texts.ok) return texts
   const saved = await transaction(async (tx) => {
     if ((await store.lockSite(tx)) !== revision)
-      return editConflict('saved the settings', 'Check the marked fields: saving again replaces theirs with yours.')
+      return editConflict(
+        t('Someone else just saved the settings.'),
+        t('Check the marked fields: saving again replaces theirs with yours.'),
+      )
     await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
@@ -51,7 +56,7 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
 
 /** Replaces the logo, unless it has changed since the version `seen`. Resize `bytes` with `prepareLogo` first. */
 export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, seen?: number): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('change site settings')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
   const type = checkPicture(bytes, 'logo')
   if (!type.ok) return type
   return transaction(async (tx) => {
@@ -65,7 +70,7 @@ export async function saveLogo(actor: Actor, bytes: Uint8Array<ArrayBuffer>, see
 
 /** Deletes the logo, unless it has changed since the version `seen`. Idempotent. */
 export async function removeLogo(actor: Actor, seen?: number): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('change site settings')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can change site settings.'))
   return transaction(async (tx) => {
     const version = await store.lockLogo(tx)
     if (version === 0) return ok(null)

@@ -9,6 +9,7 @@ import {
   measureLightness,
   type PictureCopy,
 } from '#lib/site/pictures/queries'
+import { t } from '#lib/translation/t'
 import { mayEditSite } from './policy.ts'
 import { getLogo } from './queries.ts'
 
@@ -17,7 +18,7 @@ const maxLogoSize = { width: 720, height: 288 }
 
 /** Converts an uploaded picture into a logo: upright, small and without metadata. */
 export async function prepareLogo(actor: Actor, bytes: Bytes): Promise<Result<Bytes>> {
-  return mayEditSite(actor) ? convertLogo(bytes) : organizersOnly('change site settings')
+  return mayEditSite(actor) ? convertLogo(bytes) : organizersOnly(t('Only organizers can change site settings.'))
 }
 
 /** Like `prepareLogo`, for a caller that has already checked permissions. */

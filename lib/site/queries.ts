@@ -28,7 +28,7 @@ export async function getSiteTexts(_actor: Actor): Promise<SiteTexts> {
   const texts = await store.readSiteTexts(db())
   return texts.conduct.markdown
     ? texts
-    : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct, markdownKindOfSiteText('conduct')) }
+    : { ...texts, conduct: renderMarkdownOrThrow(defaultConduct(), markdownKindOfSiteText('conduct')) }
 }
 
 /** The first paragraph of the About text, as plain text. Empty if there is none. */

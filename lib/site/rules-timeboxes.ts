@@ -1,3 +1,4 @@
+import { t } from '#lib/translation/t'
 import { withAsciiSigns } from '#lib/unicode'
 
 const timeboxPattern = /^(\d{1,2})(?::([0-5]\d))?$/
@@ -20,4 +21,4 @@ export function formatTimeboxes(ladder: readonly number[]): string {
   return ladder.map(written).join(', ')
 }
 
-export const TIMEBOXES_FORMAT_ERROR = 'Enter minutes, like 5, 3, 1:30.'
+export const TIMEBOXES_FORMAT_ERROR = () => t('Enter minutes, like 5, 3, 1:30.')

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { tLater } from '#lib/translation/t'
 import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-timeboxes.ts'
 
 const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
@@ -12,13 +13,13 @@ export function boardDurationSchema(what: string, least: number): z.ZodInt {
 /** The most timebox lengths that a board's settings can list. The last one repeats. */
 export const maxTimeboxes = 6
 
-const yesOrNo = z.boolean('Choose yes or no.')
+const yesOrNo = z.boolean({ error: tLater('Choose yes or no.') })
 
 const rules = {
   votesEach: z
-    .int('Votes can be 1 to 10.')
-    .min(1, 'Votes can be 1 to 10.')
-    .max(10, 'Votes can be 1 to 10.')
+    .int({ error: tLater('Votes can be 1 to 10.') })
+    .min(1, { error: tLater('Votes can be 1 to 10.') })
+    .max(10, { error: tLater('Votes can be 1 to 10.') })
     .describe('Votes per person.'),
   stacking: yesOrNo.describe('Whether people can give a topic more than one vote.'),
   votesHidden: yesOrNo.describe('Whether vote counts stay secret until voting closes.'),
@@ -30,13 +31,13 @@ const rules = {
   chathamHouse: yesOrNo.describe('The Chatham House Rule: no one sees who proposed, wrote or voted for what.'),
   earlyVoting: yesOrNo.describe('Whether people can vote before the event.'),
   admission: z
-    .enum(['guests', 'code', 'members', 'rsvps'], 'Choose who can join.')
+    .enum(['guests', 'code', 'members', 'rsvps'], { error: tLater('Choose who can join.') })
     .describe(
       'Who can join. `guests`: anyone who gives a name. `code`: people with the board’s code or an RSVP. `members`: members. `rsvps`: only people with an RSVP.',
     ),
   ladder: z
-    .array(boardDurationSchema('A timebox', 5), 'List the timeboxes.')
-    .min(1, 'A topic needs a timebox.')
+    .array(boardDurationSchema('A timebox', 5), { error: tLater('List the timeboxes.') })
+    .min(1, { error: tLater('A topic needs a timebox.') })
     .max(maxTimeboxes, `A topic can have up to ${maxTimeboxes} timeboxes.`)
     .describe('The timeboxes of a topic, in seconds. The last one repeats.'),
   romanVoteSeconds: z
@@ -71,14 +72,14 @@ export const boardRuleChanges = z
     romanVoteSeconds: rules.romanVoteSeconds.exactOptional(),
     realThumbs: rules.realThumbs.exactOptional(),
   })
-  .refine((changes) => Object.keys(changes).length > 0, 'Change something.')
+  .refine((changes) => Object.keys(changes).length > 0, { error: tLater('Change something.') })
 
 /** A list of timeboxes in the format of `parseTimeboxes`. Reports errors for the whole list, because it is one form field. */
-export const timeboxesText = z.string('List the timeboxes.').transform((text, context) => {
+export const timeboxesText = z.string({ error: tLater('List the timeboxes.') }).transform((text, context) => {
   const ladder = parseTimeboxes(text)
   const checked = ladder && rules.ladder.safeParse(ladder)
   if (checked?.success) return checked.data
-  for (const message of new Set(checked?.error.issues.map((issue) => issue.message) ?? [TIMEBOXES_FORMAT_ERROR]))
+  for (const message of new Set(checked?.error.issues.map((issue) => issue.message) ?? [TIMEBOXES_FORMAT_ERROR()]))
     context.addIssue({ code: 'custom', message })
   return z.NEVER
 })

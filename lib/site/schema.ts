@@ -2,19 +2,20 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { languageCodes } from '#lib/language'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
+import { t, tField, tLater } from '#lib/translation/t'
 import { defaultAccent } from './rules-accent-color.ts'
 import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board-defaults.ts'
 import { defaultBoard } from './view.ts'
 
-export const hostsText = prose('“Hosted by”', 120, 'one')
+export const hostsText = prose(tField('“Hosted by”'), 120, 'one')
 
 const maxTopics = 40
 
-const topicLines = prose('The topics', 6000).transform((text, context) => {
+const topicLines = prose(tField('The topics'), 6000).transform((text, context) => {
   const lines = text.split('\n').flatMap((line) => line.trim() || [])
   if (lines.length > maxTopics) context.addIssue({ code: 'custom', message: `List up to ${maxTopics} topics.` })
   if (lines.some((line) => line.length > 140))
-    context.addIssue({ code: 'custom', message: 'A topic can have up to 140 characters.' })
+    context.addIssue({ code: 'custom', message: t('A topic can have up to 140 characters.') })
   return lines
 })
 
@@ -38,20 +39,20 @@ export const accent = optional(
     .regex(/^#[\da-f]{6}$/, `Choose a color, like ${defaultAccent}.`),
 )
 
-export const language = z.enum(languageCodes, 'Choose a language.')
+export const language = z.enum(languageCodes, { error: tLater('Choose a language.') })
 
 export const siteSettings = z
   .object({
     revision: revisionNumber,
-    name: label('The name', 80),
-    headline: prose('The headline', 80, 'one').default(''),
+    name: label(tField('The name'), 80),
+    headline: prose(tField('The headline'), 80, 'one').default(''),
     hosts: hostsText.default(''),
     accent,
-    tagline: prose('The tagline', 200, 'one').default(''),
-    frequency: prose('How often you meet', 60, 'one').default(''),
+    tagline: prose(tField('The tagline'), 200, 'one').default(''),
+    frequency: prose(tField('How often you meet'), 60, 'one').default(''),
     timeZone,
     language: language.optional(),
-    hourCycle: z.enum(['h12', 'h23'], 'Choose a time format.').default('h12'),
+    hourCycle: z.enum(['h12', 'h23'], { error: tLater('Choose a time format.') }).default('h12'),
     contactEmail: optional(emailAddress),
     topics: topicLines.default([]),
     about: text('The text'),

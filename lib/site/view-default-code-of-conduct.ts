@@ -1,5 +1,6 @@
 /** The default code of conduct, in Markdown. The site shows it until organizers write their own. */
-export const defaultConduct = `You’re welcome here, whether it’s your first event or your fiftieth, whatever you call yourself, wherever you come
+export const defaultConduct =
+  () => `You’re welcome here, whether it’s your first event or your fiftieth, whatever you call yourself, wherever you come
 from, and however much or little you know about the topic on the table.
 
 ## What we ask of everyone

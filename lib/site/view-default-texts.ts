@@ -1,5 +1,7 @@
+import { perLanguage } from '#lib/language'
+
 /** The default texts of a new community, in Markdown. */
-export const defaultSiteTexts = {
+export const defaultSiteTexts = perLanguage(() => ({
   about: `We meet to talk about what’s on our minds. There’s no agenda, and there are no talks: you bring the topics, and the
 room chooses.
 
@@ -20,4 +22,4 @@ The notes say what we talked about, and list the topics we didn’t get to.
   conduct: '',
   privacy: '',
   imprint: '',
-}
+}))

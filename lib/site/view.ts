@@ -1,6 +1,7 @@
 import type { Root } from 'hast'
 import type { HourCycle } from '#lib/date-format'
 import { defaultLanguage, type Language } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { BoardDefaults } from './schema-board-defaults.ts'
 
 export type { BoardDefaults } from './schema-board-defaults.ts'
@@ -9,7 +10,7 @@ export type Admission = BoardDefaults['admission']
 /** The site's setup state: the sample community, not set up yet, showing the checklist of first steps, or ready. */
 export type SiteStage = 'sample' | 'empty' | 'starting' | 'ready'
 
-export const defaultHeadline = 'No agenda. You bring the questions, the room votes.'
+export const defaultHeadline = () => t('No agenda. You bring the questions, the room votes.')
 
 /** The site’s settings. `logoVersion` is null if there is no logo. */
 export type SiteView = {

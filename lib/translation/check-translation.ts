@@ -11,7 +11,7 @@ export function tryCompiling(message: string, mapText?: (text: string) => string
 
 type Token = CompiledMessage[number]
 
-const casesOf = (token: Token): Record<string, unknown> | null => (typeof token[2] === 'object' ? token[2] : null)
+const casesOf = (token: Token): Record<string, unknown> | null => (typeof token[2] === 'object' ? (token[2] as Record<string, unknown>) : null)
 
 /** A message's tokens, with those in the cases of its plurals and selects. */
 const allTokensOf = (message: CompiledMessage): Token[] =>

@@ -19,7 +19,7 @@ export function parseSource(path: string, code = readFileSync(path, 'utf8')): So
     for (const child of Object.values(node).flat()) if (typeof child?.type === 'string') visit(child, node)
     Object.defineProperty(node, 'parent', { value: parent, configurable: true })
   }
-  visit(parseAst(code, { lang: path.endsWith('x') ? 'tsx' : 'ts', preserveParens: false }, path) as Node)
+  visit(parseAst(code, { lang: path.endsWith('x') ? 'tsx' : 'ts', preserveParens: false }, path) as unknown as Node)
   return { path, code, nodes }
 }
 

@@ -25,6 +25,7 @@ import { getCalendarToken } from '#lib/people/personal-calendar-url'
 import { getOwnSearchVisibility, getPendingAddressChange, getSessions } from '#lib/people/queries-account'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import {
   askForAddress,
   callOffAddress,
@@ -38,7 +39,7 @@ import {
   switchRegular,
 } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Settings', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Settings'), robots: { index: false } })
 
 export default async function SettingsPage(): Promise<ReactNode> {
   const actor = await requireMember(paths.settings())
@@ -57,8 +58,8 @@ export default async function SettingsPage(): Promise<ReactNode> {
   const zone = actor.timeZone ?? site.timeZone
   return (
     <Page width="text">
-      <PageHeader title="Settings" kicker={actor.email} />
-      <Section title="Profile">
+      <PageHeader title={t('Settings')} kicker={actor.email} />
+      <Section title={t('Profile')}>
         <ProfileForm
           name={actor.name}
           timeZone={currentZoneName(actor.timeZone ?? '')}
@@ -66,38 +67,38 @@ export default async function SettingsPage(): Promise<ReactNode> {
           action={saveProfileForm}
         />
       </Section>
-      <Section title="Email address" id="address">
+      <Section title={t('Email address')} id="address">
         {waiting ? (
           <PendingEmailChange change={waiting} cancel={callOffAddress} />
         ) : (
           <EmailChangeForm action={askForAddress} />
         )}
       </Section>
-      <Section title="Your RSVPs" id="going">
+      <Section title={t('Your RSVPs')} id="going">
         <UpcomingRsvps rsvps={rsvps} own />
       </Section>
       {calendar ? (
-        <Section title="Your calendar" id="calendar">
+        <Section title={t('Your calendar')} id="calendar">
           <PersonalCalendarFeed links={calendar} action={replaceCalendar} />
         </Section>
       ) : null}
       {series.length > 0 ? (
-        <Section title="Series" id="series">
+        <Section title={t('Series')} id="series">
           <AutoRsvpSwitches series={series} action={switchRegular} />
         </Section>
       ) : null}
       {moderated.length > 0 ? (
-        <Section title="Events you moderate" id="moderating">
+        <Section title={t('Events you moderate')} id="moderating">
           <ModeratedEvents events={moderated} />
         </Section>
       ) : null}
-      <Section title="Invitations to future events" id="invitations">
+      <Section title={t('Invitations to future events')} id="invitations">
         <InvitationEmailsSwitch subscribed={subscribed === true} action={switchInvitations} />
       </Section>
-      <Section title="Search" id="search">
+      <Section title={t('Search')} id="search">
         <SearchVisibilitySwitch findable={findable} action={switchFindable} />
       </Section>
-      <Section title="Your devices" id="devices">
+      <Section title={t('Your devices')} id="devices">
         <SignedInDevices
           sessions={sessions}
           zone={zone}
@@ -106,17 +107,17 @@ export default async function SettingsPage(): Promise<ReactNode> {
           endAll={leaveEverywhere}
         />
       </Section>
-      <Section title="Your data">
+      <Section title={t('Your data')}>
         <p className="mb-5 max-w-[36rem] text-muted">
           Download everything we keep about you, or delete your account.{' '}
-          <TextLink href={paths.privacy()}>What we keep, and for how long</TextLink>
+          <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
         </p>
         <div className="flex flex-wrap gap-3">
           <ButtonLink href={paths.api.ownData()} variant="secondary" plain>
-            Download my data
+            {t('Download my data')}
           </ButtonLink>
           <ButtonLink href={paths.forgetMe()} variant="secondary">
-            Delete my account
+            {t('Delete my account')}
           </ButtonLink>
         </div>
       </Section>

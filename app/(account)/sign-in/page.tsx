@@ -12,8 +12,9 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { returnPath } from '#lib/people/schema'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Sign in', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Sign in'), robots: { index: false } })
 
 export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>): Promise<ReactNode> {
   const { to, draft: draftId } = await searchParams
@@ -24,7 +25,7 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
   const why = suggests ? 'Sign in to suggest a link, so that the organizers know who it’s from. ' : ''
   return (
     <Page width="narrow">
-      <PageHeader title="Sign in" lead={`${why}No password. We’ll email you a link and a code.`} />
+      <PageHeader title={t('Sign in')} lead={`${why}No password. We’ll email you a link and a code.`} />
       <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signIn()} className="grid gap-5">
@@ -33,14 +34,14 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
           <TextInput
             name="email"
             type="email"
-            label="Email"
+            label={t('Email')}
             autoComplete="email"
             required
             defaultValue={draft?.values.email}
             errors={draft?.failure.fields?.email}
           />
-          <SubmitButton wide>Email me a link</SubmitButton>
-          <p className="text-fine text-muted">New here? The same email creates your account.</p>
+          <SubmitButton wide>{t('Email me a link')}</SubmitButton>
+          <p className="text-fine text-muted">{t('New here? The same email creates your account.')}</p>
         </form>
       </Card>
       <SignInProviderButtons providers={env().signInProviders} to={target} />

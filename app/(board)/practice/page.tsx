@@ -5,9 +5,10 @@ import { isOrganizer } from '#lib/auth/actor'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import '../../../components/board/board.css'
 
-export const metadata: Metadata = { title: 'Practice board', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Practice board'), robots: { index: false } })
 
 /** A practice board for new moderators. Runs in the browser, with the community's own settings. */
 export default async function PracticePage(): Promise<ReactNode> {
@@ -15,7 +16,7 @@ export default async function PracticePage(): Promise<ReactNode> {
   const { board, timeZone, logoVersion } = await currentSite()
   return (
     <PracticeBoard
-      name={actor.kind === 'member' ? actor.name : 'You'}
+      name={actor.kind === 'member' ? actor.name : t('You')}
       organizer={isOrganizer(actor)}
       settings={board}
       now={Date.now()}

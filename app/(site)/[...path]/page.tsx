@@ -1,8 +1,9 @@
 import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Not found' }
+export const generateMetadata = (): Metadata => ({ title: t('Not found') })
 
 export default function NotFoundPage(): ReactNode {
   return notFoundPage()

@@ -13,12 +13,13 @@ import { paths } from '#lib/paths'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { getLibrary } from '#lib/resources/queries-library'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = {
-  title: 'About',
-  description: 'Who we are, how Lean Coffee works, and how to join in.',
+export const generateMetadata = (): Metadata => ({
+  title: t('About'),
+  description: t('Who we are, how Lean Coffee works, and how to join in.'),
   alternates: { canonical: paths.about() },
-}
+})
 
 const maxBooks = 6
 
@@ -49,16 +50,16 @@ export default async function AboutPage(): Promise<ReactNode> {
           <CommunityOverview site={site} />
         </div>
         <div className="min-w-0 [&_.steps]:grid-cols-1 [&_.steps>li]:flex-row">
-          <Section id="format" title="How Lean Coffee works here">
+          <Section id="format" title={t('How Lean Coffee works here')}>
             {texts.format.markdown ? <SiteMarkdown text={texts.format} /> : <LeanCoffeeSteps />}
             <ButtonLink href={paths.practiceBoard()} variant="secondary" className="mt-6">
-              Try a live board
+              {t('Try a live board')}
             </ButtonLink>
           </Section>
           {books > 0 ? (
             <Section
               id="books"
-              title="Books"
+              title={t('Books')}
               aside={
                 books > maxBooks ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null
               }
@@ -81,12 +82,12 @@ export default async function AboutPage(): Promise<ReactNode> {
             </Section>
           ) : null}
           {texts.problems.markdown ? (
-            <Section id="problems" title="Problems worth a coffee">
+            <Section id="problems" title={t('Problems worth a coffee')}>
               <SiteMarkdown text={texts.problems} />
             </Section>
           ) : null}
           {texts.credits.markdown ? (
-            <Section id="credits" title="Who runs this">
+            <Section id="credits" title={t('Who runs this')}>
               <SiteMarkdown text={texts.credits} />
             </Section>
           ) : null}

@@ -4,15 +4,16 @@ import type { ReactNode } from 'react'
 import { FindBoardForm } from '#components/board/find-board.tsx'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Join a board'), robots: { index: false } })
 
 export default async function FindBoardPage({ searchParams }: PageProps<'/b'>): Promise<ReactNode> {
   const { code } = await searchParams
   if (typeof code === 'string' && code.trim()) redirect(paths.joinBoard(code.trim().slice(0, 40)))
   return (
     <Page width="text">
-      <PageHeader title="Join a board" />
+      <PageHeader title={t('Join a board')} />
       <FindBoardForm />
     </Page>
   )

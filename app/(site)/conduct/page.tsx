@@ -9,12 +9,13 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { countReportReaders } from '#lib/people/conduct-reports'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = {
-  title: 'Code of conduct',
-  description: 'What we expect from everyone, what we don’t accept, and how to report it.',
+export const generateMetadata = (): Metadata => ({
+  title: t('Code of conduct'),
+  description: t('What we expect from everyone, what we don’t accept, and how to report it.'),
   alternates: { canonical: paths.conduct() },
-}
+})
 
 export default async function ConductPage({ searchParams }: PageProps<'/conduct'>): Promise<ReactNode> {
   const actor = await currentActor()
@@ -26,14 +27,15 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
   ])
   return (
     <Page width="text">
-      <PageHeader title="Code of conduct" />
+      <PageHeader title={t('Code of conduct')} />
       <SiteMarkdown text={texts.conduct} under={1} />
-      <Section id="report" title="Report something">
+      <Section id="report" title={t('Report something')}>
         {sent && !draft ? (
-          <Notice tone="success" title="The organizers have your report.">
+          <Notice tone="success" title={t('The organizers have your report.')}>
             <p>
-              If you left an email address, they’ll write to you. If someone is in danger right now, call for help
-              first.
+              {t(
+                'If you left an email address, they’ll write to you. If someone is in danger right now, call for help first.',
+              )}
             </p>
           </Notice>
         ) : (
@@ -52,8 +54,10 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
 }
 
 function whoReadsReportsText(readers: number): string {
-  if (readers === 0) return 'No one runs this site yet, so no one would read your report.'
+  if (readers === 0) return t('No one runs this site yet, so no one would read your report.')
   return readers === 1
-    ? 'Only the person who runs this site reads your report. Is it about them? Then talk to someone you trust instead. They get an email that a report came in, but not what it says.'
+    ? t(
+        'Only the person who runs this site reads your report. Is it about them? Then talk to someone you trust instead. They get an email that a report came in, but not what it says.',
+      )
     : `All ${readers} organizers can read your report, and no one else. Is it about one of them? Then talk to another one you trust instead. They get an email that a report came in, but not what it says.`
 }

@@ -24,12 +24,13 @@ import { getNotesTeasers } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = {
-  title: 'Events',
-  description: 'Upcoming events with seats and topics, and past ones with their notes.',
+export const generateMetadata = (): Metadata => ({
+  title: t('Events'),
+  description: t('Upcoming events with seats and topics, and past ones with their notes.'),
   alternates: { canonical: paths.events() },
-}
+})
 
 export default async function EventsPage({ searchParams }: PageProps<'/events'>): Promise<ReactNode> {
   const listQuery = await searchParams
@@ -54,16 +55,16 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
     <Page tight>
       {next ? <CoverTint event={next} /> : null}
       <header className="relative mb-4 sm:mb-6">
-        <h1 className="heading-tight text-display">Events</h1>
+        <h1 className="heading-tight text-display">{t('Events')}</h1>
         <details className="max-[22rem]:mt-2">
           <summary
             className={`${buttonClass({ variant: 'secondary', size: 'small' })} end-0 top-0 min-[22rem]:absolute sm:top-2`}
           >
-            Add all to my calendar
+            {t('Add all to my calendar')}
           </summary>
           <Card className="mt-5">
             <CalendarSubscription links={calendarSubscribeLinks(env().siteUrl + paths.calendar(), site.name)}>
-              New events and changes show up in your calendar by themselves.
+              {t('New events and changes show up in your calendar by themselves.')}
             </CalendarSubscription>
           </Card>
         </details>
@@ -80,12 +81,12 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
         </NextEvent>
       ) : isFirstPage ? (
         <NoNextEvent>
-          <ButtonLink href={paths.subscribe()}>Invite me to future events</ButtonLink>
+          <ButtonLink href={paths.subscribe()}>{t('Invite me to future events')}</ButtonLink>
         </NoNextEvent>
       ) : null}
       {later.length > 0 ? (
         <Section
-          title={next ? 'Later dates' : 'Upcoming'}
+          title={next ? t('Later dates') : t('Upcoming')}
           aside={<bdi className="block first-letter:uppercase">{site.frequency}</bdi>}
           className="mt-10!"
         >
@@ -94,10 +95,10 @@ export default async function EventsPage({ searchParams }: PageProps<'/events'>)
         </Section>
       ) : null}
       {aheadPage > 1 || past.events.length === 0 ? null : (
-        <Section title="Past events">
+        <Section title={t('Past events')}>
           <PastEvents events={past.events} teasers={teasers} />
           <Pager
-            label="Pages of past events"
+            label={t('Pages of past events')}
             page={past.page}
             pages={past.pages}
             href={(page) => `${paths.events()}?page=${page}`}

@@ -11,12 +11,13 @@ import { paths } from '#lib/paths'
 import { getRequestedTalkTopics } from '#lib/people/offers/queries'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = {
-  title: 'Get involved',
-  description: 'Volunteer, give a talk, or lend a room: three ways to pitch in.',
+export const generateMetadata = (): Metadata => ({
+  title: t('Get involved'),
+  description: t('Volunteer, give a talk, or lend a room: three ways to pitch in.'),
   alternates: { canonical: paths.getInvolved() },
-}
+})
 
 export default async function GetInvolvedPage(): Promise<ReactNode> {
   const actor = await currentActor()
@@ -29,8 +30,8 @@ export default async function GetInvolvedPage(): Promise<ReactNode> {
     <Page>
       <PageHeader
         kicker={site.name}
-        title="Get involved"
-        lead="This community runs on the people who show up. Here are three ways to pitch in."
+        title={t('Get involved')}
+        lead={t('This community runs on the people who show up. Here are three ways to pitch in.')}
       />
       <GetInvolvedCards />
       <EventsWithOpenRoles events={wanted} />

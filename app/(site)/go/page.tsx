@@ -5,7 +5,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { getWikiLinkPath } from '#lib/resources/mentions/queries'
 
-export const metadata: Metadata = { robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ robots: { index: false } })
 
 /** Follows a `[[link]]` from an email, a calendar or a board. If nothing has that name, searches for it. */
 export default async function FollowLinkPage({ searchParams }: PageProps<'/go'>): Promise<ReactNode> {

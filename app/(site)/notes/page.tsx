@@ -8,12 +8,13 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getPublishedNotesList } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-const lead = 'What we talked about, topic by topic, in case you couldn’t make it.'
+const lead = () => t('What we talked about, topic by topic, in case you couldn’t make it.')
 
 export async function generateMetadata({ searchParams }: PageProps<'/notes'>): Promise<Metadata> {
   const first = (await searchParams).page === undefined
-  return { title: 'Notes', description: lead, ...(first && { alternates: { canonical: paths.allNotes() } }) }
+  return { title: t('Notes'), description: lead(), ...(first && { alternates: { canonical: paths.allNotes() } }) }
 }
 
 export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>): Promise<ReactNode> {
@@ -21,27 +22,27 @@ export default async function AllNotesPage({ searchParams }: PageProps<'/notes'>
   const number = typeof asked === 'string' && /^[1-9]\d{0,4}$/.test(asked) ? Number(asked) : null
   const { notes, page, hasOlder } = await getPublishedNotesList(await currentActor(), number ?? 1)
   if (number === null || (number > 1 && notes.length === 0))
-    return notFoundPage('There are no more notes. You’ve seen the oldest ones.')
+    return notFoundPage(t('There are no more notes. You’ve seen the oldest ones.'))
   return (
     <Page>
-      <PageHeader title="Notes" lead={lead} />
+      <PageHeader title={t('Notes')} lead={lead()} />
       {notes.length > 0 ? (
         <NotesList notes={notes} />
       ) : (
-        <EmptyState action={<ButtonLink href={paths.events()}>See the events</ButtonLink>}>
-          No notes yet. We’ll post them after the next event.
+        <EmptyState action={<ButtonLink href={paths.events()}>{t('See the events')}</ButtonLink>}>
+          {t('No notes yet. We’ll post them after the next event.')}
         </EmptyState>
       )}
       {page > 1 || hasOlder ? (
-        <nav aria-label="Pages" className="mt-8 flex flex-wrap justify-between gap-3">
+        <nav aria-label={t('Pages')} className="mt-8 flex flex-wrap justify-between gap-3">
           {hasOlder ? (
             <ButtonLink href={`${paths.allNotes()}?page=${page + 1}`} variant="secondary">
-              Older notes
+              {t('Older notes')}
             </ButtonLink>
           ) : null}
           {page > 1 ? (
             <ButtonLink href={`${paths.allNotes()}?page=${page - 1}`} variant="secondary">
-              Newer notes
+              {t('Newer notes')}
             </ButtonLink>
           ) : null}
         </nav>

@@ -18,13 +18,14 @@ import { retentionRules } from '#lib/privacy/rules-retention'
 import { cookies } from '#lib/privacy/view'
 import { getSiteTextsWithResolvedLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { joinWithOr } from '#lib/wording'
 
-export const metadata: Metadata = {
-  title: 'Privacy',
-  description: 'What we keep about you, how long and why, and who runs this site.',
+export const generateMetadata = (): Metadata => ({
+  title: t('Privacy'),
+  description: t('What we keep about you, how long and why, and who runs this site.'),
   alternates: { canonical: paths.privacy() },
-}
+})
 
 export default async function PrivacyPage(): Promise<ReactNode> {
   const actor = await currentActor()
@@ -37,81 +38,84 @@ export default async function PrivacyPage(): Promise<ReactNode> {
   return (
     <Page>
       <PageHeader
-        title="Privacy"
-        lead="We keep only what a meetup needs, and only as long as it needs it. We don’t track you, load anything from other sites, or sell your data."
+        title={t('Privacy')}
+        lead={t(
+          'We keep only what a meetup needs, and only as long as it needs it. We don’t track you, load anything from other sites, or sell your data.',
+        )}
       />
-      <Section title="What others can see">
+      <Section title={t('What others can see')}>
         <Prose>
           <p>
-            Anyone can see our events, how many people are going, the names of those who chose to show theirs, the
-            topics on each board without their authors, and the published notes. A board’s own notes are public too,
-            unless the board says that only people who take part can read them. People on the same board can see your
-            name there. If an event has private notes or the Chatham House Rule, only people who took part can see your
-            name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find
-            you in the search only if you turn that on.
+            {t(
+              'Anyone can see our events, how many people are going, the names of those who chose to show theirs, the topics on each board without their authors, and the published notes. A board’s own notes are public too, unless the board says that only people who take part can read them. People on the same board can see your name there. If an event has private notes or the Chatham House Rule, only people who took part can see your name once it’s over. Under that rule, no one sees what you proposed, wrote, or voted for. Members can find you in the search only if you turn that on.',
+            )}
           </p>
           <ul>
             <li>
-              An event’s hosts see every guest’s name and RSVP status, how many people they bring, and who’s checked in.
+              {t(
+                'An event’s hosts see every guest’s name and RSVP status, how many people they bring, and who’s checked in.',
+              )}
             </li>
             <li>
-              Its moderators also see your answers to the event’s questions, and topics that wait for approval, unless
-              the Chatham House Rule applies.
+              {t(
+                'Its moderators also see your answers to the event’s questions, and topics that wait for approval, unless the Chatham House Rule applies.',
+              )}
             </li>
             <li>
-              Organizers see all of this for every event, and so do programs they give an access token. No one else sees
-              your email address.
+              {t(
+                'Organizers see all of this for every event, and so do programs they give an access token. No one else sees your email address.',
+              )}
             </li>
           </ul>
         </Prose>
       </Section>
-      <Section title="What we delete automatically">
+      <Section title={t('What we delete automatically')}>
         <RetentionTable kept={retentionRules} />
-        <p className="mt-4 text-fine text-muted">We delete expired data once an hour.</p>
+        <p className="mt-4 text-fine text-muted">{t('We delete expired data once an hour.')}</p>
       </Section>
-      <Section title="What stays until you delete it">
+      <Section title={t('What stays until you delete it')}>
         <Prose>
-          <RetainedDataList lasting={storedUntilDeletion} />
+          <RetainedDataList lasting={storedUntilDeletion()} />
           <p>
             If you joined a board as a guest, your name can stay there until an organizer removes it. To ask for that,{' '}
             <ContactLink contact={site.contactEmail} />.
           </p>
           <p>
-            If you asked for emails about future events: your email address, when and where you subscribed, and the IP
-            address you confirmed from. That’s our proof that you signed up. To unsubscribe, use the link in any of
-            these emails or go to your settings. Once we delete that proof, we keep only a code made from your address,
-            so you stay unsubscribed.
+            {t(
+              'If you asked for emails about future events: your email address, when and where you subscribed, and the IP address you confirmed from. That’s our proof that you signed up. To unsubscribe, use the link in any of these emails or go to your settings. Once we delete that proof, we keep only a code made from your address, so you stay unsubscribed.',
+            )}
           </p>
         </Prose>
       </Section>
-      <Section title="What stays after you delete your account">
+      <Section title={t('What stays after you delete your account')}>
         <Prose>
-          <RetainedDataList lasting={afterDeletion} />
+          <RetainedDataList lasting={afterDeletion()} />
         </Prose>
       </Section>
-      <Section title="Backups">
+      <Section title={t('Backups')}>
         <Prose>
           <BackupPrivacyText daily={backups.daily} />
         </Prose>
       </Section>
-      <Section title="Cookies">
-        <CookieTable cookies={cookies} />
+      <Section title={t('Cookies')}>
+        <CookieTable cookies={cookies()} />
         <p className="mt-4 text-fine text-muted">
-          All of them are ours, only our server reads them, and the site needs every one. That’s why there’s no cookie
-          banner.
+          {t(
+            'All of them are ours, only our server reads them, and the site needs every one. That’s why there’s no cookie banner.',
+          )}
         </p>
       </Section>
-      <Section title="Email">
+      <Section title={t('Email')}>
         <Prose>
           <p>
-            Our mail server handles your email address and the full text of each email, and so does yours. The site
-            doesn’t store that text. It writes each email when it sends it, and keeps only the delivery record listed
-            above. Our emails don’t track whether you open them.
+            {t(
+              'Our mail server handles your email address and the full text of each email, and so does yours. The site doesn’t store that text. It writes each email when it sends it, and keeps only the delivery record listed above. Our emails don’t track whether you open them.',
+            )}
           </p>
         </Prose>
       </Section>
       {providers.length > 0 ? (
-        <Section title="Signing in with another account">
+        <Section title={t('Signing in with another account')}>
           <Prose>
             <p>
               If you sign in with {joinWithOr(providers)}, that service learns that you use this site, and tells us your
@@ -120,22 +124,22 @@ export default async function PrivacyPage(): Promise<ReactNode> {
           </Prose>
         </Section>
       ) : null}
-      <Section title="What you can do">
+      <Section title={t('What you can do')}>
         <Prose>
           <p>
-            <TextLink href={paths.settings()}>In your settings</TextLink>, you can download everything we keep about
-            you, correct it, or delete it. What you wrote together with others stays, without your name. If something
-            here is wrong, <ContactLink contact={site.contactEmail} />. You can also complain to the data protection
-            authority where you live.
+            <TextLink href={paths.settings()}>{t('In your settings')}</TextLink>, you can download everything we keep
+            about you, correct it, or delete it. What you wrote together with others stays, without your name. If
+            something here is wrong, <ContactLink contact={site.contactEmail} />. You can also complain to the data
+            protection authority where you live.
           </p>
         </Prose>
       </Section>
       {texts.privacy.markdown ? (
-        <Section title="More from the organizers">
+        <Section title={t('More from the organizers')}>
           <SiteMarkdown text={texts.privacy} />
         </Section>
       ) : null}
-      <Section id="imprint" title="Who runs this site">
+      <Section id="imprint" title={t('Who runs this site')}>
         {texts.imprint.markdown ? (
           <SiteMarkdown text={texts.imprint} />
         ) : (

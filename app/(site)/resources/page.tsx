@@ -17,6 +17,7 @@ import { getLibrary, getLibraryFilterOptions } from '#lib/resources/queries-libr
 import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { hasLibraryFilters, type LibraryFilters, libraryKinds } from '#lib/resources/view-library'
 import { type Filter, filterListBySearch } from '#lib/search/queries'
+import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/resources'>
 
@@ -25,15 +26,15 @@ const href = ({ kind, ...listQuery }: LibraryFilters) => paths.resources(kind, l
 export async function generateMetadata({ searchParams }: Props): Promise<Metadata> {
   const { kind, page } = parseLibraryQuery(await searchParams) ?? {}
   return {
-    title: kind ? `Library: ${libraryKinds[kind].many}` : 'Library',
-    description: 'Books, papers, articles, and talks we recommend.',
+    title: kind ? `Library: ${libraryKinds()[kind].many}` : t('Library'),
+    description: t('Books, papers, articles, and talks we recommend.'),
     alternates: { canonical: href({ kind, page }) },
   }
 }
 
 export default async function ResourcesPage({ searchParams }: Props): Promise<ReactNode> {
   const listQuery = parseLibraryQuery(await searchParams)
-  if (!listQuery) return notFoundPage('Our library has no section like that.')
+  if (!listQuery) return notFoundPage(t('Our library has no section like that.'))
   const actor = await currentActor()
   const search = await searchLibraryWithRateLimit(actor, listQuery.q ?? '')
   const [library, choices] = await Promise.all([
@@ -45,31 +46,31 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
     <Page>
       <PageHeader
         className="max-sm:-mt-4 max-sm:mb-4 max-sm:gap-x-3"
-        title="Library"
+        title={t('Library')}
         actions={
           <>
             <ButtonLink href={paths.tags()} variant="quiet" size="small">
-              Tags
+              {t('Tags')}
             </ButtonLink>
             <ButtonLink
               href={mayEditLibrary(actor) ? paths.organizeResource('new') : paths.suggest()}
               variant="secondary"
               size="small"
             >
-              {mayEditLibrary(actor) ? 'Add a resource' : 'Suggest a link'}
+              {mayEditLibrary(actor) ? t('Add a resource') : t('Suggest a link')}
             </ButtonLink>
           </>
         }
       />
       {isEmpty ? (
-        <EmptyState>Nothing here yet. We add what comes up at our table.</EmptyState>
+        <EmptyState>{t('Nothing here yet. We add what comes up at our table.')}</EmptyState>
       ) : (
         <div className="library">
           <LibraryFilter {...{ listQuery, library, choices, search, href }} defaultSort="recent" />
           {library.found > 0 ? (
             <section>
               <h2 className="sr-only">
-                {listQuery.kind ? libraryKinds[listQuery.kind].many : 'Everything'} {library.found}
+                {listQuery.kind ? libraryKinds()[listQuery.kind].many : t('Everything')} {library.found}
               </h2>
               <LibraryItemList items={library.items} />
               <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />
@@ -79,11 +80,11 @@ export default async function ResourcesPage({ searchParams }: Props): Promise<Re
               className="self-start"
               action={
                 <ButtonLink href={paths.resources()} variant="secondary">
-                  Show everything
+                  {t('Show everything')}
                 </ButtonLink>
               }
             >
-              Nothing found. Try fewer words or filters.
+              {t('Nothing found. Try fewer words or filters.')}
             </EmptyState>
           )}
         </div>

@@ -12,9 +12,10 @@ import { limitTypeaheadRequests } from '#lib/http/typeahead-rate-limit'
 import { paths } from '#lib/paths'
 import { searchSite } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
+import { t } from '#lib/translation/t'
 import { NoResults } from './no-results.tsx'
 
-export const metadata: Metadata = { title: 'Search', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Search'), robots: { index: false } })
 
 export default async function SearchPage({ searchParams }: PageProps<'/search'>): Promise<ReactNode> {
   const asked = await searchParams
@@ -23,31 +24,31 @@ export default async function SearchPage({ searchParams }: PageProps<'/search'>)
   const found = q.trim() === '' ? null : await searchWithRateLimit(q, page)
   return (
     <Page width="text">
-      <PageHeader title="Search" />
+      <PageHeader title={t('Search')} />
       <SearchForm typed={q} error={found && !found.ok ? found.failure.message : null} />
       {found?.ok ? (
         <>
           {found.value.similar ? (
-            <Notice title="No exact match." className="mb-6">
-              These come closest.
+            <Notice title={t('No exact match.')} className="mb-6">
+              {t('These come closest.')}
             </Notice>
           ) : null}
           {found.value.results.length > 0 ? (
             <SearchResults results={found.value.results} />
           ) : page > 1 ? (
-            <EmptyState>No more results.</EmptyState>
+            <EmptyState>{t('No more results.')}</EmptyState>
           ) : (
             <NoResults typed={q} />
           )}
           <div className="mt-6 flex gap-3">
             {page > 1 ? (
               <ButtonLink href={paths.search(q, page - 1)} variant="secondary" size="small">
-                Previous page
+                {t('Previous page')}
               </ButtonLink>
             ) : null}
             {found.value.more ? (
               <ButtonLink href={paths.search(q, page + 1)} variant="secondary" size="small">
-                Next page
+                {t('Next page')}
               </ButtonLink>
             ) : null}
           </div>

@@ -7,12 +7,13 @@ import { Card } from '#components/ui/card.tsx'
 import { currentFormDraft, currentSentForm } from '#lib/auth/current-request'
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = {
-  title: 'Invite me to future events',
-  description: 'One email when we announce a new event.',
+export const generateMetadata = (): Metadata => ({
+  title: t('Invite me to future events'),
+  description: t('One email when we announce a new event.'),
   alternates: { canonical: paths.subscribe() },
-}
+})
 
 export default async function SubscribePage({ searchParams }: PageProps<'/subscribe'>): Promise<ReactNode> {
   const { said, draft } = await searchParams
@@ -20,7 +21,10 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
   const sent = said === 'sent' && !formDraft
   return (
     <Page width="narrow">
-      <PageHeader title="Invite me to future events" lead="One email when we announce a new event. That’s all." />
+      <PageHeader
+        title={t('Invite me to future events')}
+        lead={t('One email when we announce a new event. That’s all.')}
+      />
       <Card tone="act" as="section">
         {sent ? (
           <CheckYourEmailNotice
@@ -28,7 +32,7 @@ export default async function SubscribePage({ searchParams }: PageProps<'/subscr
             again={paths.subscribe()}
             sentTo={await currentSentForm('subscribe')}
           >
-            We sent you a link. Open it and confirm, and you’re on the list.
+            {t('We sent you a link. Open it and confirm, and you’re on the list.')}
           </CheckYourEmailNotice>
         ) : (
           <SubscribeForm source="page" draft={formDraft} />

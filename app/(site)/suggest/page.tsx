@@ -9,9 +9,10 @@ import { UrlLookupForm, UrlLookupNotice } from '#components/resources/url-lookup
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { getOwnSuggestions, lookUpUrlForSuggestionForm } from '#lib/resources/suggestions'
+import { t } from '#lib/translation/t'
 import { suggest } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Suggest a link', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Suggest a link'), robots: { index: false } })
 
 export default async function SuggestPage({ searchParams }: PageProps<'/suggest'>): Promise<ReactNode> {
   const { url, done } = await searchParams
@@ -25,9 +26,9 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
     <Page width="text" className="group/organize">
       <SuccessNotice done={done} />
       <PageHeader
-        kicker={<TextLink href={paths.resources()}>Library</TextLink>}
-        title="Suggest a link"
-        lead="An organizer looks at it first. The library won’t show your name."
+        kicker={<TextLink href={paths.resources()}>{t('Library')}</TextLink>}
+        title={t('Suggest a link')}
+        lead={t('An organizer looks at it first. The library won’t show your name.')}
       />
       {found?.ok ? <UrlLookupNotice found={found.value} /> : null}
       {found?.ok && found.value.is === 'new' ? (
@@ -36,7 +37,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
           who={actor.id}
           action={suggest}
           values={{ id: 'new', ...found.value.values }}
-          button="Suggest it"
+          button={t('Suggest it')}
           isSuggestion
         />
       ) : (
@@ -47,7 +48,7 @@ export default async function SuggestPage({ searchParams }: PageProps<'/suggest'
         />
       )}
       {waiting.length > 0 ? (
-        <Section title="Waiting for an organizer">
+        <Section title={t('Waiting for an organizer')}>
           <OwnSuggestions suggestions={waiting} />
         </Section>
       ) : null}

@@ -12,12 +12,13 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTags } from '#lib/resources/tags'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = {
-  title: 'Tags',
-  description: 'The subjects in our library, and how widely each is used.',
+export const generateMetadata = (): Metadata => ({
+  title: t('Tags'),
+  description: t('The subjects in our library, and how widely each is used.'),
   alternates: { canonical: paths.tags() },
-}
+})
 
 export default async function TagsPage({ searchParams }: PageProps<'/tags'>): Promise<ReactNode> {
   const actor = await currentActor()
@@ -25,22 +26,24 @@ export default async function TagsPage({ searchParams }: PageProps<'/tags'>): Pr
   const mayPlace = mayEditLibrary(actor) && tags.length > 0
   return (
     <Page>
-      <PageHeader kicker={<BackLink to={[['Library', paths.resources()]]} />} title="Tags" />
+      <PageHeader kicker={<BackLink to={[[t('Library'), paths.resources()]]} />} title={t('Tags')} />
       <div>
         {page === 1 && (placed.length > 0 || mayPlace) ? (
-          <Section id="curve" title="Adoption curve" aside="How widely each is used, in our view">
+          <Section id="curve" title={t('Adoption curve')} aside={t('How widely each is used, in our view')}>
             {placed.length > 0 ? <AdoptionCurve tags={placed} /> : null}
-            {mayPlace ? <p className="mt-3 text-muted">To place a tag on the curve, open it and press Edit.</p> : null}
+            {mayPlace ? (
+              <p className="mt-3 text-muted">{t('To place a tag on the curve, open it and press Edit.')}</p>
+            ) : null}
           </Section>
         ) : null}
         {tags.length > 0 ? (
-          <Section title="All tags">
+          <Section title={t('All tags')}>
             <TagLinks tags={tags} />
             <Pager page={page} pages={pages} href={paths.tags} />
           </Section>
         ) : (
-          <EmptyState action={<ButtonLink href={paths.resources()}>See the library</ButtonLink>}>
-            No tags yet. They appear when something in the library has one.
+          <EmptyState action={<ButtonLink href={paths.resources()}>{t('See the library')}</ButtonLink>}>
+            {t('No tags yet. They appear when something in the library has one.')}
           </EmptyState>
         )}
       </div>

@@ -9,9 +9,10 @@ import { zoneOptions } from '#lib/dates'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { getSetupFormData } from '#lib/sample/community-setup'
+import { t } from '#lib/translation/t'
 import { start } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Start your community', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Start your community'), robots: { index: false } })
 
 export default async function WelcomePage(): Promise<ReactNode> {
   const actor = await currentActor()
@@ -19,12 +20,12 @@ export default async function WelcomePage(): Promise<ReactNode> {
   if (!welcome.ok) {
     if (welcome.failure.code === 'already-started') redirect(paths.organize())
     await requireMember(paths.welcome())
-    return forbiddenPage('Only the organizer can set up this site. Sign in with the address in ORGANIZER_EMAIL.')
+    return forbiddenPage(t('Only the organizer can set up this site. Sign in with the address in ORGANIZER_EMAIL.'))
   }
   const { name, organizer, backupFolder } = welcome.value
   return (
     <Page width="narrow">
-      <PageHeader title="Start your community" lead="You can change all of this later." />
+      <PageHeader title={t('Start your community')} lead={t('You can change all of this later.')} />
       <CommunitySetupForm
         action={start}
         name={name}

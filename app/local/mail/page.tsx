@@ -9,8 +9,9 @@ import { requireLocalRequest } from '#lib/http/require-local-request'
 import { getLocalMailPage } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Mailbox' }
+export const generateMetadata = (): Metadata => ({ title: t('Mailbox') })
 
 /** The local mailbox: all emails that the site would have sent. Only in local mode, and on the same machine. */
 export default async function LocalMailPage({ searchParams }: PageProps<'/local/mail'>): Promise<ReactNode> {
@@ -22,9 +23,11 @@ export default async function LocalMailPage({ searchParams }: PageProps<'/local/
   return (
     <Page>
       <PageHeader
-        kicker="Local mode"
-        title="Mailbox"
-        lead="Nothing leaves this computer. Emails the site would have sent show up here, newest first. Reload to see new ones."
+        kicker={t('Local mode')}
+        title={t('Mailbox')}
+        lead={t(
+          'Nothing leaves this computer. Emails the site would have sent show up here, newest first. Reload to see new ones.',
+        )}
       />
       <LocalMailbox
         mails={mails}

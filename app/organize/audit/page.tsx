@@ -12,9 +12,10 @@ import { getAuditLog } from '#lib/events/audit-log'
 import { auditQuery, auditSubjects } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
-export const metadata: Metadata = { title: 'Organize: audit log', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: audit log'), robots: { index: false } })
 
 export default async function AuditPage({ searchParams }: PageProps<'/organize/audit'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeAudit())
@@ -24,15 +25,18 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
   const zone = actor.timeZone ?? (await currentSite()).timeZone
   const { rows, pages, total } = log.value
   const filters = [null, ...auditSubjects].map((subject) => ({
-    label: subject ? auditSubjectLabels[subject] : 'All',
+    label: subject ? auditSubjectLabels()[subject] : t('All'),
     href: paths.organizeAudit({ of: subject }),
     current: subject === of,
   }))
   return (
     <Page>
       <OrganizeNav active="audit" />
-      <PageHeader title="Audit log" lead="What organizers and moderators did here. We keep entries for one year." />
-      <FilterLinks label="Show" links={filters} />
+      <PageHeader
+        title={t('Audit log')}
+        lead={t('What organizers and moderators did here. We keep entries for one year.')}
+      />
+      <FilterLinks label={t('Show')} links={filters} />
       <AuditTable
         rows={rows}
         of={of}

@@ -19,13 +19,14 @@ import { paths } from '#lib/paths'
 import { filterListBySearch } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
-export const metadata: Metadata = { title: 'Organize: events', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: events'), robots: { index: false } })
 
 export default async function OrganizeEventsPage({ searchParams }: PageProps<'/organize/events'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeEvents())
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const listQuery = await searchParams
   const [aheadPage, pastPage] = [pageNumber.parse(listQuery.upcoming), pageNumber.parse(listQuery.page)]
   const { q } = searchQuery.parse({ q: [listQuery.q].flat()[0] })
@@ -37,14 +38,14 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
     getApprovalCounts(actor),
   ])
   const now = new Date()
-  const create = <ButtonLink href={paths.organizeNewEvent()}>New event</ButtonLink>
+  const create = <ButtonLink href={paths.organizeNewEvent()}>{t('New event')}</ButtonLink>
   return (
     <Page>
       <OrganizeNav active="events" />
-      <PageHeader title="Events" actions={ahead.total > 0 || filter ? create : null} />
+      <PageHeader title={t('Events')} actions={ahead.total > 0 || filter ? create : null} />
       {filter || ahead.total + past.total > 0 ? (
         <ListSearchForm
-          label="Search events"
+          label={t('Search events')}
           typed={q}
           filter={filter}
           action={paths.organizeEvents()}
@@ -52,19 +53,19 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
         />
       ) : null}
       {filter && ahead.total + past.total === 0 ? (
-        <EmptyState>Nothing found. Try fewer words, or different ones.</EmptyState>
+        <EmptyState>{t('Nothing found. Try fewer words, or different ones.')}</EmptyState>
       ) : null}
       {pastPage > 1 || (filter && ahead.total === 0) ? null : (
-        <Section title="Upcoming" aside={eventCountText(ahead.total)}>
+        <Section title={t('Upcoming')} aside={eventCountText(ahead.total)}>
           <EventTable
-            caption="Upcoming events"
+            caption={t('Upcoming events')}
             events={ahead.events}
             toApprove={toApprove}
             announced={await getAnnouncedEventIds(actor, ahead.events)}
             now={now}
             empty={
               <EmptyState action={create}>
-                No upcoming events. Create the next one. It stays a draft until you publish it.
+                {t('No upcoming events. Create the next one. It stays a draft until you publish it.')}
               </EmptyState>
             }
           />
@@ -72,24 +73,24 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
         </Section>
       )}
       {filter || series.length === 0 || aheadPage > 1 || pastPage > 1 ? null : (
-        <Section title="Series" aside={<TextLink href={paths.organizeNewSeries()}>New series</TextLink>}>
+        <Section title={t('Series')} aside={<TextLink href={paths.organizeNewSeries()}>{t('New series')}</TextLink>}>
           <SeriesTable series={series} />
         </Section>
       )}
       {aheadPage > 1 || (filter && past.total === 0) ? null : (
-        <Section title="Past" aside={eventCountText(past.total)}>
+        <Section title={t('Past')} aside={eventCountText(past.total)}>
           <EventTable
-            caption="Past events"
+            caption={t('Past events')}
             events={past.events}
             now={now}
             empty={
               <p className="text-muted">
-                No past events yet. You can add earlier ones, even if you only know the date.
+                {t('No past events yet. You can add earlier ones, even if you only know the date.')}
               </p>
             }
           />
           <Pager
-            label="Pages of past events"
+            label={t('Pages of past events')}
             page={past.page}
             pages={past.pages}
             href={(page) => paths.organizeEvents({ q, page })}

@@ -11,13 +11,14 @@ import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: import', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: import'), robots: { index: false } })
 
 export default async function ImportPage({ searchParams }: PageProps<'/organize/import'>): Promise<ReactNode> {
   const eventId = (await searchParams).event?.toString()
   const actor = await requireMember(paths.organizeImport(eventId))
-  const allowed = isOrganizer(actor) ? ok(null) : organizersOnly('import')
+  const allowed = isOrganizer(actor) ? ok(null) : organizersOnly(t('Only organizers can import.'))
   const found = allowed.ok && eventId ? await getEventWithGuestCounts(actor, eventId) : allowed
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
@@ -26,15 +27,15 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
     <Page className="group/organize">
       <OrganizeNav active={event ? 'events' : 'import'} />
       <PageHeader
-        title={event ? 'Import guests' : 'Import'}
+        title={event ? t('Import guests') : t('Import')}
         lead={
           event
             ? `Add people to “${event.title}”.`
-            : 'Bring your people and your past. We send no email unless you ask.'
+            : t('Bring your people and your past. We send no email unless you ask.')
         }
       />
       <noscript>
-        <Notice tone="warning" title="Turn on JavaScript to import." className="mb-6" />
+        <Notice tone="warning" title={t('Turn on JavaScript to import.')} className="mb-6" />
       </noscript>
       <ImportForm
         key={event?.id}

@@ -13,9 +13,10 @@ import { paths } from '#lib/paths'
 import { getAccessTokens } from '#lib/people/access-tokens'
 import { currentSite } from '#lib/site/cached-settings'
 import { getWebhooks } from '#lib/site/webhooks/queries'
+import { t } from '#lib/translation/t'
 import { addHook, makeToken, removeHook, resendMessage, revokeToken, testHook } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: integrations', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: integrations'), robots: { index: false } })
 
 export default async function IntegrationsPage({
   searchParams,
@@ -31,13 +32,13 @@ export default async function IntegrationsPage({
     <Page className="group/organize">
       <OrganizeNav active="integrations" />
       <SuccessNotice done={(await searchParams).done} />
-      <PageHeader title="Integrations" lead="Connect other programs to this site." />
-      <Section title="Access tokens" id="tokens">
+      <PageHeader title={t('Integrations')} lead={t('Connect other programs to this site.')} />
+      <Section title={t('Access tokens')} id="tokens">
         <p className="mb-6 max-w-[36rem]">
           A program with an access token can do what you do to events, guests, and subscribers. Treat it like a
           password. The{' '}
           <a href={paths.api.document()} className="text-link">
-            API document
+            {t('API document')}
           </a>{' '}
           lists everything it can do.
         </p>
@@ -46,10 +47,11 @@ export default async function IntegrationsPage({
         </div>
         <TokenTable tokens={tokens.value} zone={zone} revoke={revokeToken} />
       </Section>
-      <Section title="Webhooks" id="webhooks">
+      <Section title={t('Webhooks')} id="webhooks">
         <p className="mb-6 max-w-[36rem]">
-          Post news to Slack, Discord, Mattermost, or Teams, or tell a program of your own, as soon as something happens
-          here.
+          {t(
+            'Post news to Slack, Discord, Mattermost, or Teams, or tell a program of your own, as soon as something happens here.',
+          )}
         </p>
         <div className="mb-10">
           <WebhookForm key={webhooks.length} action={addHook} />

@@ -20,8 +20,9 @@ import { parseLibraryQuery } from '#lib/resources/schema-library'
 import { countWaitingSuggestions } from '#lib/resources/suggestions'
 import { hasLibraryFilters } from '#lib/resources/view-library'
 import { filterListBySearch } from '#lib/search/queries'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: library', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: library'), robots: { index: false } })
 
 const href = paths.organizeLibrary
 
@@ -29,7 +30,7 @@ export default async function OrganizeLibraryPage({
   searchParams,
 }: PageProps<'/organize/library'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeLibrary())
-  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
+  if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
   const asked = await searchParams
   const listQuery = parseLibraryQuery(asked) ?? {}
   const search = await filterListBySearch(actor, listQuery.q ?? '', ['resource', 'page'])
@@ -45,16 +46,16 @@ export default async function OrganizeLibraryPage({
       <OrganizeNav active="library" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        title="Library"
+        title={t('Library')}
         actions={
           <>
-            <ButtonLink href={paths.organizeEntry('new')}>New page</ButtonLink>
+            <ButtonLink href={paths.organizeEntry('new')}>{t('New page')}</ButtonLink>
             <ButtonLink href={paths.organizeResource('new')} variant="secondary">
-              Add a resource
+              {t('Add a resource')}
             </ButtonLink>
             {library.found > 0 ? (
               <ButtonLink href={paths.organizeDeadLinks()} variant="quiet">
-                Check links
+                {t('Check links')}
               </ButtonLink>
             ) : null}
           </>
@@ -70,8 +71,8 @@ export default async function OrganizeLibraryPage({
       ) : (
         <EmptyState>
           {hasLibraryFilters(listQuery)
-            ? 'Nothing found. Try fewer words or filters.'
-            : 'Nothing here yet. Add a book, a talk, or a tool, or write a page.'}
+            ? t('Nothing found. Try fewer words or filters.')
+            : t('Nothing here yet. Add a book, a talk, or a tool, or write a page.')}
         </EmptyState>
       )}
       <Pager page={library.page} pages={library.pages} href={(page) => href({ ...listQuery, page })} />

@@ -6,8 +6,9 @@ import { Page, PageHeader } from '#components/layout/page.tsx'
 import { BrokenLinkTable } from '#components/resources/broken-link-table.tsx'
 import { paths } from '#lib/paths'
 import { getBrokenLinks } from '#lib/resources/mentions/queries'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: broken links', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: broken links'), robots: { index: false } })
 
 export default async function BrokenLinksPage(): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeBrokenLinks())
@@ -18,8 +19,10 @@ export default async function BrokenLinksPage(): Promise<ReactNode> {
     <Page>
       <OrganizeNav active="links" />
       <PageHeader
-        title="Broken [[links]]"
-        lead="A [[link]] is broken while nothing has its name. Correct the name, or publish a page with that title."
+        title={t('Broken [[links]]')}
+        lead={t(
+          'A [[link]] is broken while nothing has its name. Correct the name, or publish a page with that title.',
+        )}
       />
       <BrokenLinkTable links={links} />
       {hasMore ? <p className="mt-6 text-muted">These are the latest {links.length}. Fix some to see more.</p> : null}

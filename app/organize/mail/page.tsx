@@ -17,9 +17,10 @@ import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { again, allAgain, allow, tryNow, tryOut } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: email', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: email'), robots: { index: false } })
 
 export default async function MailPage({ searchParams }: PageProps<'/organize/mail'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeMail())
@@ -37,34 +38,34 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   return (
     <Page>
       <OrganizeNav active="mail" />
-      <PageHeader title="Email" />
+      <PageHeader title={t('Email')} />
       <SuccessNotice done={query.done} />
       <RetryingMailsNotice held={held.ok ? held.value : []} tryNow={tryNow} />
-      {mails.value.mails.length > 0 ? <p className="mb-4 text-muted">{failedMailsText}</p> : null}
+      {mails.value.mails.length > 0 ? <p className="mb-4 text-muted">{failedMailsText()}</p> : null}
       <ResendAllButton count={mails.value.resendable} action={allAgain} />
       <FailedMails mails={mails.value.mails} zone={zone} again={again} />
       <Pager page={mails.value.page} pages={mails.value.pages} href={(page) => paths.organizeMail({ page })} />
       {suppressed.length > 0 ? (
-        <Section title="Email addresses that don’t work">
+        <Section title={t('Email addresses that don’t work')}>
           <SuppressedAddressList addresses={suppressed} zone={zone} allow={allow} />
         </Section>
       ) : null}
-      <Section title="Do our emails arrive?">
+      <Section title={t('Do our emails arrive?')}>
         <SingleButtonForm action={tryOut} fields={{}} className="grid max-w-[40rem] justify-items-start gap-4">
           <p>
             Send a test email to your own address, <span className="wrap-anywhere">{actor.email}</span>. We’ll show you
             what the mail server said, and what to check if it doesn’t arrive.
           </p>
-          <SubmitButton variant="secondary">Send a test email</SubmitButton>
+          <SubmitButton variant="secondary">{t('Send a test email')}</SubmitButton>
         </SingleButtonForm>
       </Section>
       {inbound ? (
-        <Section title="Do replies reach us?">
+        <Section title={t('Do replies reach us?')}>
           <InboundMailStatus status={inbound} zone={zone} />
         </Section>
       ) : null}
       {counts.value.length > 0 ? (
-        <Section title="Last 30 days">
+        <Section title={t('Last 30 days')}>
           <MailCountsTable counts={counts.value} />
         </Section>
       ) : null}
@@ -72,5 +73,5 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
   )
 }
 
-const failedMailsText =
-  'These emails failed, and we’ve stopped trying. Fix the cause, then resend. Outdated ones won’t go out.'
+const failedMailsText = () =>
+  t('These emails failed, and we’ve stopped trying. Fix the cause, then resend. Outdated ones won’t go out.')

@@ -9,17 +9,21 @@ import { getMessages } from '#lib/events/messages/queries'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: messages to subscribers', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({
+  title: t('Organize: messages to subscribers'),
+  robots: { index: false },
+})
 
 export default async function SubscriberMessagesPage(): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeMessages(null))
-  if (!isOrganizer(actor)) return forbiddenPage('Only organizers can email subscribers.')
+  if (!isOrganizer(actor)) return forbiddenPage(t('Only organizers can email subscribers.'))
   const [{ timeZone }, messages] = await Promise.all([currentSite(), getMessages(actor, null)])
   return (
     <Page>
       <OrganizeNav active="subscribers" />
-      <PageHeader title="Messages to subscribers" lead="For news that isn’t about one event." />
+      <PageHeader title={t('Messages to subscribers')} lead={t('For news that isn’t about one event.')} />
       <MessageList eventId={null} timeZone={timeZone} messages={messages} nextId={newId()} />
     </Page>
   )

@@ -14,10 +14,11 @@ import { getOffers, getTalkMatches } from '#lib/people/offers/queries'
 import { offerListQuery } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { match, move } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: offers', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: offers'), robots: { index: false } })
 
 export default async function OffersPage({ searchParams }: PageProps<'/organize/offers'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeOffers())
@@ -34,17 +35,17 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
     <Page className="group/organize">
       <OrganizeNav active="offers" />
       <SuccessNotice done={asked.done} />
-      <PageHeader title="Offers" lead="People who’d like to volunteer, speak, learn, or lend a room." />
+      <PageHeader title={t('Offers')} lead={t('People who’d like to volunteer, speak, learn, or lend a room.')} />
       <OfferFilter listQuery={listQuery} counts={counts} now={new Date()} />
       <OfferTable
-        caption={`${offerStateNames[listQuery.state]}, latest first`}
+        caption={`${offerStateNames()[listQuery.state]}, latest first`}
         offers={offers}
         zone={zone}
         next={(offer) => <NextOfferStateButton offer={offer} shown={shown} action={move} />}
       />
       <Pager page={found.value.page} pages={pages} href={(page) => paths.organizeOffers({ ...listQuery, page })} />
       {matches.length > 0 ? (
-        <Section title="Talks that match">
+        <Section title={t('Talks that match')}>
           <TalkMatches matches={matches} fields={shown} zone={zone} action={match} />
         </Section>
       ) : null}

@@ -22,10 +22,11 @@ import {
   showsSubscriptions,
 } from '#lib/people/view-people-list'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { add } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: people', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: people'), robots: { index: false } })
 
 export default async function PeoplePage({ searchParams }: PageProps<'/organize/people'>): Promise<ReactNode> {
   const asked = await searchParams
@@ -42,14 +43,14 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
       <OrganizeNav active="people" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        title="People"
+        title={t('People')}
         actions={
           <>
             <ButtonLink href={paths.organizeAddPerson()} size="small">
-              Add someone
+              {t('Add someone')}
             </ButtonLink>
             <ButtonLink href={paths.organizeImport()} variant="secondary" size="small">
-              Import subscribers
+              {t('Import subscribers')}
             </ButtonLink>
           </>
         }
@@ -62,17 +63,17 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
       <p className="mb-4 flex flex-wrap gap-x-5 gap-y-2 text-fine empty:hidden">
         {found > 1 ? (
           <TextLink className="touch" href={paths.organizePeople({ q, show, sort: sort ? undefined : 'newest' })}>
-            {sort ? 'Sort by name' : 'Sort by newest'}
+            {sort ? t('Sort by name') : t('Sort by newest')}
           </TextLink>
         ) : null}
         {show === 'subscribers' && counts.subscribers > 0 ? (
           <TextLink className="touch" href={paths.organizeMessages(null)}>
-            Write to subscribers
+            {t('Write to subscribers')}
           </TextLink>
         ) : null}
         {showsSubscriptions(show) && counts.subscribers + counts.unsubscribed > 0 ? (
           <a className="text-link touch" href={paths.api.subscriptions()}>
-            Download CSV
+            {t('Download CSV')}
           </a>
         ) : null}
       </p>

@@ -11,9 +11,10 @@ import { paths } from '#lib/paths'
 import { getReports } from '#lib/people/conduct-reports'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { saveReport } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: reports', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: reports'), robots: { index: false } })
 
 export default async function ReportsPage({ searchParams }: PageProps<'/organize/reports'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeReports())
@@ -26,11 +27,11 @@ export default async function ReportsPage({ searchParams }: PageProps<'/organize
       <OrganizeNav active="reports" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        title="Reports"
-        lead="What people reported under the code of conduct. Only organizers can read this."
+        title={t('Reports')}
+        lead={t('What people reported under the code of conduct. Only organizers can read this.')}
       />
       {reports.value.reports.length === 0 ? (
-        <EmptyState>No reports. If one comes in, we’ll email you.</EmptyState>
+        <EmptyState>{t('No reports. If one comes in, we’ll email you.')}</EmptyState>
       ) : (
         <div className="grid max-w-[46rem] gap-6">
           {reports.value.reports.map((report) => (

@@ -16,33 +16,37 @@ import { zoneOptions } from '#lib/dates'
 import { env } from '#lib/env'
 import { getReminders } from '#lib/events/reminders/queries'
 import { getBackupStatus } from '#lib/health/queries'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { mayEditSite } from '#lib/site/policy'
 import { getSiteTexts } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { changeLogo, remind, saveSettings, takeLogoAway } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: site settings', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: site settings'), robots: { index: false } })
 
-const confirmations: Record<string, string> = {
-  saved: 'Saved. It’s live on every page.',
-  reminder: 'Saved. It applies to all events from now on.',
-  logo: 'Your new logo is in place.',
-  'no-logo': 'The logo is removed.',
-}
+const confirmations = perLanguage(
+  (): Record<string, string> => ({
+    saved: t('Saved. It’s live on every page.'),
+    reminder: t('Saved. It applies to all events from now on.'),
+    logo: t('Your new logo is in place.'),
+    'no-logo': t('The logo is removed.'),
+  }),
+)
 
 export default async function SiteSettingsPage({ searchParams }: PageProps<'/organize/settings'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeSettings())
-  if (!mayEditSite(actor)) return forbiddenPage('Only organizers can change site settings.')
+  if (!mayEditSite(actor)) return forbiddenPage(t('Only organizers can change site settings.'))
   const { done, at } = await searchParams
   const [site, texts, backups] = await Promise.all([currentSite(), getSiteTexts(actor), getBackupStatus(actor)])
-  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
+  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
   const since = String(at)
   return (
     <Page>
       <OrganizeNav active="settings" />
       {confirmation ? <FlashMessage key={since} title={confirmation} className="mb-8" /> : null}
-      <PageHeader title="Site settings" />
+      <PageHeader title={t('Site settings')} />
       <SettingsForm
         key={`form ${since}`}
         who={actor.id}
@@ -58,7 +62,11 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
           remove={takeLogoAway}
           open={done === 'logo'}
         />
-        <CollapsibleFields title="Automatic emails" summary="Reminders and the thank-you" open={done === 'reminder'}>
+        <CollapsibleFields
+          title={t('Automatic emails')}
+          summary={t('Reminders and the thank-you')}
+          open={done === 'reminder'}
+        >
           <ReminderSwitches reminders={(await getReminders(actor, null)).reminders} action={remind} />
         </CollapsibleFields>
         <EmbedSnippetsSection name={site.name} siteUrl={env().siteUrl} />

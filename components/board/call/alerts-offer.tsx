@@ -5,19 +5,21 @@ import { hasBackgroundAlerts, isAlertSupported, playAlerts, setAlertEnabled } fr
 import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const storageKey = 'quorum board alerts offered'
+const storageKey = () => 'quorum board alerts offered'
 
-const texts = {
-  asked: 'Don’t miss a vote or your turn.',
-  on: 'Sound and notifications are on.',
-  'sound-only': 'Sound is on. Your browser didn’t allow notifications.',
-}
+const texts = perLanguage(() => ({
+  asked: t('Don’t miss a vote or your turn.'),
+  on: t('Sound and notifications are on.'),
+  'sound-only': t('Sound is on. Your browser didn’t allow notifications.'),
+}))
 
 /** Whether the offer was answered in this browser. Also true if storage is blocked, as alerts can't be saved then. */
 function wasAnswered(): boolean {
   try {
-    return localStorage.getItem(storageKey) !== null || hasBackgroundAlerts()
+    return localStorage.getItem(storageKey()) !== null || hasBackgroundAlerts()
   } catch {
     return true
   }
@@ -31,7 +33,7 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
 
   function remember(given: NonNullable<typeof answer>): void {
     setAnswer(given)
-    localStorage.setItem(storageKey, given)
+    localStorage.setItem(storageKey(), given)
   }
 
   async function turnOn(): Promise<void> {
@@ -45,7 +47,7 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
   if (answer === 'closed' || (!answer && (!hydrated || wasAnswered()))) return null
   return (
     <div className={cx('flex flex-wrap items-center gap-x-3 gap-y-1', className)}>
-      <p id={id}>{texts[answer ?? 'asked']}</p>
+      <p id={id}>{texts()[answer ?? 'asked']}</p>
       {/* The same button stays after the answer, so that it keeps the focus and screen readers read the result. */}
       <Button
         size="small"
@@ -53,11 +55,11 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
         aria-describedby={id}
         onClick={() => (answer ? remember('closed') : void turnOn())}
       >
-        {answer ? 'OK' : 'Turn on sound and notifications'}
+        {answer ? 'OK' : t('Turn on sound and notifications')}
       </Button>
       {answer ? null : (
         <Button size="small" variant="quiet" onClick={() => remember('closed')}>
-          No thanks
+          {t('No thanks')}
         </Button>
       )}
     </div>

@@ -10,6 +10,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { AlertsOffer } from './alerts-offer.tsx'
 import { PopOutButton } from './pop-out-button.tsx'
 
@@ -35,14 +36,14 @@ function ShareButtons({ event: { slug, joinAddress } }: { event: BoardEvent }): 
   const code = useBoard(({ me }) => me?.code)
   return (
     <div className="call-bar not-on-phones needs-script">
-      <p className="fact text-muted">This page isn’t for sharing: it shows your votes and what’s hidden.</p>
+      <p className="fact text-muted">{t('This page isn’t for sharing: it shows your votes and what’s hidden.')}</p>
       <ButtonLink href={paths.wallScreen(slug)} plain target="_blank" size="small" variant="quiet">
         <Icon of={MonitorUp} />
-        Share this screen
+        {t('Share this screen')}
       </ButtonLink>
       {joinAddress ? (
         <CopyLinkButton address={joinAddress} code={code} variant="quiet">
-          Copy link for the chat
+          {t('Copy link for the chat')}
         </CopyLinkButton>
       ) : null}
     </div>

@@ -4,6 +4,8 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isThumbMissing, mayGiveThumb, needsManualThumbDecision } from '#components/board/live/thumb-vote-state.ts'
 import type { Instant } from '#lib/board/model/state'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 // What someone who isn't looking at the board needs to know, computed from its state and the server's time.
@@ -14,7 +16,9 @@ export type Prompt = 'vote' | 'decide' | 'turn'
 /** `key` identifies one occasion, so that it causes one alert however often the state is checked. */
 export type DueAlert = { key: string; moment: AlertMoment }
 
-const promptTexts: Record<Prompt, string> = { vote: 'Vote now', decide: 'Decide now', turn: 'Your turn' }
+const promptTexts = perLanguage(
+  (): Record<Prompt, string> => ({ vote: t('Vote now'), decide: t('Decide now'), turn: t('Your turn') }),
+)
 
 /** The topic's or the phase's timer, with its whole seconds left. Null if there is none. */
 export function timerOf({ view }: BoardState, now: Instant) {
@@ -79,9 +83,13 @@ export function tabStatusTextOf(state: BoardState, now: Instant): string {
   const prompt = promptOf(state)
   const timer = timerOf(state, now)
   const hands = mayRunDiscussion(state) ? state.view.counts.hands : 0
-  const time = timer && (timer.endsAt === null ? 'Paused' : formatMinutesSeconds(timer.seconds * 1000))
+  const time = timer && (timer.endsAt === null ? t('Paused') : formatMinutesSeconds(timer.seconds * 1000))
   const isOver = timer?.seconds === 0
-  return [prompt && promptTexts[prompt], isOver ? !prompt && 'Time’s up' : time, hands && formatCount(hands, 'hand')]
+  return [
+    prompt && promptTexts()[prompt],
+    isOver ? !prompt && t('Time’s up') : time,
+    hands && formatCount(hands, 'hand'),
+  ]
     .filter(Boolean)
     .join(' · ')
 }

@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { openFailedRefusal } from '#components/board/parts/lazy-module-hook.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
 import type { PopOut } from './pop-out.tsx'
 
 const size = { width: 380, height: 440 }
@@ -49,8 +50,8 @@ export function PopOutButton(): ReactNode {
     store.refuse(
       'board',
       target
-        ? openFailedRefusal
-        : { code: 'pop-up-blocked', message: 'Your browser blocked the window. Allow pop-ups for this site.' },
+        ? openFailedRefusal()
+        : { code: 'pop-up-blocked', message: t('Your browser blocked the window. Allow pop-ups for this site.') },
     )
   }
 
@@ -62,7 +63,7 @@ export function PopOutButton(): ReactNode {
         onClick={() => (shown ? show(null) : void open())}
       >
         <Icon of={PictureInPicture2} />
-        <span className="wide-word">{shown ? 'Close pop-out' : 'Pop out'}</span>
+        <span className="wide-word">{shown ? t('Close pop-out') : t('Pop out')}</span>
       </button>
       {shown ? <shown.Content target={shown.target} /> : null}
     </>

@@ -14,6 +14,7 @@ import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { Current } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { shareableTitleOf } from './due-alerts.ts'
@@ -29,7 +30,7 @@ export function PopOut({ target }: { target: Window }): ReactNode {
         <TimeLeft />
         <ConnectionStatus />
         <Button size="small" variant="quiet" onClick={() => window.focus()}>
-          Show the board
+          {t('Show the board')}
         </Button>
       </header>
       {current ? <RunningTopic current={current} /> : discussing ? <NextTopic /> : <ProposeOrVote />}
@@ -41,7 +42,7 @@ export function PopOut({ target }: { target: Window }): ReactNode {
 /** The window starts as an empty document, so it needs this page's stylesheets, fonts, theme and accent color. */
 function copyStylesTo(target: Document): void {
   for (const { name, value } of document.documentElement.attributes) target.documentElement.setAttribute(name, value)
-  target.title = 'Board'
+  target.title = t('Board')
   for (const { href } of document.querySelectorAll<HTMLLinkElement>('link[rel="stylesheet"]'))
     target.head.append(Object.assign(target.createElement('link'), { rel: 'stylesheet', href }))
 }
@@ -55,7 +56,7 @@ function RunningTopic({ current }: { current: Current }): ReactNode {
   const isOver = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
   return (
     <>
-      <PopOutHeading>{title || 'Hidden topic'}</PopOutHeading>
+      <PopOutHeading>{title || t('Hidden topic')}</PopOutHeading>
       {isOver ? (
         <ThumbVotePanel timeboxId={timebox.id} />
       ) : (
@@ -83,10 +84,10 @@ function RunningTopic({ current }: { current: Current }): ReactNode {
 function NextTopic(): ReactNode {
   const next = useBoard(({ view }) => view.topics.find(({ status, hidden }) => status === 'open' && !hidden))
   const controls = useDiscussionControls()
-  if (!next) return <PopOutHeading>No topics are left.</PopOutHeading>
+  if (!next) return <PopOutHeading>{t('No topics are left.')}</PopOutHeading>
   return (
     <>
-      <p className="fact text-muted">Up next</p>
+      <p className="fact text-muted">{t('Up next')}</p>
       <PopOutHeading>{next.title}</PopOutHeading>
       {controls ? <controls.StartTopicButton topicId={next.id} /> : null}
     </>
@@ -97,9 +98,9 @@ function ProposeOrVote(): ReactNode {
   const phase = useBoard(({ view }) => view.phase)
   return (
     <>
-      <p className="fact text-muted">{phaseNames[phase]}</p>
+      <p className="fact text-muted">{phaseNames()[phase]}</p>
       <PopOutHeading>
-        {phase === 'voting' ? 'Vote for topics on the board.' : 'Propose a topic on the board.'}
+        {phase === 'voting' ? t('Vote for topics on the board.') : t('Propose a topic on the board.')}
       </PopOutHeading>
     </>
   )

@@ -8,6 +8,7 @@ import { Card } from '#components/ui/card.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { takeawaysOf } from '#lib/board/view/takeaways'
 import type { LineView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 /** Lists the discussed topics, any other topic with takeaways or decisions, and the action items. */
@@ -22,7 +23,7 @@ export function BoardOutcomeList(): ReactNode {
   return (
     <Card as="section" tone="remember" size="roomy" aria-labelledby="outcomes-title">
       <h2 id="outcomes-title" className="text-title">
-        From the discussion
+        {t('From the discussion')}
       </h2>
       <ul className="outcomes">
         {topics.map(({ id, title, table }) => (
@@ -33,7 +34,7 @@ export function BoardOutcomeList(): ReactNode {
             lines={takeaways.get(id)}
           />
         ))}
-        {actions.length > 0 ? <OutcomeGroup title="Actions" lines={actions} /> : null}
+        {actions.length > 0 ? <OutcomeGroup title={t('Actions')} lines={actions} /> : null}
       </ul>
     </Card>
   )
@@ -52,7 +53,7 @@ function OutcomeGroup({ title, table, lines }: OutcomeGroupProps): ReactNode {
         <ul className="mt-1 grid list-disc gap-1 ps-5">
           {lines.map((line) => (
             <li key={line.id}>
-              {line.kind === 'decision' ? <b className="font-semibold">Decision: </b> : null}
+              {line.kind === 'decision' ? <b className="font-semibold">{t('Decision:')} </b> : null}
               <bdi>
                 <TextWithLinks text={line.text} />
               </bdi>{' '}

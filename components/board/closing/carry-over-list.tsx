@@ -7,6 +7,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
@@ -23,7 +24,7 @@ export function CarryOverList(): ReactNode {
     <section aria-labelledby="stayed-title" data-home="stayed-title" className="stayed">
       <div className="column-head">
         <h2 id="stayed-title" tabIndex={-1}>
-          Carry over to the next event
+          {t('Carry over to the next event')}
         </h2>
         <span className="fact text-muted">
           {topics.filter(({ dropped, hidden }) => !dropped && !hidden).length} of {topics.length} carried over
@@ -47,7 +48,7 @@ export function CarryOverList(): ReactNode {
               place="stayed"
               command={{ type: 'drop-topic', topicId: null }}
             >
-              Drop all
+              {t('Drop all')}
             </CommandButton>
           ) : null}
           {carriedCount < topics.length ? (
@@ -57,7 +58,7 @@ export function CarryOverList(): ReactNode {
               place="stayed"
               command={{ type: 'carry-topic', topicId: null }}
             >
-              Carry all over
+              {t('Carry all over')}
             </CommandButton>
           ) : null}
         </div>
@@ -93,7 +94,7 @@ function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }
         command={{ type: dropped ? 'carry-topic' : 'drop-topic', topicId }}
         aria-label={dropped ? `Carry over ${title}` : `Drop ${title}`}
       >
-        {dropped ? 'Carry over' : 'Drop'}
+        {dropped ? t('Carry over') : t('Drop')}
       </CommandButton>
     </li>
   )

@@ -13,6 +13,7 @@ import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { elapsedMinutesOf } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
 import { CarryOverList } from './carry-over-list.tsx'
@@ -40,15 +41,15 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
       <div className="closed-cards">
         {wasHeld ? <EventRatingCard /> : null}
         <Card size="roomy">
-          <h2 className="heading-tight text-title">This board is closed.</h2>
+          <h2 className="heading-tight text-title">{t('This board is closed.')}</h2>
           <LabeledDetailsList
             className="mt-5"
             items={[
-              { label: 'Discussed', value: formatCount(discussed.length, 'topic') },
-              { label: 'Time spent', value: formatCount(minutes, 'minute') },
-              { label: 'On the board', value: people },
+              { label: t('Discussed'), value: formatCount(discussed.length, 'topic') },
+              { label: t('Time spent'), value: formatCount(minutes, 'minute') },
+              { label: t('On the board'), value: people },
               ...(next
-                ? [{ label: 'Next event', value: <TextLink href={paths.event(next.slug)}>{next.when}</TextLink> }]
+                ? [{ label: t('Next event'), value: <TextLink href={paths.event(next.slug)}>{next.when}</TextLink> }]
                 : []),
             ]}
           />
@@ -57,7 +58,7 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
           {children && wasHeld ? <div className="mt-4">{children}</div> : null}
           {discussed.length > 0 ? (
             <details className="fold mt-4">
-              <summary>Where the hour went</summary>
+              <summary>{t('Where the hour went')}</summary>
               <DiscussedTopicsChart event={event} />
             </details>
           ) : null}
@@ -65,11 +66,11 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
       </div>
       <CarryOverList />
       <details className="fold" open={askedForAll}>
-        <summary>All topics and notes</summary>
+        <summary>{t('All topics and notes')}</summary>
         <div className="mt-3 grid grid-cols-1 gap-6">
-          <TopicList status="discussed" title="Discussed" grid empty="We didn’t discuss any topics." />
-          {open ? <TopicList status="open" title="Not reached" grid /> : null}
-          {parked ? <TopicList status="parked" title="Parked" grid /> : null}
+          <TopicList status="discussed" title={t('Discussed')} grid empty={t('We didn’t discuss any topics.')} />
+          {open ? <TopicList status="open" title={t('Not reached')} grid /> : null}
+          {parked ? <TopicList status="parked" title={t('Parked')} grid /> : null}
         </div>
       </details>
     </div>
@@ -86,18 +87,18 @@ function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
     <div className="mt-5 flex flex-wrap items-center gap-3">
       {event.hasNotes ? (
         <ButtonLink href={paths.notes(event.slug)} variant={buttonVariant}>
-          Read notes
+          {t('Read notes')}
         </ButtonLink>
       ) : (
         <p className="text-muted">
           {writes
             ? `This board’s topics and notes are in the editor. ${publishes ? 'Review them, then publish them.' : 'Review them. An organizer will publish them.'}`
-            : 'Notes will be up once an organizer has reviewed them.'}
+            : t('Notes will be up once an organizer has reviewed them.')}
         </p>
       )}
       {writes ? (
         <ButtonLink href={paths.organizeNotes(event.id)} variant={event.hasNotes ? 'secondary' : buttonVariant}>
-          Edit notes
+          {t('Edit notes')}
         </ButtonLink>
       ) : null}
     </div>

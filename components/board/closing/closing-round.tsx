@@ -13,6 +13,7 @@ import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
@@ -47,7 +48,7 @@ export function ClosingRound(): ReactNode {
     <section aria-labelledby="closing-title" data-home="closing-title" className="grid gap-4">
       <div className="flex flex-wrap items-baseline justify-between gap-x-4">
         <h2 ref={title} id="closing-title" tabIndex={-1} className="heading-tight text-title lg:text-display">
-          Closing round
+          {t('Closing round')}
         </h2>
         {all.length > 0 ? <span className="fact text-muted">{formatCount(all.length, 'takeaway')}</span> : null}
       </div>
@@ -67,8 +68,13 @@ export function ClosingRound(): ReactNode {
           {[...all.filter(isOwn), ...all.filter((one) => !isOwn(one))].map((takeaway) => (
             <Takeaway key={takeaway.id} takeaway={takeaway} own={isOwn(takeaway)}>
               {mayWrite && !editing ? (
-                <Button size="small" variant="quiet" aria-label="Edit your takeaway" onClick={() => setEditing(true)}>
-                  Edit
+                <Button
+                  size="small"
+                  variant="quiet"
+                  aria-label={t('Edit your takeaway')}
+                  onClick={() => setEditing(true)}
+                >
+                  {t('Edit')}
                 </Button>
               ) : null}
             </Takeaway>
@@ -95,14 +101,14 @@ function Takeaway({ takeaway: { id, text, authorId, hidden }, own, children }: T
       <div className="takeaway-foot">
         {author && !author.hidden ? <Avatar name={author.name} size="small" /> : null}
         <span className="takeaway-by">
-          <bdi>{own ? 'You' : author?.name}</bdi>
+          <bdi>{own ? t('You') : author?.name}</bdi>
         </span>
         <span className="needs-script flex gap-1">
           {own && !hidden ? (
             <>
               {children}
               <CommandButton size="small" variant="quiet" place={place} command={{ type: 'remove-takeaway' }}>
-                Take back
+                {t('Take back')}
               </CommandButton>
             </>
           ) : (

@@ -6,9 +6,11 @@ import { ratingText } from '#components/board/live/rating-text.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 const ratingValues = [1, 2, 3, 4, 5]
-const endLabels: Readonly<Record<number, string>> = { 1: 'Not really', 5: 'Definitely' }
+const endLabels = perLanguage((): Readonly<Record<number, string>> => ({ 1: t('Not really'), 5: t('Definitely') }))
 
 /** Asks participants to rate the event for seven days after the board closes. With enough ratings, shows the result. */
 export function EventRatingCard(): ReactNode {
@@ -27,10 +29,12 @@ export function EventRatingCard(): ReactNode {
   return (
     <Card as="section" size="roomy" aria-labelledby="rate-title" className="rate">
       <h2 id="rate-title" className="text-title">
-        {asked ? 'Was the hour worth your time?' : 'How people rated the hour'}
+        {asked ? t('Was the hour worth your time?') : t('How people rated the hour')}
       </h2>
       {asked ? <RatingScale values={ratings.values} /> : null}
-      {summary || asked ? <p className="fact text-muted">{summary || 'We don’t show who gave which rating.'}</p> : null}
+      {summary || asked ? (
+        <p className="fact text-muted">{summary || t('We don’t show who gave which rating.')}</p>
+      ) : null}
       <RefusalMessage place="rate" />
     </Card>
   )
@@ -54,7 +58,7 @@ function RatingScale({ values: counts }: { values: readonly number[] | null }): 
             {value}
           </span>
           <span className="sr-only">{value} of 5</span>
-          {endLabels[value] ? <span className="sr-only">, {endLabels[value]}</span> : null}
+          {endLabels()[value] ? <span className="sr-only">, {endLabels()[value]}</span> : null}
           {counts ? (
             <span className="fact text-muted">
               {counts[value - 1]}
@@ -64,8 +68,8 @@ function RatingScale({ values: counts }: { values: readonly number[] | null }): 
         </label>
       ))}
       <p className="rate-ends" aria-hidden="true">
-        <span>{endLabels[1]}</span>
-        <span>{endLabels[5]}</span>
+        <span>{endLabels()[1]}</span>
+        <span>{endLabels()[5]}</span>
       </p>
     </fieldset>
   )

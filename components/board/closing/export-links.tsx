@@ -2,13 +2,18 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-const formats = [
-  { format: 'md', name: 'Markdown' },
-  { format: 'csv', name: 'CSV' },
-  { format: 'json', name: 'JSON' },
-] as const
+const formats = perLanguage(
+  () =>
+    [
+      { format: 'md', name: t('Markdown') },
+      { format: 'csv', name: 'CSV' },
+      { format: 'json', name: 'JSON' },
+    ] as const,
+)
 
 /** Download links for the board. They work without JavaScript. */
 export function ExportLinks(): ReactNode {
@@ -17,7 +22,7 @@ export function ExportLinks(): ReactNode {
   return (
     <p className="export-links fact text-muted">
       Export:{' '}
-      {formats.map(({ format, name }, at) => (
+      {formats().map(({ format, name }, at) => (
         <Fragment key={format}>
           {at > 0 ? ', ' : null}
           <a href={paths.api.boardExport(boardId, format)} download className="touch">

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { t } from '#lib/translation/t'
 
 /**
  * The moderator's button that reopens a closed board.
@@ -22,11 +23,11 @@ export function ReopenBoardButton({ className, until }: { className?: string; un
         place="reopen"
         command={{ type: 'reopen' }}
       >
-        Reopen the board
+        {t('Reopen the board')}
       </CommandButton>
       {until && pageTime < Date.parse(until) ? (
         <p className="mt-2 text-fine text-muted">
-          The notes stay published, but the event is on again and takes RSVPs.
+          {t('The notes stay published, but the event is on again and takes RSVPs.')}
         </p>
       ) : null}
       <RefusalMessage place="reopen" />
@@ -40,7 +41,7 @@ export function ClosedEarlyNotice(): ReactNode {
   if (cancelled) return null
   return (
     <div className="board-notice stand-in">
-      <p>This event hasn’t started yet, but its board is closed. A moderator can reopen it.</p>
+      <p>{t('This event hasn’t started yet, but its board is closed. A moderator can reopen it.')}</p>
       <ReopenBoardButton />
     </div>
   )

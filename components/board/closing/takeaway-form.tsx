@@ -8,6 +8,7 @@ import { useDraft } from '#components/board/parts/use-draft.ts'
 import { NoteVisibilityHint } from '#components/board/topics/note-visibility-hint.tsx'
 import { submitOnEnter } from '#components/board/topics/topic-title-field.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 export const takeawayErrorKey = 'takeaway'
 
@@ -37,9 +38,9 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
     <form className="takeaway-form" onSubmit={(event) => void send(event)}>
       <div className="col-span-full">
         <label htmlFor={id} className="text-lead font-semibold">
-          What’s your takeaway?
+          {t('What’s your takeaway?')}
         </label>
-        <p className="text-muted">One sentence that you want to remember.</p>
+        <p className="text-muted">{t('One sentence that you want to remember.')}</p>
       </div>
       <textarea
         ref={field}
@@ -58,10 +59,10 @@ export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; on
         }}
       />
       <div className="flex flex-wrap gap-2">
-        <SendButton busy={busy}>{editing ? 'Save takeaway' : 'Add takeaway'}</SendButton>
+        <SendButton busy={busy}>{editing ? t('Save takeaway') : t('Add takeaway')}</SendButton>
         {editing ? (
           <Button variant="quiet" onClick={onDone}>
-            Cancel
+            {t('Cancel')}
           </Button>
         ) : null}
       </div>

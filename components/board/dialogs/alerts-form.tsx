@@ -11,35 +11,39 @@ import {
 } from '#components/board/live/alerts.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const alertTexts: Record<AlertKind, { label: string; hint: string; cannot: string }> = {
-  sound: {
-    label: 'Sound',
-    hint: 'One ding with a minute left, two for a vote or your turn.',
-    cannot: 'This browser can’t play sounds.',
-  },
-  vibration: {
-    label: 'Vibration',
-    hint: 'For phones, while this page is open.',
-    cannot: 'This device can’t vibrate, or its browser doesn’t allow it.',
-  },
-  notification: {
-    label: 'Notification',
-    hint: 'While you’re in another tab or app.',
-    cannot: 'This browser doesn’t let websites show notifications.',
-  },
-  screen: {
-    label: 'Keep screen on',
-    hint: 'During the discussion, so you don’t miss a thumb vote.',
-    cannot: 'This browser can’t keep the screen on.',
-  },
-}
+const alertTexts = perLanguage(
+  (): Record<AlertKind, { label: string; hint: string; cannot: string }> => ({
+    sound: {
+      label: t('Sound'),
+      hint: t('One ding with a minute left, two for a vote or your turn.'),
+      cannot: t('This browser can’t play sounds.'),
+    },
+    vibration: {
+      label: t('Vibration'),
+      hint: t('For phones, while this page is open.'),
+      cannot: t('This device can’t vibrate, or its browser doesn’t allow it.'),
+    },
+    notification: {
+      label: t('Notification'),
+      hint: t('While you’re in another tab or app.'),
+      cannot: t('This browser doesn’t let websites show notifications.'),
+    },
+    screen: {
+      label: t('Keep screen on'),
+      hint: t('During the discussion, so you don’t miss a thumb vote.'),
+      cannot: t('This browser can’t keep the screen on.'),
+    },
+  }),
+)
 
 function alertUnsupportedText(alertKind: AlertKind): string {
   const needsHttps = alertKind === 'notification' || alertKind === 'screen'
   return needsHttps && globalThis.isSecureContext === false
-    ? 'This only works over https.'
-    : alertTexts[alertKind].cannot
+    ? t('This only works over https.')
+    : alertTexts()[alertKind].cannot
 }
 
 export function TimerAlertSettingsForm(): ReactNode {
@@ -54,18 +58,18 @@ export function TimerAlertSettingsForm(): ReactNode {
   }
   return (
     <>
-      <p>Get an alert in this browser for a vote, for your turn to speak, and with one minute left.</p>
+      <p>{t('Get an alert in this browser for a vote, for your turn to speak, and with one minute left.')}</p>
       <div className="grid gap-4">
         {alertKinds.map((alertKind) => (
           <Checkbox
             key={alertKind}
             scope="signals"
             name={alertKind}
-            label={alertTexts[alertKind].label}
-            hint={isAlertSupported(alertKind) ? alertTexts[alertKind].hint : alertUnsupportedText(alertKind)}
+            label={alertTexts()[alertKind].label}
+            hint={isAlertSupported(alertKind) ? alertTexts()[alertKind].hint : alertUnsupportedText(alertKind)}
             errors={
               refused === alertKind
-                ? ['Your browser blocked this. Allow it in the browser’s settings for this site.']
+                ? [t('Your browser blocked this. Allow it in the browser’s settings for this site.')]
                 : []
             }
             disabled={!isAlertSupported(alertKind)}
@@ -75,8 +79,8 @@ export function TimerAlertSettingsForm(): ReactNode {
         ))}
       </div>
       <div>
-        <Button variant="secondary" onClick={() => playAlerts('zero', 'This is a test.', true)}>
-          Try it
+        <Button variant="secondary" onClick={() => playAlerts('zero', t('This is a test.'), true)}>
+          {t('Try it')}
         </Button>
       </div>
     </>

@@ -4,8 +4,9 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { linkWithCode } from '#components/board/live/labels-and-formatting.ts'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
-const notCopiedText = 'Your browser didn’t allow that. Copy it from here:'
+const notCopiedText = () => t('Your browser didn’t allow that. Copy it from here:')
 
 /** How long the button says “Copied” before its label returns. */
 const copiedLabelMs = 3_000
@@ -28,19 +29,19 @@ export function CopyLinkButton({ address, code, variant, children }: Props): Rea
     try {
       await navigator.clipboard.writeText(link)
       setOutcome({ link, copied: true })
-      store.announce('Link copied.')
+      store.announce(t('Link copied.'))
     } catch {
       setOutcome({ link, copied: false })
-      store.announce(notCopiedText)
+      store.announce(notCopiedText())
     }
   }
 
   return (
     <div>
       <Button size="small" variant={variant} onClick={() => void copy()}>
-        {copied ? 'Copied' : children}
+        {copied ? t('Copied') : children}
       </Button>{' '}
-      {copied === false ? <span className="fact wrap-anywhere">{`${notCopiedText} ${link}`}</span> : null}
+      {copied === false ? <span className="fact wrap-anywhere">{`${notCopiedText()} ${link}`}</span> : null}
     </div>
   )
 }

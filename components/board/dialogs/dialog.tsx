@@ -10,6 +10,8 @@ import { MergeTopicsDialogContent } from '#components/board/topics/merge-topics.
 import { PaperVotesForm } from '#components/board/voting/paper-votes.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { TimerAlertSettingsForm } from './alerts-form.tsx'
 import { GuestNameForm } from './guest-name-form.tsx'
 import { InviteDialogContent } from './invite.tsx'
@@ -19,22 +21,22 @@ import { ParticipantList } from './participant-list.tsx'
 import { SettingsForm } from './settings-form.tsx'
 import { ShortcutList } from './shortcut-list.tsx'
 
-const titles = {
-  join: 'Join to take part',
-  propose: 'Propose a topic',
-  edit: 'Edit your topic',
-  people: 'People on this board',
-  name: 'Change your name',
-  acts: 'Moderator log',
-  invite: 'Invite people',
-  tables: 'Tables',
-  keys: 'Keyboard shortcuts',
-  signals: 'Sounds and alerts',
-  settings: 'Board settings',
-  paper: 'Paper votes',
-  merge: 'Merge with another topic',
-  fresh: 'Reset all votes?',
-}
+const titles = perLanguage(() => ({
+  join: t('Join to take part'),
+  propose: t('Propose a topic'),
+  edit: t('Edit your topic'),
+  people: t('People on this board'),
+  name: t('Change your name'),
+  acts: t('Moderator log'),
+  invite: t('Invite people'),
+  tables: t('Tables'),
+  keys: t('Keyboard shortcuts'),
+  signals: t('Sounds and alerts'),
+  settings: t('Board settings'),
+  paper: t('Paper votes'),
+  merge: t('Merge with another topic'),
+  fresh: t('Reset all votes?'),
+}))
 
 /** Dialogs without a form to submit. They get a Close button. */
 const dialogsWithoutForm: readonly DialogKind['kind'][] = ['people', 'acts', 'invite', 'tables', 'keys', 'signals']
@@ -78,7 +80,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
         {dialogsWithoutForm.includes(dialog.kind) ? (
           <div className="dialog-foot">
             <Button variant="secondary" onClick={close}>
-              Close
+              {t('Close')}
             </Button>
           </div>
         ) : null}
@@ -90,7 +92,7 @@ export function BoardDialog({ dialog, onClose, liveRegionRef }: Props): ReactNod
 
 function dialogTitleOf(dialog: DialogKind): string {
   if (dialog.kind === 'confirm') return dialog.title
-  return dialog.kind === 'join' && dialog.voting ? 'Join to vote' : titles[dialog.kind]
+  return dialog.kind === 'join' && dialog.voting ? t('Join to vote') : titles()[dialog.kind]
 }
 
 function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => void }): ReactNode {
@@ -151,7 +153,7 @@ function DialogContent({ dialog, close }: { dialog: DialogKind; close: () => voi
               </Button>
             ))}
             <Button variant="secondary" onClick={close}>
-              Cancel
+              {t('Cancel')}
             </Button>
           </div>
         </>

@@ -6,6 +6,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { forgetCallLink } from '#components/events/remembered-call-link.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import { t } from '#lib/translation/t'
 
 /** Lets a guest correct their name, or leave the board so that someone else can join from this browser. */
 export function GuestNameForm({ close }: { close: () => void }): ReactNode {
@@ -17,7 +18,7 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
   async function save(event: FormEvent<HTMLFormElement>): Promise<void> {
     event.preventDefault()
     const typed = String(new FormData(event.currentTarget).get('name')).trim()
-    if (!typed) return setErrors({ name: ['Enter your name.'] })
+    if (!typed) return setErrors({ name: [t('Enter your name.')] })
     const outcome = await run({ type: 'change-name', name: typed }, 'name')
     if (outcome.ok) close()
     else setErrors({ name: [outcome.refusal.message] })
@@ -37,16 +38,16 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
         <TextInput
           scope="guest"
           name="name"
-          label="Your name"
+          label={t('Your name')}
           autoComplete="name"
           maxLength={60}
           defaultValue={name}
           errors={errors.name}
         />
         <div className="flex flex-wrap gap-3">
-          <Button type="submit">Save name</Button>
+          <Button type="submit">{t('Save name')}</Button>
           <Button variant="secondary" onClick={close}>
-            Cancel
+            {t('Cancel')}
           </Button>
         </div>
       </form>
@@ -54,13 +55,13 @@ export function GuestNameForm({ close }: { close: () => void }): ReactNode {
       {isClosed ? null : (
         <section aria-labelledby="not-you" className="grid justify-items-start gap-2 border-line border-t pt-4">
           <h3 id="not-you" className="text-lead">
-            Not you?
+            {t('Not you?')}
           </h3>
           <p className="text-muted">
-            Topics and votes from this browser stay on the board, but no one can change them from here anymore.
+            {t('Topics and votes from this browser stay on the board, but no one can change them from here anymore.')}
           </p>
           <Button size="small" variant="secondary" onClick={() => void leave()}>
-            Join as someone else
+            {t('Join as someone else')}
           </Button>
           {errors.leave ? (
             <p role="alert" className="refusal">

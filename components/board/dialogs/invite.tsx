@@ -6,15 +6,17 @@ import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { CopyLinkButton } from './copy-link-button.tsx'
 
-const admissionTexts = {
-  guests: 'Anyone can join. All they need is a name.',
-  code: 'Anyone with the code or an RSVP can join.',
-  members: 'Only members can join.',
-  rsvps: 'Only people with an RSVP can join.',
-}
+const admissionTexts = perLanguage(() => ({
+  guests: t('Anyone can join. All they need is a name.'),
+  code: t('Anyone with the code or an RSVP can join.'),
+  members: t('Only members can join.'),
+  rsvps: t('Only people with an RSVP can join.'),
+}))
 
 /** The board's short link and QR code. Moderators also see the admission code and can lock the board. */
 export function InviteDialogContent({ address, slug }: { address: string; slug: string }): ReactNode {
@@ -25,7 +27,9 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
   return (
     <>
       <p>
-        {locked ? 'This board is locked, so no one new can join. Anyone can follow along.' : admissionTexts[admission]}
+        {locked
+          ? t('This board is locked, so no one new can join. Anyone can follow along.')
+          : admissionTexts()[admission]}
       </p>
       <div className="invite">
         <QrCode
@@ -35,7 +39,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
         />
         <div className="grid content-center gap-4">
           <p>
-            <span className="fact text-muted">Link</span>
+            <span className="fact text-muted">{t('Link')}</span>
             <br />
             <a href={address} className="invite-address fact wrap-anywhere">
               {withoutUrlScheme(address)}
@@ -43,17 +47,17 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
           </p>
           {code ? (
             <p>
-              <span className="fact text-muted">Code</span>
+              <span className="fact text-muted">{t('Code')}</span>
               <br />
               <span className="invite-address fact">{formatAdmissionCode(code)}</span>
             </p>
           ) : null}
           <CopyLinkButton address={address} code={code} variant="secondary">
-            Copy link
+            {t('Copy link')}
           </CopyLinkButton>
           <p>
             <a href={paths.wallScreen(slug)} target="_blank" rel="noreferrer">
-              Open the big screen
+              {t('Open the big screen')}
             </a>
           </p>
         </div>
@@ -61,11 +65,11 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
       {moderator ? (
         <div className="flex flex-wrap gap-3">
           <CommandButton variant="secondary" place="invite" command={{ type: locked ? 'unlock-board' : 'lock-board' }}>
-            {locked ? 'Unlock board' : 'Lock board'}
+            {locked ? t('Unlock board') : t('Lock board')}
           </CommandButton>
           {code ? (
             <CommandButton variant="secondary" place="invite" command={{ type: 'renew-code' }}>
-              Change code
+              {t('Change code')}
             </CommandButton>
           ) : null}
         </div>

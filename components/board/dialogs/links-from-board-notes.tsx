@@ -6,6 +6,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { UrlFromNote } from '#lib/board/queries-urls-in-notes'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }
@@ -14,12 +15,12 @@ type Props = { addresses: readonly UrlFromNote[]; decline: FormAction }
 export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNode {
   return (
     <Table
-      caption="Links from boards"
+      caption={t('Links from boards')}
       columns={[
-        { label: 'Note' },
-        { label: 'Topic' },
-        { label: 'Add', hideLabel: true },
-        { label: 'Dismiss', hideLabel: true },
+        { label: t('Note') },
+        { label: t('Topic') },
+        { label: t('Add'), hideLabel: true },
+        { label: t('Dismiss'), hideLabel: true },
       ]}
       empty={null}
       rows={addresses.map(({ url, text, topic, event }) => ({
@@ -32,11 +33,13 @@ export function LinksFromBoardNotesTable({ addresses, decline }: Props): ReactNo
             {topic}, <TextLink href={paths.board(event.slug)}>{event.title}</TextLink>
           </span>,
           <TextLink key="shelf" href={paths.organizeNewResource(url)}>
-            Add to library<span className="sr-only">: {url}</span>
+            {t('Add to library')}
+            <span className="sr-only">: {url}</span>
           </TextLink>,
           <SingleButtonForm key="decline" action={decline} fields={{ url }}>
             <SubmitButton size="small" variant="quiet">
-              Dismiss<span className="sr-only">: {url}</span>
+              {t('Dismiss')}
+              <span className="sr-only">: {url}</span>
             </SubmitButton>
           </SingleButtonForm>,
         ],

@@ -7,6 +7,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { UndoButton } from '#components/board/stage/undo-button.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 
 /** The moderator log, newest first. Everyone can read it. Moderators can undo the latest entry, or a table's latest. */
 export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
@@ -28,8 +29,8 @@ export function ModeratorLog({ timeZone }: { timeZone: string }): ReactNode {
   const names = { topics: index.topics, people }
   return (
     <>
-      {acts.length === 0 ? <p className="text-muted">Nothing yet. What moderators do shows up here.</p> : null}
-      <ol ref={list} tabIndex={-1} aria-label="Newest first" className="acts">
+      {acts.length === 0 ? <p className="text-muted">{t('Nothing yet. What moderators do shows up here.')}</p> : null}
+      <ol ref={list} tabIndex={-1} aria-label={t('Newest first')} className="acts">
         {acts.toReversed().map((act) => {
           const text = logEntryText(act, names, meId)
           return (

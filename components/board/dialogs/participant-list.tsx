@@ -12,13 +12,14 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { PersonView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** The list of participants. Moderators can appoint moderators, remove people, and let them back in. */
 export function ParticipantList(): ReactNode {
   const people = useBoard((state) => state.view.people)
   return (
     <>
-      {people.length === 0 ? <p className="text-muted">Join the board to see who’s here.</p> : null}
+      {people.length === 0 ? <p className="text-muted">{t('Join the board to see who’s here.')}</p> : null}
       <ul className="people">
         {people.map((person) => (
           <PersonRow key={person.id} person={person} />
@@ -39,10 +40,10 @@ function PersonRow({ person }: { person: PersonView }): ReactNode {
       <PersonName person={person} marksGuests={moderator} />
       <PersonStatus id={id} />
       {person.table ? <span className="fact text-muted">Table {person.table}</span> : null}
-      {moderates ? <Badge>Moderator</Badge> : null}
+      {moderates ? <Badge>{t('Moderator')}</Badge> : null}
       {hidden && (moderator || mine) ? (
         <span className="fact text-muted">
-          {mine ? 'A moderator hid your name. Others see “Someone”.' : 'Name hidden'}
+          {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}
         </span>
       ) : null}
       <HideButton what="person" targetId={id} hidden={hidden === true} name={`name: ${name}`} place="people" />
@@ -70,26 +71,26 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
           : 'Their topics and notes stay unless you remove those too. Anonymous topics always stay.'
       } You can let them back in.`,
       choices: [
-        { yes: 'Remove', command },
+        { yes: t('Remove'), command },
         ...(keepsContent
           ? []
-          : [{ yes: 'Remove with topics and notes', command: { ...command, words: true as const } }]),
+          : [{ yes: t('Remove with topics and notes'), command: { ...command, words: true as const } }]),
       ],
       place: 'board',
     })
   const stepDown = () =>
     openDialog({
       kind: 'confirm',
-      title: 'Step down as a moderator?',
-      text: 'You can’t run this board anymore. Another moderator can add you back.',
-      choices: [{ yes: 'Step down', command: { type: 'end-moderator', participantId: id } }],
+      title: t('Step down as a moderator?'),
+      text: t('You can’t run this board anymore. Another moderator can add you back.'),
+      choices: [{ yes: t('Step down'), command: { type: 'end-moderator', participantId: id } }],
       place: 'board',
     })
   return (
     <>
       {moderates && mine ? (
-        <Button size="small" variant="secondary" aria-label="Step down as a moderator" onClick={stepDown}>
-          Step down
+        <Button size="small" variant="secondary" aria-label={t('Step down as a moderator')} onClick={stepDown}>
+          {t('Step down')}
         </Button>
       ) : moderates ? (
         <CommandButton
@@ -99,7 +100,7 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
           command={{ type: 'end-moderator', participantId: id }}
           aria-label={`Remove ${name} as moderator`}
         >
-          Remove as moderator
+          {t('Remove as moderator')}
         </CommandButton>
       ) : guest || mine ? null : (
         <CommandButton
@@ -109,12 +110,12 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
           command={{ type: 'make-moderator', participantId: id }}
           aria-label={`Make moderator: ${name}`}
         >
-          Make moderator
+          {t('Make moderator')}
         </CommandButton>
       )}
       {mine ? null : (
         <Button size="small" variant="danger" aria-label={`Remove ${name} from the board`} onClick={remove}>
-          Remove
+          {t('Remove')}
         </Button>
       )}
     </>
@@ -129,7 +130,7 @@ function RemovedPeople(): ReactNode {
   return (
     <section aria-labelledby="taken-off" className="grid gap-2">
       <h3 id="taken-off" className="text-lead">
-        Removed from this board
+        {t('Removed from this board')}
       </h3>
       <ul className="people">
         {removed.map((person) => (
@@ -143,7 +144,7 @@ function RemovedPeople(): ReactNode {
                 command={{ type: 'readmit-participant', participantId: person.id }}
                 aria-label={`Let ${person.name} back in`}
               >
-                Let back in
+                {t('Let back in')}
               </CommandButton>
             )}
           </li>

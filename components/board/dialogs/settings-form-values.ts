@@ -10,8 +10,8 @@ export type FieldErrors = Partial<Record<string, string[]>>
 export function validateSettingsForm(typed: FormData): FieldErrors | null {
   const read = (name: string) => parseTimeboxes(String(typed.get(name) ?? ''))
   const errors = {
-    ...(!read('ladder')?.length && { ladder: [TIMEBOXES_FORMAT_ERROR] }),
-    ...(read('extensions') === null && { extensions: [TIMEBOXES_FORMAT_ERROR] }),
+    ...(!read('ladder')?.length && { ladder: [TIMEBOXES_FORMAT_ERROR()] }),
+    ...(read('extensions') === null && { extensions: [TIMEBOXES_FORMAT_ERROR()] }),
   }
   return Object.keys(errors).length > 0 ? errors : null
 }
@@ -26,9 +26,9 @@ export function changedSettings(opened: Settings, typed: FormData): Partial<Sett
     ladder: ['ladder', 'extensions'].flatMap((name) => parseTimeboxes(text(name)) ?? []),
     romanVoteSeconds: typed.get('noThumbLimit') === null ? number('romanVoteSeconds') : 0,
     admission: text('admission') as Settings['admission'],
-    ...(Object.fromEntries(boardCheckboxes.map(({ name }) => [name, typed.get(name) !== null])) as Pick<
+    ...(Object.fromEntries(boardCheckboxes().map(({ name }) => [name, typed.get(name) !== null])) as Pick<
       Settings,
-      (typeof boardCheckboxes)[number]['name']
+      ReturnType<typeof boardCheckboxes>[number]['name']
     >),
   }
   const changed = (Object.keys(next) as (keyof Settings)[]).filter(

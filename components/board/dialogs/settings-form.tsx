@@ -7,6 +7,7 @@ import { BoardSettingsFields } from '#components/site/board-settings-fields.tsx'
 import { boardSettingsFormValuesOf } from '#components/site/board-settings-form-values.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 import {
   changedSettings,
   type FieldErrors,
@@ -55,7 +56,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
   const field = (name: string) => ({ scope: 'settings', name, errors: errors[name] })
   return (
     <form className="grid gap-5" noValidate onSubmit={(event) => void save(event)}>
-      <p className="text-muted">Changes apply to this board right away, for everyone.</p>
+      <p className="text-muted">{t('Changes apply to this board right away, for everyone.')}</p>
       {errors.form ? <p className="refusal">{errors.form.join(' ')}</p> : null}
       <BoardSettingsFields field={field} values={values} />
       <div className="dialog-foot">
@@ -64,7 +65,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
           <BusyDots on={busy} />
         </Button>
         <Button variant="secondary" onClick={close}>
-          Cancel
+          {t('Cancel')}
         </Button>
       </div>
     </form>

@@ -4,17 +4,18 @@ import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { Checkbox } from '#components/ui/field.tsx'
+import { t } from '#lib/translation/t'
 import { areShortcutsEnabled, keyLabelsOf, setShortcutsEnabled, shortcutGroups, shortcuts } from './shortcut-keys.ts'
 
 export function ShortcutList(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const runs = useBoard(mayRunDiscussion)
   const [on, setOn] = useState(areShortcutsEnabled)
-  const shown = shortcuts.filter(({ only }) => !only || (only === 'run' ? runs : moderator))
+  const shown = shortcuts().filter(({ only }) => !only || (only === 'run' ? runs : moderator))
   return (
     <>
       <div className="keys-groups">
-        {shortcutGroups.map((group) => {
+        {shortcutGroups().map((group) => {
           const keys = shown.filter((key) => key.group === group)
           if (keys.length === 0) return null
           return (
@@ -39,8 +40,8 @@ export function ShortcutList(): ReactNode {
       <Checkbox
         scope="keys"
         name="on"
-        label="Use these shortcuts on this device"
-        hint="Turn them off if you use voice control or keep pressing them by accident."
+        label={t('Use these shortcuts on this device')}
+        hint={t('Turn them off if you use voice control or keep pressing them by accident.')}
         checked={on}
         onChange={({ target }) => {
           setOn(target.checked)

@@ -1,17 +1,20 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
 /** The alert options: three ways to get someone's attention, and keeping the screen on. */
 export const alertKinds = ['sound', 'vibration', 'notification', 'screen'] as const
 export type AlertKind = (typeof alertKinds)[number]
 /** The moments that cause an alert, with the titles of their notifications. */
-const alertTitles = {
-  minute: 'One minute left',
-  zero: 'Time’s up',
-  thumbs: 'Time’s up. Vote now',
-  voting: 'Vote for topics now',
-  turn: 'Your turn to speak',
-  decide: 'More time, or next topic?',
-}
+const alertTitles = perLanguage(() => ({
+  minute: t('One minute left'),
+  zero: t('Time’s up'),
+  thumbs: t('Time’s up. Vote now'),
+  voting: t('Vote for topics now'),
+  turn: t('Your turn to speak'),
+  decide: t('More time, or next topic?'),
+}))
 
-export type AlertMoment = keyof typeof alertTitles
+export type AlertMoment = keyof ReturnType<typeof alertTitles>
 
 /** Timers up to this length, in seconds, have no alert at one minute left. */
 const shortTimerSeconds = 90
@@ -75,7 +78,7 @@ async function requestNotificationPermission(): Promise<boolean> {
   const answer = await Promise.resolve(Notification.requestPermission()).catch(() => 'denied')
   if (answer !== 'granted') return false
   return runIgnoringErrors(() =>
-    new Notification('We’ll let you know like this when it’s time to vote.', notificationOptions).close(),
+    new Notification(t('We’ll let you know like this when it’s time to vote.'), notificationOptions).close(),
   )
 }
 
@@ -103,7 +106,7 @@ export function playAlerts(moment: AlertMoment, about: string, isTest = false): 
   if (isOn('sound')) runIgnoringErrors(() => playChime(moment))
   if (isOn('vibration')) runIgnoringErrors(() => navigator.vibrate(moment === 'minute' ? 200 : [200, 100, 200]))
   if (isOn('notification') && (isTest || document.visibilityState === 'hidden' || !document.hasFocus()))
-    runIgnoringErrors(() => showNotification(alertTitles[moment], about))
+    runIgnoringErrors(() => showNotification(alertTitles()[moment], about))
 }
 
 function showNotification(title: string, body: string): void {

@@ -1,5 +1,7 @@
 import type { Me } from '#lib/board/view/view'
 import { newId } from '#lib/ids'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { BoardServer } from './board-api-client.ts'
 import type { Refusal } from './command-outbox.ts'
 import { isEventInProgress } from './meeting-time.ts'
@@ -8,12 +10,12 @@ import type { BoardStore } from './store.ts'
 /** Members join automatically, so for a member these refusal codes mean that the session has ended. */
 const sessionEndedCodes = new Set(['signed-out', 'not-joined', 'not-admitted'])
 
-const justJoinedRefusal = {
+const justJoinedRefusal = perLanguage(() => ({
   code: 'join-first',
-  message: 'You just joined, so people could have guessed this topic is yours. Send it again to post it.',
-}
+  message: t('You just joined, so people could have guessed this topic is yours. Send it again to post it.'),
+}))
 
-const signedOut = { code: 'signed-out', message: 'You’re signed out. Sign in and try again.' }
+const signedOut = perLanguage(() => ({ code: 'signed-out', message: t('You’re signed out. Sign in and try again.') }))
 
 /** A margin for clock error, so that the join request does not reach the server before the event has started. */
 const clockSlackMs = 2_000
@@ -79,12 +81,12 @@ export function createBoardAutoJoiner(
     /** Returns the refusal to show. Also signs out a member whose session has ended, and joins after `join-first`. */
     handleRefusal({ code, message, fields }: Refusal): Refusal {
       if (isSessionEnded({ code, message })) endSession()
-      if (code === justJoinedRefusal.code) {
+      if (code === justJoinedRefusal().code) {
         void join(true)
-        return justJoinedRefusal
+        return justJoinedRefusal()
       }
       const away = store.get().signedOut && sessionEndedCodes.has(code)
-      return away ? signedOut : { code, message, ...(fields && { fields }) }
+      return away ? signedOut() : { code, message, ...(fields && { fields }) }
     },
     /** Stores the viewer's own state. If a member's state becomes null, they were signed out while disconnected. */
     applyMe(me: Me | null): void {

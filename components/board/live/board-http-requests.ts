@@ -3,6 +3,7 @@ import type { Id } from '#lib/board/model/state'
 import type { BoardPage } from '#lib/board/queries'
 import type { Earlier } from '#lib/board/view/topic-origin'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import type { Outcome, Refusal, SendResult } from './command-outbox.ts'
 
 const requestTimeoutMs = 15_000
@@ -41,7 +42,7 @@ async function awaitRequestOutcome(request: Promise<Response>): Promise<Outcome>
     const response = await request
     return response.ok ? { ok: true } : { ok: false, refusal: await readRefusalFromResponse(response) }
   } catch {
-    const message = 'We couldn’t reach the board. Check your connection and try again.'
+    const message = t('We couldn’t reach the board. Check your connection and try again.')
     return { ok: false, refusal: { code: 'unreachable', message } }
   }
 }
@@ -88,7 +89,7 @@ async function readRefusalFromResponse(response: Response): Promise<Refusal> {
   const problem: { code?: string; title?: string; fields?: Record<string, string[]> } = await response
     .json()
     .catch(() => ({}))
-  const { code = 'refused', title = 'That didn’t work. Try again.', fields } = problem
+  const { code = 'refused', title = t('That didn’t work. Try again.'), fields } = problem
   const message = fields ? Object.values(fields).flat().join(' ') || title : title
   return { code, message, ...(fields && { fields }) }
 }

@@ -1,6 +1,8 @@
 import type { Id } from '#lib/board/model/state'
 import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { bidiIsolate } from './labels-and-formatting.ts'
 
@@ -37,16 +39,16 @@ export function summarizeMissedChanges(before: SeenView, after: BoardView): Miss
   }))
 }
 
-const phaseTexts = {
-  collecting: 'The board went back to collecting topics.',
-  voting: 'Voting started.',
-  discussing: 'The discussion started.',
-  closed: 'The board was closed.',
-}
+const phaseTexts = perLanguage(() => ({
+  collecting: t('The board went back to collecting topics.'),
+  voting: t('Voting started.'),
+  discussing: t('The discussion started.'),
+  closed: t('The board was closed.'),
+}))
 
 function describePhaseChange(before: SeenView, after: BoardView): MissedLine | null {
-  if (!before.cancelled && after.cancelled) return { text: 'This event was canceled.', isStillTrue: () => true }
-  return before.phase === after.phase ? null : { text: phaseTexts[after.phase], isStillTrue: () => true }
+  if (!before.cancelled && after.cancelled) return { text: t('This event was canceled.'), isStillTrue: () => true }
+  return before.phase === after.phase ? null : { text: phaseTexts()[after.phase], isStillTrue: () => true }
 }
 
 /** Whether votes were reset between two versions of the log, and not restored by Undo. */
@@ -60,7 +62,7 @@ export function votesWereReset(before: SeenView['acts'], after: readonly ActView
 function describeVoteReset(before: SeenView, { acts, voting, settings }: BoardView): MissedLine | null {
   if (!votesWereReset(before.acts, acts)) return null
   const isStillReset = (view: BoardView) => votesWereReset(before.acts, view.acts)
-  if (!voting) return { text: 'Votes were reset.', isStillTrue: isStillReset }
+  if (!voting) return { text: t('Votes were reset.'), isStillTrue: isStillReset }
   const { votesEach } = settings
   return {
     text: `Votes were reset. You have ${formatCount(votesEach, 'new vote')}.`,

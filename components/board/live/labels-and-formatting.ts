@@ -1,7 +1,9 @@
 import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { formatMonthAndDay } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
 import { asWebUrl } from '#lib/markdown/urls'
+import { t } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
@@ -32,26 +34,32 @@ export function durationText(seconds: number): string {
   return seconds % 60 === 0 ? formatCount(seconds / 60, 'minute') : formatMinutesSeconds(seconds * 1000)
 }
 
-export const phaseNames: Record<Phase, string> = {
-  collecting: 'Collecting',
-  voting: 'Voting',
-  discussing: 'Discussing',
-  closed: 'Closed',
-}
+export const phaseNames = perLanguage(
+  (): Record<Phase, string> => ({
+    collecting: t('Collecting'),
+    voting: t('Voting'),
+    discussing: t('Discussing'),
+    closed: t('Closed'),
+  }),
+)
 
-export const thumbChoices: readonly { value: ThumbValue; sign: string; word: string; accessibleLabel: string }[] = [
-  { value: 'up', sign: '▲', word: 'More time', accessibleLabel: 'Thumb up: more time' },
-  { value: 'sideways', sign: '▬', word: 'Either', accessibleLabel: 'Thumb sideways: either is fine' },
-  { value: 'down', sign: '▼', word: 'Move on', accessibleLabel: 'Thumb down: move on' },
-]
+export const thumbChoices = perLanguage(
+  (): readonly { value: ThumbValue; sign: string; word: string; accessibleLabel: string }[] => [
+    { value: 'up', sign: '▲', word: t('More time'), accessibleLabel: t('Thumb up: more time') },
+    { value: 'sideways', sign: '▬', word: t('Either'), accessibleLabel: t('Thumb sideways: either is fine') },
+    { value: 'down', sign: '▼', word: t('Move on'), accessibleLabel: t('Thumb down: move on') },
+  ],
+)
 
-export const noteKindLabels: Record<LineKind, string> = {
-  note: 'Note',
-  takeaway: 'Takeaway',
-  decision: 'Decision',
-  action: 'Action',
-  link: 'Link',
-}
+export const noteKindLabels = perLanguage(
+  (): Record<LineKind, string> => ({
+    note: t('Note'),
+    takeaway: t('Takeaway'),
+    decision: t('Decision'),
+    action: t('Action'),
+    link: t('Link'),
+  }),
+)
 
 /** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
 export function ownerAndDueText(owner: string | undefined, due: string | undefined): string {
@@ -70,7 +78,7 @@ export function withoutUrlScheme(address: string): string {
   return address.replace(/^https?:\/\//i, '')
 }
 
-export const manualOrderSuffix = ' · in the moderator’s order'
+export const manualOrderSuffix = () => ' · in the moderator’s order'
 
 export function capitalizeFirst(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1)
@@ -92,7 +100,7 @@ export function detailsExcerptOf(details: string, longest = 100): string | null 
 /** The hint that says who will see a vote, shown before voting. Undefined if votes are visible and anonymous. */
 export function voteVisibilityText(hidden: boolean, named: boolean): string | undefined {
   if (hidden) return `Votes are hidden until voting ends${named ? ', then shown with names' : ''}`
-  return named ? 'Votes are shown with names' : undefined
+  return named ? t('Votes are shown with names') : undefined
 }
 
 /** The board's link with its admission code. The code goes into the fragment, which browsers don't send to servers. */

@@ -6,6 +6,8 @@ import { viewKind } from '#lib/board/rules/policy'
 import { checkCommandInBrowser } from '#lib/board/view/optimistic-updates'
 import { formatStreamPosition } from '#lib/board/view/stream-position'
 import { newId } from '#lib/ids'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { createBoardAutoJoiner } from './auto-join.ts'
 import { type BoardServer, createBoardApiClient } from './board-api-client.ts'
 import { tabStorage } from './browser-storage.ts'
@@ -34,10 +36,10 @@ export type InitialBoardState = Snapshot & {
 
 export type BoardLive = ReturnType<typeof createBoardLive>
 
-const noCookiesRefusal = {
+const noCookiesRefusal = perLanguage(() => ({
   code: 'no-cookies',
-  message: 'Your browser is blocking cookies. Allow them for this site, then join again.',
-}
+  message: t('Your browser is blocking cookies. Allow them for this site, then join again.'),
+}))
 
 const frameBatchMs = 8
 const settleDelayMs = 60
@@ -280,7 +282,7 @@ export function createBoardLive(
         return outcome
       }
       // If the server still doesn't know us after joining, the browser has dropped the cookie.
-      if ((await refetchBoard()) && !store.server().me) return { ok: false, refusal: noCookiesRefusal }
+      if ((await refetchBoard()) && !store.server().me) return { ok: false, refusal: noCookiesRefusal() }
       connection.restart(true)
       for (const [place, { code }] of Object.entries(store.get().refusals))
         if (code === 'not-admitted') store.clearRefusal(place)

@@ -15,6 +15,7 @@ import {
 import { applyPatch, type ViewPatch } from '#lib/board/view/patch'
 import { sortTopicsForTable, viewForTable } from '#lib/board/view/single-table-view'
 import type { BoardView, Me } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { type BoardIndex, buildBoardLookupMaps } from './board-lookup-maps.ts'
 import type { MissedLine } from './changes-while-away.ts'
 import type { PendingCommand, Refusal } from './command-outbox.ts'
@@ -243,7 +244,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
       deleteAllDrafts()
       viewer = { member: null, moderator: false, going: false }
       server = { ...server, me: null }
-      recompute({ viewer, signedOut: true, news: announcement('You’re signed out.', 'own') })
+      recompute({ viewer, signedOut: true, news: announcement(t('You’re signed out.'), 'own') })
     },
     setPending: (pending: readonly PendingCommand[], stuck: boolean): void => recompute({ pending, stuck }),
     setConnectionState(nextState: ConnectionState): void {
@@ -260,7 +261,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
         away,
         longAway,
         meeting,
-        ...(hasModeratorLeft && { news: announcement('The moderator has stepped away.') }),
+        ...(hasModeratorLeft && { news: announcement(t('The moderator has stepped away.')) }),
       })
     },
     /** Recomputes and returns whether the meeting is underway, which depends on the time as well as on the board. */
@@ -297,7 +298,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     askToJoin: (joinFor: BoardCommand['type']): void => setState({ joinAsked: state.joinAsked + 1, joinFor }),
     /** Shows and announces the confirmation for a new topic. Null hides the confirmation. */
     setAdded(added: Id | null): void {
-      setState(added === null ? { added } : { added, news: announcement('Your topic is on the board.', 'own') })
+      setState(added === null ? { added } : { added, news: announcement(t('Your topic is on the board.'), 'own') })
     },
   }
 }

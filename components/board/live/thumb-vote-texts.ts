@@ -1,5 +1,6 @@
 import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { durationText } from './labels-and-formatting.ts'
 
@@ -13,7 +14,7 @@ export function thumbVoteTurnoutText({
   headCount,
   open,
 }: Pick<RoundView, 'thumbs' | 'headCount' | 'open'>): string {
-  if (thumbs + headCount === 0) return 'No one’s here to vote'
+  if (thumbs + headCount === 0) return t('No one’s here to vote')
   const missing = votesNeededForQuorum({ thumbs, headCount })
   const voted = `${thumbs} of ${Math.max(headCount, thumbs)} voted`
   if (missing === 0) return voted
@@ -27,8 +28,8 @@ export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): 
 /** Explains how a thumb vote is decided. Once a topic reaches its last configured timebox, one thumb down ends it. */
 export function thumbVoteRuleText(view: Pick<BoardView, 'current' | 'settings'>): string {
   return (view.current?.timebox.number ?? 1) >= view.settings.ladder.length
-    ? 'From here on, one thumb down moves us on.'
-    : 'A tie means we move on.'
+    ? t('From here on, one thumb down moves us on.')
+    : t('A tie means we move on.')
 }
 
 export function thumbVoteDeciderLabel({ tables }: Pick<BoardView, 'tables'>): string {
@@ -65,7 +66,7 @@ export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'cur
 }
 
 export function endTopicButtonLabel({ topics }: Pick<BoardView, 'topics'>): string {
-  return topics.some(({ status }) => status === 'open') ? 'Next topic' : 'Finish topic'
+  return topics.some(({ status }) => status === 'open') ? t('Next topic') : t('Finish topic')
 }
 
 export const inSeconds = (seconds: number): string => `in ${formatCount(seconds, 'second')}`

@@ -26,7 +26,7 @@ export function BoardDialogs({ children }: { children: ReactNode }): ReactNode {
       if (!from?.closest('dialog')) opener.current = from
       import('#components/board/dialogs/dialog.tsx').then(
         (loaded) => show({ dialog, Dialog: loaded.BoardDialog }),
-        () => store.refuse('board', openFailedRefusal),
+        () => store.refuse('board', openFailedRefusal()),
       )
     },
     [store, run, wouldAcceptCommand],

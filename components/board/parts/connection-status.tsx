@@ -3,21 +3,25 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { ConnectionState } from '#components/board/live/event-stream-connection.ts'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
-const names: Record<ConnectionState, string> = {
-  connecting: 'Connecting',
-  live: 'Live',
-  reconnecting: 'Reconnecting',
-  asleep: 'Paused',
-}
+const names = perLanguage(
+  (): Record<ConnectionState, string> => ({
+    connecting: t('Connecting'),
+    live: t('Live'),
+    reconnecting: t('Reconnecting'),
+    asleep: t('Paused'),
+  }),
+)
 
 export function ConnectionStatus(): ReactNode {
   const link = useBoard((state) => state.connectionState)
   const stuck = useBoard((state) => state.stuck)
   const waiting = useBoard((state) => state.pending.filter((item) => item.state !== 'saved').length)
   const away = link === 'reconnecting' || (stuck && waiting > 0)
-  const word = stuck && waiting > 0 ? `Offline: ${formatCount(waiting, 'change')} waiting` : names[link]
+  const word = stuck && waiting > 0 ? `Offline: ${formatCount(waiting, 'change')} waiting` : names()[link]
   return (
     <span className={away ? 'connection away' : link === 'live' ? 'connection on' : 'connection'}>
       <i aria-hidden="true" />

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Hideable, Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { CommandButton } from './command-button.tsx'
 
 type Props = {
@@ -18,7 +19,7 @@ type Props = {
 export function HideButton({ what, targetId, hidden, name, place }: Props): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   if (!moderator) return null
-  const word = hidden ? 'Restore' : 'Hide'
+  const word = hidden ? t('Restore') : t('Hide')
   return (
     <CommandButton
       size="small"

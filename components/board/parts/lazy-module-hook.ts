@@ -3,17 +3,19 @@
 import { use, useEffect, useSyncExternalStore } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 /** The error to show when the code that a button needs could not be downloaded. */
-export const openFailedRefusal = {
+export const openFailedRefusal = perLanguage(() => ({
   code: 'unreachable',
-  message: 'We couldn’t open that. Check your connection and try again.',
-}
+  message: t('We couldn’t open that. Check your connection and try again.'),
+}))
 
-const loadFailedRefusal = {
+const loadFailedRefusal = perLanguage(() => ({
   code: 'unreachable',
-  message: 'We couldn’t load part of this page. Check your connection, or reload the page.',
-}
+  message: t('We couldn’t load part of this page. Check your connection, or reload the page.'),
+}))
 
 /**
  * Creates a hook that lazily loads a module that only some viewers need. The hook returns the module while it is
@@ -51,8 +53,8 @@ export function createLazyModuleHook<Code extends object>(
     useEffect(() => {
       if (!missingAt) return
       load().then(
-        () => store.get().refusals.board === loadFailedRefusal && store.clearRefusal('board'),
-        () => store.refuse('board', loadFailedRefusal),
+        () => store.get().refusals.board === loadFailedRefusal() && store.clearRefusal('board'),
+        () => store.refuse('board', loadFailedRefusal()),
       )
     }, [missingAt, store])
     if (awaited === true) first ??= load().catch(() => undefined)

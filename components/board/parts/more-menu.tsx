@@ -3,6 +3,7 @@
 import { Ellipsis } from 'lucide'
 import { type MouseEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
 
 type Props = {
   name: string
@@ -51,7 +52,7 @@ export function MoreMenu({ name, labeled, children }: Props): ReactNode {
     <div ref={menu} className="more needs-script">
       <button ref={button} type="button" aria-label={`More for ${name}`} aria-expanded={open} onClick={toggle}>
         <Icon of={Ellipsis} size={20} />
-        {labeled ? <span>More</span> : null}
+        {labeled ? <span>{t('More')}</span> : null}
       </button>
       {side ? (
         <div

@@ -6,6 +6,7 @@ import { Avatar } from '#components/ui/avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** A participant's avatar. Renders nothing for a hidden name, or under the Chatham House Rule. */
 export function PersonAvatar({ id }: { id: Id | undefined }): ReactNode {
@@ -34,6 +35,6 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
 export function PersonStatus({ id, fresh = true }: { id: Id; fresh?: boolean }): ReactNode {
   const mine = useBoard(({ me }) => me?.id === id)
   const away = useBoard(({ here }) => fresh && here?.includes(id) === false)
-  if (mine) return <Badge>You</Badge>
-  return away ? <span className="person-away fact text-muted">Away</span> : null
+  if (mine) return <Badge>{t('You')}</Badge>
+  return away ? <span className="person-away fact text-muted">{t('Away')}</span> : null
 }

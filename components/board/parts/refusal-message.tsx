@@ -6,6 +6,7 @@ import { createPortal } from 'react-dom'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { createScreenReaderAnnouncer } from '#components/board/live/screen-reader-announcer.ts'
 import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
 import { useLiveRegionHost } from './dialog-context.ts'
 
 /** Shows why the last command from the UI element with the key `place` was refused. `LiveRegion` announces the text. */
@@ -61,12 +62,12 @@ function useConnectionAnnouncements(): void {
   useEffect(() => {
     if (link === 'live' && lost) {
       setLost(false)
-      store.announce('You’re back online.', 'link')
+      store.announce(t('You’re back online.'), 'link')
     }
     if (link !== 'reconnecting' || lost) return
     const timer = setTimeout(() => {
       setLost(true)
-      store.announce('You’re offline. We’ll send your changes once you’re back.', 'link')
+      store.announce(t('You’re offline. We’ll send your changes once you’re back.'), 'link')
     }, offlineNoticeDelayMs)
     return () => clearTimeout(timer)
   }, [link, lost, store])

@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { t } from '#lib/translation/t'
 
 /**
  * Names the acting moderator, or offers that role when no moderator is connected: after one minute to members with a
@@ -28,14 +29,14 @@ export function ActingModeratorNotice(): ReactNode {
         {away ? `${begun ? 'The moderator has stepped away' : 'No moderator is here right now'}. ` : ''}
         {away && !deputyId && !may ? whoMayTakeOverText(anybody) : ''}
         {mine
-          ? 'You’re the acting moderator until the moderator is back.'
+          ? t('You’re the acting moderator until the moderator is back.')
           : deputyId
             ? `${name ? bidiIsolate(name) : 'Someone'} is the acting moderator.`
             : ''}
       </p>
       {away && may ? (
         <CommandButton size="small" className="needs-script" place="stand-in" command={{ type: 'take-over' }}>
-          Take over as moderator
+          {t('Take over as moderator')}
         </CommandButton>
       ) : null}
       <RefusalMessage place="stand-in" />
@@ -45,6 +46,6 @@ export function ActingModeratorNotice(): ReactNode {
 
 function whoMayTakeOverText(anybody: boolean): string {
   return anybody
-    ? 'Join the board to take over.'
-    : 'Anyone signed in with a seat can take over. After 3 minutes, anyone here can.'
+    ? t('Join the board to take over.')
+    : t('Anyone signed in with a seat can take over. After 3 minutes, anyone here can.')
 }

@@ -7,6 +7,7 @@ import { BoardNoteForm } from '#components/board/topics/board-note-form.tsx'
 import { TopicNoteList } from '#components/board/topics/topic-note-list.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { PrivateNotesNotice } from './private-notes-notice.tsx'
 import { TimeLeft } from './time-left.tsx'
@@ -33,7 +34,7 @@ export function CurrentTopicNotes(): ReactNode {
       className="stage-notes"
     >
       <div className="notes-head">
-        <h2 id="notes-title">Notes</h2>
+        <h2 id="notes-title">{t('Notes')}</h2>
         {/* Repeats the topic and the timer, because a phone's keyboard pushes both off the screen. */}
         <span
           aria-hidden="true"
@@ -44,11 +45,11 @@ export function CurrentTopicNotes(): ReactNode {
         <TimeLeft />
       </div>
       {mayWrite ? <BoardNoteForm topicId={topicId} title={title} /> : null}
-      {owesThumb ? <p className="note-vote-hint fact">Time’s up. To vote, press Esc, then 1, 2 or 3.</p> : null}
+      {owesThumb ? <p className="note-vote-hint fact">{t('Time’s up. To vote, press Esc, then 1, 2 or 3.')}</p> : null}
       {withheld ? <PrivateNotesNotice /> : null}
       {count === 0 && !withheld ? (
         <p className="text-muted">
-          {mayWrite ? 'Worth remembering? Add a note, a takeaway, or a decision.' : 'No notes yet.'}
+          {mayWrite ? t('Worth remembering? Add a note, a takeaway, or a decision.') : t('No notes yet.')}
         </p>
       ) : null}
       <TopicNoteList topicId={topicId} title={title} bare latestFirst />
@@ -66,8 +67,8 @@ export function WriteOrSendNoteButton(): ReactNode {
       onMouseDown={(event) => event.preventDefault()}
       onClick={focusOrSendNote}
     >
-      <span>Add a note</span>
-      <span>Send note</span>
+      <span>{t('Add a note')}</span>
+      <span>{t('Send note')}</span>
     </Button>
   )
 }

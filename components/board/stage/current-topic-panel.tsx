@@ -23,6 +23,7 @@ import { cx } from '#components/ui/cx.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { DiscussionActionBar } from './discussion-action-bar.tsx'
@@ -53,7 +54,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   const over = useSecondsLeft(timebox) === 0 && timebox.endsAt !== null
   const followsTableOne = useBoard(hasNoTableYet)
   const facts = [
-    followsTableOne ? 'Discussing now at table 1' : 'Discussing now',
+    followsTableOne ? t('Discussing now at table 1') : t('Discussing now'),
     topic.votes !== undefined && formatCount(topic.votes, 'vote'),
     author,
     intro,
@@ -135,10 +136,10 @@ function NextTopic(): ReactNode {
       <div className="stage-top speckled">
         <EmptyCupDrawing className="w-28" />
         <h2 id="stage" tabIndex={-1} className="stage-title heading-tight">
-          {othersTalk ? 'No topics are left.' : anyDiscussed ? 'We’ve covered everything.' : 'No topics yet.'}
+          {othersTalk ? t('No topics are left.') : anyDiscussed ? t('We’ve covered everything.') : t('No topics yet.')}
         </h2>
         <p className="text-muted">
-          {anyDiscussed || othersTalk ? 'Still time? Propose another topic.' : 'Propose one to get started.'}
+          {anyDiscussed || othersTalk ? t('Still time? Propose another topic.') : t('Propose one to get started.')}
         </p>
         {anyDiscussed && !othersTalk && moderation ? <moderation.CloseBoardButton /> : null}
         {round ? <LastThumbVoteResult round={round} /> : null}
@@ -148,8 +149,8 @@ function NextTopic(): ReactNode {
   return (
     <div className="stage-top speckled">
       <p className="fact text-muted">
-        {anyDiscussed ? 'Up next' : 'Up first'}
-        {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? manualOrderSuffix : ''}
+        {anyDiscussed ? t('Up next') : t('Up first')}
+        {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? manualOrderSuffix() : ''}
       </p>
       <h2 id="stage" tabIndex={-1} dir={directionOf(next.title)} className={topicTitleClassOf(next)}>
         {next.title}
@@ -161,8 +162,8 @@ function NextTopic(): ReactNode {
       {runs ? null : (
         <p className="text-muted">
           {split
-            ? 'Anyone at this table can press “Run this table” and start it.'
-            : 'The moderator will start this topic.'}
+            ? t('Anyone at this table can press “Run this table” and start it.')
+            : t('The moderator will start this topic.')}
         </p>
       )}
       {round ? <LastThumbVoteResult round={round} /> : null}
@@ -176,7 +177,7 @@ function KeepScreenOnButton(): ReactNode {
   if (on === null) return null
   return (
     <Button size="small" variant="quiet" className="screen-button" onClick={() => void setAlertEnabled('screen', !on)}>
-      {on ? 'Let screen sleep' : 'Keep screen on'}
+      {on ? t('Let screen sleep') : t('Keep screen on')}
     </Button>
   )
 }

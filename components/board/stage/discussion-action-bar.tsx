@@ -5,6 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { WriteOrSendNoteButton } from './current-topic-notes.tsx'
 import { ownParticipantId, RaiseHandButton } from './raise-hand-button.tsx'
@@ -36,11 +37,11 @@ export function SpeakingQueuePosition({ announces = false }: { announces?: boole
   const speaks = useBoard((state) => state.view.speakerId !== null && state.view.speakerId === ownParticipantId(state))
   useSpeakingTurnAnnouncements(announces ? hand : 0, announces && speaks)
   if (hand > 0) return <p className="turn">{queuePositionText(hand)}</p>
-  return speaks ? <p className="turn yours">Your turn to speak</p> : null
+  return speaks ? <p className="turn yours">{t('Your turn to speak')}</p> : null
 }
 
 function queuePositionText(hand: number): string {
-  return hand === 1 ? 'You’re next' : `${formatCount(hand - 1, 'person', 'people')} ahead of you`
+  return hand === 1 ? t('You’re next') : `${formatCount(hand - 1, 'person', 'people')} ahead of you`
 }
 
 /** Tells screen readers when the viewer's position in the speaking queue changes. Silent on page load. */
@@ -50,8 +51,8 @@ function useSpeakingTurnAnnouncements(hand: number, speaks: boolean): void {
   useEffect(() => {
     const before = last.current
     last.current = { hand, speaks }
-    if (speaks && !before.speaks) store.announce('It’s your turn to speak.')
-    else if (hand === 1 && before.hand !== 1) store.announce('Your hand is up. You’re next.')
+    if (speaks && !before.speaks) store.announce(t('It’s your turn to speak.'))
+    else if (hand === 1 && before.hand !== 1) store.announce(t('Your hand is up. You’re next.'))
     else if (hand > 1 && before.hand === 0) store.announce(`Your hand is up. ${queuePositionText(hand)}.`)
   }, [hand, speaks, store])
 }

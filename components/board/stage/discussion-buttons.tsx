@@ -13,6 +13,8 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { LastActionWithUndo } from './last-action-with-undo.tsx'
 import { RaiseHandButton, raisedHandsOf } from './raise-hand-button.tsx'
 import { RaiseHandOnBehalfControl } from './raise-hand-for-other.tsx'
@@ -43,7 +45,7 @@ export function MainDiscussionButtons({ current }: { current: Current }): ReactN
           aria-disabled={over || undefined}
           command={{ type: paused ? 'resume-timebox' : 'pause-timebox', timeboxId }}
         >
-          {paused ? 'Resume' : 'Pause'}
+          {paused ? t('Resume') : t('Pause')}
         </CommandButton>
         <CommandButton data-key="next" place="next" command={{ type: 'finish-topic', timeboxId }}>
           {next}
@@ -62,18 +64,18 @@ function OverruleVoteButtons({ current }: { current: Current }): ReactNode {
   const timeboxId = current.timebox.id
   return (
     <div className="bar-row bar-thirds decision">
-      <h3 className="fact text-muted">Decide for everyone</h3>
+      <h3 className="fact text-muted">{t('Decide for everyone')}</h3>
       <CommandButton
         variant="secondary"
         data-key="continue"
         place="clock"
         command={{ type: 'continue-topic', timeboxId }}
       >
-        {realThumbs ? 'More time' : `Add ${durationText(more)}`}
+        {realThumbs ? t('More time') : `Add ${durationText(more)}`}
       </CommandButton>
       {isCountingDown ? (
         <CommandButton variant="secondary" data-key="hold" place="clock" command={{ type: 'hold-outcome', timeboxId }}>
-          Stop countdown
+          {t('Stop countdown')}
         </CommandButton>
       ) : null}
     </div>
@@ -84,7 +86,7 @@ function OverruleVoteButtons({ current }: { current: Current }): ReactNode {
 function NextSpeakerButton({ topicId }: { topicId: Id }): ReactNode {
   const next = useBoard(({ view, index }) => index.people.get(raisedHandsOf(view)[0]?.id ?? ''))
   const speaker = useBoard(({ view, index }) => index.people.get(view.speakerId ?? ''))
-  const word = speaker && !next ? 'End turn' : 'Next speaker'
+  const word = speaker && !next ? t('End turn') : t('Next speaker')
   const who = next ?? speaker
   usePresenceRefresh()
   return (
@@ -123,7 +125,7 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
   return (
     <div className="stage-more needs-script">
       <div className="stage-more-row">
-        {minuteButtons.map(({ seconds, sign, accessibleLabel }) => (
+        {minuteButtons().map(({ seconds, sign, accessibleLabel }) => (
           <CommandButton
             key={sign}
             {...timed}
@@ -137,7 +139,7 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
           </CommandButton>
         ))}
         <CommandButton {...timed} data-key="end" place="next" command={{ type: 'end-timebox', timeboxId }}>
-          Start thumb vote
+          {t('Start thumb vote')}
         </CommandButton>
         {moderator ? (
           <CommandButton
@@ -145,9 +147,9 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
             data-key="park"
             place="next"
             command={{ type: 'park-topic', topicId }}
-            aria-label="Park this topic. You can bring it back later."
+            aria-label={t('Park this topic. You can bring it back later.')}
           >
-            Park
+            {t('Park')}
           </CommandButton>
         ) : null}
         <RaiseHandButton topicId={topicId} variant="quiet" />
@@ -159,10 +161,10 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
   )
 }
 
-const minuteButtons = [
+const minuteButtons = perLanguage(() => [
   { seconds: -60, sign: '−1 min', accessibleLabel: 'take off one minute' },
   { seconds: 60, sign: '+1 min', accessibleLabel: 'add one minute' },
-]
+])
 
 export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: PersonView }): ReactNode {
   const { id: participantId } = person
@@ -193,7 +195,7 @@ export function StartTopicButtons({ topicId }: { topicId: Id | undefined }): Rea
       {topicId ? (
         <>
           <StartTopicButton topicId={topicId} />
-          <p className="needs-script text-muted">Or pick another topic from the list.</p>
+          <p className="needs-script text-muted">{t('Or pick another topic from the list.')}</p>
         </>
       ) : null}
       <LastActionWithUndo />

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { ParkedTopics, TopicList } from '#components/board/topics/list.tsx'
 import type { Instant } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { CurrentTopicNotes } from './current-topic-notes.tsx'
 import { CurrentTopicPanel } from './current-topic-panel.tsx'
 import { TopicQueue } from './topic-queue.tsx'
@@ -14,7 +15,7 @@ export function DiscussionLayout({ until, timeZone }: { until: Instant | null; t
       <CurrentTopicPanel />
       <CurrentTopicNotes />
       <TopicQueue until={until} timeZone={timeZone} />
-      <TopicList status="discussed" title="Discussed" empty="Topics we’ve discussed show up here." />
+      <TopicList status="discussed" title={t('Discussed')} empty={t('Topics we’ve discussed show up here.')} />
       <ParkedTopics />
     </div>
   )

@@ -14,7 +14,7 @@ export function PhaseAndTime({ event }: Parameters<typeof EventTimeStatus>[0]): 
   const phase = useBoard((state) => state.view.phase)
   return (
     <p className="phase-fact fact text-muted">
-      {phaseNames[phase]}
+      {phaseNames()[phase]}
       <span className="hour-fact">
         <EventTimeStatus event={event} />
       </span>

@@ -7,6 +7,7 @@ import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { PhaseClock } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { SoundButton } from './sound-button.tsx'
 import { useSecondsLeft } from './use-countdown.ts'
 
@@ -67,7 +68,7 @@ export function PhaseTimerCup({ clock, people, done, className }: PhaseTimerCupP
       className={className}
       fraction={(seconds * 1000) / clock.lengthMs}
       label={formatMinutesSeconds(seconds * 1000)}
-      text={seconds > 0 ? `${spokenDurationText(seconds * 1000)} left.` : 'Time’s up.'}
+      text={seconds > 0 ? `${spokenDurationText(seconds * 1000)} left.` : t('Time’s up.')}
       total={people}
       filled={done}
       over={seconds === 0}
@@ -78,7 +79,7 @@ export function PhaseTimerCup({ clock, people, done, className }: PhaseTimerCupP
 function PhaseTimerLabel({ clock, voting }: { clock: PhaseClock; voting: boolean }): ReactNode {
   const over = useSecondsLeft(asTimebox(clock)) === 0
   const what = voting ? 'to vote' : 'to propose topics'
-  return <span className="font-semibold">{over ? 'Time’s up.' : `Time ${what}`}</span>
+  return <span className="font-semibold">{over ? t('Time’s up.') : `Time ${what}`}</span>
 }
 
 function usePhaseTimerAnnouncements({ lengthMs }: PhaseClock, seconds: number): void {

@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import { t } from '#lib/translation/t'
 
 const presetMinutes = [1, 2, 3, 5]
 
@@ -27,7 +28,7 @@ export function PhaseTimerMenu({ onClose }: { onClose: () => void }): ReactNode 
     event.preventDefault()
     const form = event.currentTarget
     const seconds = parseTimerLength(String(new FormData(form).get('length')))
-    const message = 'Enter minutes, like 4 or 1:30. The shortest time is 10 seconds, the longest 1 hour.'
+    const message = t('Enter minutes, like 4 or 1:30. The shortest time is 10 seconds, the longest 1 hour.')
     setError(seconds === null ? message : null)
     if (seconds === null) {
       store.announce(message)
@@ -38,7 +39,7 @@ export function PhaseTimerMenu({ onClose }: { onClose: () => void }): ReactNode 
     start(seconds)
   }
   return (
-    <fieldset className="clock-lengths" aria-label="Set a timer">
+    <fieldset className="clock-lengths" aria-label={t('Set a timer')}>
       {presetMinutes.map((minutes, at) => (
         <Button key={minutes} size="small" variant="secondary" autoFocus={at === 0} onClick={() => start(minutes * 60)}>
           {minutes} min
@@ -48,17 +49,17 @@ export function PhaseTimerMenu({ onClose }: { onClose: () => void }): ReactNode 
         <TextInput
           scope="clock"
           name="length"
-          label="Other length"
+          label={t('Other length')}
           placeholder="1:30"
           autoComplete="off"
           errors={error ? [error] : []}
         />
         <Button size="small" variant="secondary" type="submit">
-          Start
+          {t('Start')}
         </Button>
       </form>
       <Button size="small" variant="quiet" onClick={onClose}>
-        Cancel
+        {t('Cancel')}
       </Button>
     </fieldset>
   )

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { meetingHasEnded } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 
 /** Shown instead of private notes to someone who has not taken part. "Join the discussion" reveals the notes. */
 export function PrivateNotesNotice(): ReactNode {
@@ -19,10 +20,10 @@ export function PrivateNotesNotice(): ReactNode {
 
   return (
     <div className="grid justify-items-start gap-3">
-      <p className="text-muted">These notes are only for people who take part in the event.</p>
+      <p className="text-muted">{t('These notes are only for people who take part in the event.')}</p>
       {name && isOn ? (
         <Button size="small" data-key="line" onClick={() => void join(name)}>
-          Join the discussion
+          {t('Join the discussion')}
         </Button>
       ) : null}
       {error ? (

@@ -9,6 +9,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { BoardView, PersonView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** The people with a raised hand, in speaking order. People who haven't spoken yet come first. */
 export function raisedHandsOf({ people }: Pick<BoardView, 'people'>): PersonView[] {
@@ -36,7 +37,7 @@ export function RaiseHandButton({ topicId, variant }: { topicId: Id; variant: 's
       command={{ type: up ? 'lower-hand' : 'raise-hand', topicId, participantId: me }}
     >
       <Icon of={Hand} />
-      {up ? 'Lower hand' : 'Raise hand'}
+      {up ? t('Lower hand') : t('Raise hand')}
     </CommandButton>
   )
 }

@@ -6,13 +6,14 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 
 /** Lets the moderator raise a hand for someone in the room who has no phone. */
 export function RaiseHandOnBehalfControl({ topicId }: { topicId: Id }): ReactNode {
   const [open, unfold] = useState(false)
   return (
     <details className="fold" onToggle={(event) => unfold(event.currentTarget.open)}>
-      <summary>Raise a hand for someone</summary>
+      <summary>{t('Raise a hand for someone')}</summary>
       {open ? <RaiseHandForm topicId={topicId} /> : null}
     </details>
   )
@@ -27,8 +28,13 @@ function RaiseHandForm({ topicId }: { topicId: Id }): ReactNode {
   return (
     <div className="raise-for">
       <span className="select">
-        <select aria-label="Whose hand" className="input" value={id} onChange={(event) => choose(event.target.value)}>
-          <option value="">Choose a person</option>
+        <select
+          aria-label={t('Whose hand')}
+          className="input"
+          value={id}
+          onChange={(event) => choose(event.target.value)}
+        >
+          <option value="">{t('Choose a person')}</option>
           {people.map((person) => (
             <option key={person.id} value={person.id}>
               {person.name}
@@ -43,7 +49,7 @@ function RaiseHandForm({ topicId }: { topicId: Id }): ReactNode {
         aria-disabled={!id || undefined}
         command={{ type: 'raise-hand', topicId, participantId: id }}
       >
-        Raise
+        {t('Raise')}
       </CommandButton>
     </div>
   )

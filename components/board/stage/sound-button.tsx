@@ -6,6 +6,7 @@ import { playAlerts, setAlertEnabled } from '#components/board/live/alerts.ts'
 import { useAlertEnabled } from '#components/board/live/use-alert-enabled.ts'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
 
 /** Turns the timer's sound on or off. The tap also unlocks audio, which browsers allow only after a user gesture. */
 export function SoundButton(): ReactNode {
@@ -19,11 +20,11 @@ export function SoundButton(): ReactNode {
       size="small"
       variant="quiet"
       className="sound-button"
-      aria-label={on ? 'Turn off sound' : undefined}
+      aria-label={on ? t('Turn off sound') : undefined}
       onClick={() => void toggle()}
     >
       <Icon of={on ? Volume2 : VolumeX} />
-      {on ? null : 'Turn on sound'}
+      {on ? null : t('Turn on sound')}
     </Button>
   )
 }

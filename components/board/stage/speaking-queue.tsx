@@ -7,6 +7,7 @@ import { useDiscussionControls } from '#components/board/parts/on-demand-control
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { raisedHandsOf } from './raise-hand-button.tsx'
 
 export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
@@ -20,7 +21,7 @@ export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
     // A long list scrolls, so it must be focusable for keyboard users.
     <section aria-labelledby="speakers" className="speakers" tabIndex={several ? 0 : undefined}>
       <h3 id="speakers" className={waiting && !speaker ? 'speakers-title' : 'sr-only'}>
-        {waiting && !speaker ? 'Waiting to speak' : 'Speaking'}
+        {waiting && !speaker ? t('Waiting to speak') : t('Speaking')}
       </h3>
       {speaker ? (
         <p className="speaker">
@@ -52,8 +53,8 @@ export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
       {takesPart && !speaker && !waiting ? (
         <p className="speakers-advice text-muted">
           {controls
-            ? 'Raised hands show up here.'
-            : 'Raise your hand to speak, and add a note when something’s worth remembering.'}
+            ? t('Raised hands show up here.')
+            : t('Raise your hand to speak, and add a note when something’s worth remembering.')}
         </p>
       ) : null}
       <RefusalMessage place="hands" />

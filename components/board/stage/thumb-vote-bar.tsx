@@ -5,6 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayGiveThumb } from '#components/board/live/thumb-vote-state.ts'
 import { thumbVotePrompt, thumbVoteResultText } from '#components/board/live/thumb-vote-texts.ts'
+import { t } from '#lib/translation/t'
 import { useSecondsLeft, useSecondsUntil } from './use-countdown.ts'
 
 /** The thumb vote buttons, fixed to the bottom of a phone's screen. Wider screens show them with the current topic. */
@@ -23,13 +24,13 @@ export function ThumbVoteBar(): ReactNode {
   return (
     <div className="thumb-bar">
       <p id="thumb-bar-title">
-        <strong>{result ?? 'Another sip?'}</strong>
+        <strong>{result ?? t('Another sip?')}</strong>
         {round.open ? <span className="fact">{question}</span> : null}
         {closesIn > 0 ? <span className="fact thumb-seconds">{`${closesIn} sec`}</span> : null}
       </p>
       {round.open ? (
         <fieldset aria-labelledby="thumb-bar-title">
-          {thumbChoices.map(({ value, sign, word, accessibleLabel }) => (
+          {thumbChoices().map(({ value, sign, word, accessibleLabel }) => (
             <button
               key={value}
               type="button"

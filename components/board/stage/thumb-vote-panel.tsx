@@ -16,6 +16,7 @@ import {
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { RoundView, Tally } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { useSecondsUntil } from './use-countdown.ts'
 
 export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
@@ -32,14 +33,14 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
   const counts = open ? null : (round?.tally ?? null)
   const heading = (
     <h3 id="thumbs-title" className="thumbs-title">
-      {result ?? 'Another sip?'}
+      {result ?? t('Another sip?')}
     </h3>
   )
   if (realThumbs)
     return (
       <div className="thumbs">
         {heading}
-        <p>Show your thumb: up for more time, down to move on.</p>
+        <p>{t('Show your thumb: up for more time, down to move on.')}</p>
       </div>
     )
   return (
@@ -54,13 +55,13 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
           </>
         )}
       </p>
-      {open && lacksTable ? <p>Choose your table to vote.</p> : null}
+      {open && lacksTable ? <p>{t('Choose your table to vote.')}</p> : null}
       <fieldset
         className={open ? 'thumbs-row open needs-script' : 'thumbs-row needs-script'}
         aria-labelledby="thumbs-title"
         hidden={lacksTable && !counts}
       >
-        {thumbChoices.map(({ value, sign, word, accessibleLabel }) => (
+        {thumbChoices().map(({ value, sign, word, accessibleLabel }) => (
           <button
             key={value}
             type="button"
@@ -79,7 +80,7 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
           </button>
         ))}
       </fieldset>
-      <p className="fact text-muted">{round ? <ThumbVoteStatus round={round} runs={runs} /> : 'One moment…'}</p>
+      <p className="fact text-muted">{round ? <ThumbVoteStatus round={round} runs={runs} /> : t('One moment…')}</p>
       {open && round.tally ? <TallyRow tally={round.tally} /> : null}
       <RefusalMessage place="thumbs" />
     </div>
@@ -101,14 +102,14 @@ function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): 
     )
   }
   if (actsIn > 0) return `Happens ${inSeconds(actsIn)}, unless ${runs ? 'you decide' : `the ${who} decides`} otherwise`
-  return round.actsAt === null ? (runs ? 'It’s your call.' : '') : 'One moment…'
+  return round.actsAt === null ? (runs ? t('It’s your call.') : '') : t('One moment…')
 }
 
 export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode {
   if (round.open || !round.tally || round.thumbs === 0) return null
   return (
     <div className="round-result">
-      <span className="fact text-muted">Last thumb vote</span>
+      <span className="fact text-muted">{t('Last thumb vote')}</span>
       <TallyRow tally={round.tally} />
     </div>
   )
@@ -117,7 +118,7 @@ export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode 
 function TallyRow({ tally }: { tally: Tally }): ReactNode {
   return (
     <ul className="tally fact">
-      {thumbChoices.map(({ value, sign, word }) => (
+      {thumbChoices().map(({ value, sign, word }) => (
         <li key={value} className={`tally-${value}`}>
           <span aria-hidden="true">{sign}</span> {tally[value]} <span className="text-muted">{word.toLowerCase()}</span>
         </li>

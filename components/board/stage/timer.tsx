@@ -6,6 +6,7 @@ import { formatMinutesSeconds, spokenDurationText } from '#components/board/live
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { useSecondsLeft } from './use-countdown.ts'
 
 /** The topic's timer, drawn as a coffee cup with one dot per person. Once time is up, the dots show how many voted. */
@@ -43,9 +44,9 @@ export function TopicTimer({ current }: { current: Current }): ReactNode {
 }
 
 export function presenceText(present: number, people: number): string {
-  if (present === 0) return 'No one is here.'
+  if (present === 0) return t('No one is here.')
   if (people === 1) return '1 person is here.'
-  if (present === people) return people === 2 ? 'Both people are here.' : `All ${people} people are here.`
+  if (present === people) return people === 2 ? t('Both people are here.') : `All ${people} people are here.`
   return `${present} of ${people} people ${present === 1 ? 'is' : 'are'} here.`
 }
 

@@ -8,6 +8,7 @@ import { TopicList } from '#components/board/topics/list.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import type { Instant } from '#lib/board/model/state'
 import { formatTime } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 import { useTopicsThatFitBeforeEnd } from './use-event-end.ts'
 
 /** The topics to discuss, with a divider below the last one that will probably fit before the event ends. */
@@ -31,8 +32,8 @@ export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZon
   return (
     <TopicList
       status="open"
-      title="To discuss"
-      empty={tables ? 'No topics left at this table.' : 'No topics left. Propose one.'}
+      title={t('To discuss')}
+      empty={tables ? t('No topics left at this table.') : t('No topics left. Propose one.')}
       aside={
         line && line.waiting > 0 ? `Time for ${all ? 'all of these' : `${fitting} of ${line.waiting}`}` : undefined
       }

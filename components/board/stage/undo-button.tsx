@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 
 type Props = { actId: Id; text: string; variant: 'secondary' | 'quiet' }
 
@@ -17,7 +18,7 @@ export function UndoButton({ actId, text, variant }: Props): ReactNode {
       command={{ type: 'undo', actId }}
       aria-label={`Undo: ${text}`}
     >
-      Undo
+      {t('Undo')}
     </CommandButton>
   )
 }

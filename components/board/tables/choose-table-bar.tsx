@@ -14,6 +14,7 @@ import { Card } from '#components/ui/card.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { TableList } from './table-list.tsx'
 
@@ -23,7 +24,7 @@ export function ChooseTableBar(): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   const discussing = useBoard(({ view }) => view.phase === 'discussing')
   const waiting = useBoard(({ view }) => view.tables?.filter(needsManualThumbDecision).length ?? 0)
-  const label = useBoard(({ view }) => (table === null ? 'No table yet' : tableLabelOf(view, table)))
+  const label = useBoard(({ view }) => (table === null ? t('No table yet') : tableLabelOf(view, table)))
   const [open, unfold] = useState(false)
   const scanned = useJoinTableFromQrCode()
   useRestoreTableControls()
@@ -32,16 +33,16 @@ export function ChooseTableBar(): ReactNode {
     return (
       <Card as="section" size="small" aria-labelledby="which-table" className="table-choice">
         <h2 id="which-table" className="text-title">
-          Which table are you at?
+          {t('Which table are you at?')}
         </h2>
         <TableList />
         <RefusalMessage place="table" />
       </Card>
     )
   return (
-    <section aria-label="Tables" className={moderator ? 'table-bar moderated' : 'table-bar'}>
+    <section aria-label={t('Tables')} className={moderator ? 'table-bar moderated' : 'table-bar'}>
       <button type="button" className="table-fold touch" aria-expanded={open} onClick={() => unfold(!open)}>
-        <strong>{label}</strong> · {table === null ? 'Choose' : 'Change'} <Icon of={ChevronDown} />
+        <strong>{label}</strong> · {table === null ? t('Choose') : t('Change')} <Icon of={ChevronDown} />
       </button>
       {moderator && waiting > 0 ? (
         <span className="table-waits fact">
@@ -86,7 +87,7 @@ function TableControlsToggle(): ReactNode {
   }
   return (
     <Button size="small" variant="secondary" className="needs-script" onClick={toggle}>
-      {runs ? 'Stop running it' : 'Run this table'}
+      {runs ? t('Stop running it') : t('Run this table')}
     </Button>
   )
 }

@@ -8,6 +8,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { MAX_TABLES } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 /** The suggested maximum of people per table, so that everyone gets to speak. */
@@ -24,8 +25,9 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
   return (
     <>
       <p>
-        Topics and votes stay shared. Each table gets its own timer and thumb vote, and anyone at it can run it. Count
-        people online as a table.
+        {t(
+          'Topics and votes stay shared. Each table gets its own timer and thumb vote, and anyone at it can run it. Count people online as a table.',
+        )}
       </p>
       <fieldset className="table-counts">
         <legend className="fact text-muted">
@@ -50,7 +52,7 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
           aria-disabled={count === tables || undefined}
           command={{ type: 'set-tables', count }}
         >
-          {count === 1 ? 'Go back to one table' : `Split into ${count} tables`}
+          {count === 1 ? t('Go back to one table') : `Split into ${count} tables`}
         </CommandButton>
       </div>
       <RefusalMessage place="split" />
@@ -71,7 +73,7 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
       {tables > 1 && address ? (
         <div>
           <ButtonLink href={paths.tableCards(slug)} plain target="_blank" variant="secondary">
-            Print table cards
+            {t('Print table cards')}
           </ButtonLink>
         </div>
       ) : null}
@@ -103,7 +105,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
         id={id}
         dir="auto"
         className="input"
-        placeholder="Name (optional)"
+        placeholder={t('Name (optional)')}
         maxLength={30}
         autoComplete="off"
         value={typed ?? saved}
@@ -112,7 +114,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
       />
       {wallPath ? (
         <a href={wallPath} target="_blank" rel="noreferrer" aria-label={`Screen of table ${table}`}>
-          Screen
+          {t('Screen')}
         </a>
       ) : null}
       <RefusalMessage place={place} />

@@ -9,6 +9,7 @@ import { cx } from '#components/ui/cx.ts'
 import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 /** Lists each table with its number of people, topic and time left. Clicking a table moves the viewer to it. */
@@ -45,8 +46,8 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
       </span>{' '}
       {discussing ? (
         <span dir="auto" className="table-topic fact">
-          {waits ? <strong>Needs a decision · </strong> : null}
-          {title ?? 'Between topics'}
+          {waits ? <strong>{t('Needs a decision ·')} </strong> : null}
+          {title ?? t('Between topics')}
         </span>
       ) : null}
     </button>
@@ -55,6 +56,6 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
 
 function TableTimeLeft({ current: { timebox, roundId } }: { current: Current }): ReactNode {
   const time = formatMinutesSeconds(useSecondsLeft(timebox) * 1000)
-  if (roundId) return <span className="table-time fact">Voting</span>
-  return <span className="table-time fact font-mono">{timebox.endsAt === null ? 'Paused' : time}</span>
+  if (roundId) return <span className="table-time fact">{t('Voting')}</span>
+  return <span className="table-time fact font-mono">{timebox.endsAt === null ? t('Paused') : time}</span>
 }

@@ -7,6 +7,7 @@ import { ownerAndDueText } from '#components/board/live/labels-and-formatting.ts
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 export function OwnerAndDueDateFields({
   ownerId,
@@ -22,8 +23,8 @@ export function OwnerAndDueDateFields({
     <div className="line-assign">
       {isChathamHouse ? null : (
         <span className="select">
-          <select name="ownerId" aria-label="Owner" className="input" defaultValue={isOwnerOnBoard ? ownerId : ''}>
-            <option value="">No owner yet</option>
+          <select name="ownerId" aria-label={t('Owner')} className="input" defaultValue={isOwnerOnBoard ? ownerId : ''}>
+            <option value="">{t('No owner yet')}</option>
             {[...people.values()].map(({ id, name }) => (
               <option key={id} value={id}>
                 {name}
@@ -35,7 +36,7 @@ export function OwnerAndDueDateFields({
       )}
       <label className="line-due">
         due
-        <input type="date" name="due" aria-label="Due date" className="input" defaultValue={due} />
+        <input type="date" name="due" aria-label={t('Due date')} className="input" defaultValue={due} />
       </label>
     </div>
   )

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** A link for organizers to the library resource with this URL or, if there is none, to the form that adds it. */
 export function AddToLibraryLink({ address }: { address: string }): ReactNode {
@@ -16,7 +17,7 @@ export function AddToLibraryLink({ address }: { address: string }): ReactNode {
   }, [address])
   return (
     <TextLink href={slug ? paths.resource(slug) : paths.organizeNewResource(address)} className="fact">
-      {slug ? 'In the library' : 'Add to library'}
+      {slug ? t('In the library') : t('Add to library')}
       <span className="sr-only">: {address}</span>
     </TextLink>
   )

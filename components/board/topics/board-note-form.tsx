@@ -10,12 +10,13 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Id, LineKind } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { findUrls, missingUrlMessage } from '#lib/markdown/urls'
+import { t } from '#lib/translation/t'
 import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
 import { type LineDraft, useNoteDraft } from './use-note-draft.ts'
 
-const kinds = Object.keys(noteKindLabels) as LineKind[]
+const kinds = Object.keys(noteKindLabels()) as LineKind[]
 
 type Props = { topicId: Id; title: string; line?: LineView; onDone?: () => void }
 
@@ -53,8 +54,8 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
     const { text } = content
     if (!text) return
     if (content.kind === 'link' && findUrls(text).length === 0) {
-      setError({ message: missingUrlMessage, byBoard: false })
-      store.announce(missingUrlMessage)
+      setError({ message: missingUrlMessage(), byBoard: false })
+      store.announce(missingUrlMessage())
       input.current?.focus()
       return
     }
@@ -98,8 +99,8 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
         autoComplete="off"
         enterKeyHint="send"
         data-key={line ? undefined : 'line'}
-        placeholder={line ? undefined : 'Add a note'}
-        aria-label={line ? 'Note' : `Add a note to ${title}`}
+        placeholder={line ? undefined : t('Add a note')}
+        aria-label={line ? t('Note') : `Add a note to ${title}`}
         aria-invalid={error ? true : undefined}
         aria-describedby={error ? errorId : line ? undefined : `${errorId}-readers`}
         defaultValue={line?.text}
@@ -110,21 +111,21 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
       <span className="select">
         <select
           name="kind"
-          aria-label="Kind of note"
+          aria-label={t('Kind of note')}
           className="input"
           value={kind}
           onChange={(event) => setKind(event.target.value as LineKind)}
         >
           {kinds.map((one) => (
             <option key={one} value={one}>
-              {noteKindLabels[one]}
+              {noteKindLabels()[one]}
             </option>
           ))}
         </select>
         <Icon of={ChevronDown} />
       </span>
       <SendButton variant="secondary" busy={busy}>
-        {line ? 'Save' : 'Add'}
+        {line ? t('Save') : t('Add')}
       </SendButton>
       {kind === 'action' ? (
         <OwnerAndDueDateFields key={assigned.round} ownerId={assigned.ownerId} due={assigned.due} />

@@ -18,6 +18,7 @@ import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { CarriedOverTopicOrigin } from './carried-over-topic-origin.tsx'
@@ -142,9 +143,9 @@ function TopicDetails({ details, brief }: { details: string; brief: boolean }): 
     <details className="fold topic-gist" onToggle={(event) => unfold(event.currentTarget.open)}>
       <summary>
         <span className="gist">
-          {excerpt} <b>More</b>
+          {excerpt} <b>{t('More')}</b>
         </span>
-        <b className="less">Show less</b>
+        <b className="less">{t('Show less')}</b>
       </summary>
       <TopicDetailsText details={details} folded={!unfolded} />
     </details>

@@ -10,6 +10,7 @@ import type { Origin } from '#lib/board/view/topic-origin'
 import type { TopicView } from '#lib/board/view/view'
 import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 
@@ -22,7 +23,7 @@ export function CarriedOverTopicOrigin({ topic: { title, hidden }, carried }: Pr
   const origin = hidden && known ? { ...known, title } : known
   return (
     <p className="fact text-muted wrap-anywhere">
-      {origin ? <TopicHistoryText origin={origin} title={title} /> : 'Carried over from an earlier event'}
+      {origin ? <TopicHistoryText origin={origin} title={title} /> : t('Carried over from an earlier event')}
     </p>
   )
 }

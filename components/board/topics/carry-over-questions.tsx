@@ -4,6 +4,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { CarryQuestions } from '#lib/board/queries-carry-over'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
@@ -26,7 +27,7 @@ export function CarryOverQuestions({
   return (
     <Card as="section" aria-labelledby="still-interested" className="mt-6 grid gap-5">
       <h2 id="still-interested" className="text-title">
-        Still interested?
+        {t('Still interested?')}
       </h2>
       {count === 0 ? null : waiting.length > 0 ? (
         <p>
@@ -37,8 +38,8 @@ export function CarryOverQuestions({
       ) : (
         <p>
           You have {formatCount(count, 'topic')} from earlier events.{' '}
-          <TextLink href={paths.signIn(paths.board(slug))}>Sign in</TextLink> to bring {count === 1 ? 'it' : 'them'}{' '}
-          back.
+          <TextLink href={paths.signIn(paths.board(slug))}>{t('Sign in')}</TextLink> to bring{' '}
+          {count === 1 ? 'it' : 'them'} back.
         </p>
       )}
       {waiting.map(({ boardId, topicId, title, details, anonymous, revealsAuthor }, at) => (
@@ -65,11 +66,13 @@ export function CarryOverQuestions({
           <div className="flex flex-wrap gap-3">
             {revealsAuthor ? null : (
               <CarryOverAnswerForm token={token} action="bring" boardId={boardId} topicId={topicId} id={ids[at]}>
-                Bring it back<span className="sr-only">: {title}</span>
+                {t('Bring it back')}
+                <span className="sr-only">: {title}</span>
               </CarryOverAnswerForm>
             )}
             <CarryOverAnswerForm token={token} action="let-go" boardId={boardId} topicId={topicId}>
-              Drop it<span className="sr-only">: {title}</span>
+              {t('Drop it')}
+              <span className="sr-only">: {title}</span>
             </CarryOverAnswerForm>
           </div>
         </div>

@@ -3,6 +3,7 @@
 import { type ReactNode, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { TopicNoteList } from './topic-note-list.tsx'
 
 /** A topic's notes, in a collapsed section of its card. An open topic without notes gets no section and no form. */
@@ -28,7 +29,7 @@ export function CollapsibleTopicNotes({
       className={count === 0 ? 'fold needs-script' : 'fold'}
       onToggle={(event) => unfold(event.currentTarget.open)}
     >
-      <summary>{count === 0 ? 'Add a note' : `Notes · ${count}`}</summary>
+      <summary>{count === 0 ? t('Add a note') : `Notes · ${count}`}</summary>
       <TopicNoteList topicId={topicId} title={title} bare={!unfolded} />
     </details>
   )

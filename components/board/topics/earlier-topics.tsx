@@ -10,6 +10,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { EarlierTopic } from '#lib/board/view/topic-origin'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { TopicHistoryText } from './carried-over-topic-origin.tsx'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
@@ -49,7 +50,7 @@ export function EarlierTopics(): ReactNode {
         }}
       >
         <summary id={headId}>From earlier events · {left.length}</summary>
-        <p className="text-muted">Topics we never got to. Bring yours back, or bring up someone else’s.</p>
+        <p className="text-muted">{t('Topics we never got to. Bring yours back, or bring up someone else’s.')}</p>
         <ul className="earlier-list">
           {shown.map((topic) => (
             <EarlierTopicItem key={earlierTopicKey(topic)} topic={topic} />
@@ -97,7 +98,7 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
           if (!isSecondClick(event)) void carryIn()
         }}
       >
-        {mine ? 'Bring it back' : 'Bring it up'}
+        {mine ? t('Bring it back') : t('Bring it up')}
         <BusyDots on={busy} />
       </Button>
     </li>

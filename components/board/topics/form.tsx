@@ -10,6 +10,7 @@ import { Button } from '#components/ui/button.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { Checkbox, TextArea } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { PopularTopicSuggestions } from './popular-topic-suggestions.tsx'
 import { TopicTitleField } from './topic-title-field.tsx'
 import { useSimilarTopics } from './use-similar-topics.ts'
@@ -59,7 +60,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
     const form = event.currentTarget
     const { title, details, anonymous } = readTopicForm(form)
     if (!title) {
-      const message = 'Enter a topic first.'
+      const message = t('Enter a topic first.')
       setRefusal({ code: missingTitleCode, message, fields: { title: [message] } })
       store.announce(message)
       focusField(form, 'title')
@@ -118,7 +119,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
     onDone?.()
   }
 
-  if (!topicId && !proposing) return <p className="text-muted">This board isn’t taking new topics right now.</p>
+  if (!topicId && !proposing) return <p className="text-muted">{t('This board isn’t taking new topics right now.')}</p>
   return (
     <form
       ref={element}
@@ -145,8 +146,8 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
         ref={detailsField}
         scope={scope}
         name="details"
-        label="Details"
-        hint="You can use Markdown."
+        label={t('Details')}
+        hint={t('You can use Markdown.')}
         optional
         rows={2}
         maxLength={2000}
@@ -161,12 +162,12 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
           scope={scope}
           name="anonymous"
           onChange={(event) => saveAnonymous(event.currentTarget.checked)}
-          label="Post anonymously"
-          hint="No one on the board sees your name, not even moderators."
+          label={t('Post anonymously')}
+          hint={t('No one on the board sees your name, not even moderators.')}
         />
       )}
       <div className="flex flex-wrap gap-3">
-        <SendButton busy={busy}>{topicId ? 'Save' : 'Propose'}</SendButton>
+        <SendButton busy={busy}>{topicId ? t('Save') : t('Propose')}</SendButton>
         {onCancel ? (
           <Button
             variant="secondary"
@@ -175,7 +176,7 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
               onCancel()
             }}
           >
-            Cancel
+            {t('Cancel')}
           </Button>
         ) : null}
       </div>

@@ -10,6 +10,7 @@ import { cx } from '#components/ui/cx.ts'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { useMyTopicsFilter } from './my-topics-filter.tsx'
@@ -55,7 +56,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
         </h2>
         <span className="fact text-muted">
           {aside ?? (others ? null : all.length)}
-          {placed ? manualOrderSuffix : ''}
+          {placed ? manualOrderSuffix() : ''}
         </span>
       </div>
       {status === 'open' ? <HiddenTopicsHint /> : null}
@@ -100,7 +101,7 @@ function HiddenTopicsHint(): ReactNode {
   return (
     <p className="column-word text-muted">
       {moderator
-        ? 'Only moderators can see all topics until voting starts.'
+        ? t('Only moderators can see all topics until voting starts.')
         : `${others > 0 ? `${formatCount(others, 'topic')} from other people. ` : ''}You’ll see each other’s topics when voting starts.`}
     </p>
   )
@@ -113,5 +114,5 @@ function FirstPaintBlocker({ id }: { id: string }): ReactNode {
 
 export function ParkedTopics({ grid = false }: { grid?: boolean }): ReactNode {
   const any = useBoard((state) => state.view.topics.some(({ status }) => status === 'parked'))
-  return any ? <TopicList status="parked" title="Parked" grid={grid} /> : null
+  return any ? <TopicList status="parked" title={t('Parked')} grid={grid} /> : null
 }

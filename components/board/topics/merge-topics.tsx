@@ -8,6 +8,7 @@ import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { directionOf, fold } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
@@ -47,12 +48,12 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
       <>
         <p>
           {topic?.merged
-            ? 'Other topics are merged into this one. Unmerge them first, or merge the other way around.'
-            : 'There’s no other topic to merge it with.'}
+            ? t('Other topics are merged into this one. Unmerge them first, or merge the other way around.')
+            : t('There’s no other topic to merge it with.')}
         </p>
         <div>
           <Button variant="secondary" onClick={close}>
-            Close
+            {t('Close')}
           </Button>
         </div>
       </>
@@ -64,7 +65,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
         {stacking ? '' : 'People who voted for both get one vote back. '}You can unmerge them later.
       </p>
       {others.length > maxTopicsWithoutSearch ? (
-        <Field scope="merge" name="search" label="Search topics">
+        <Field scope="merge" name="search" label={t('Search topics')}>
           {(control) => (
             <input
               {...control}
@@ -79,7 +80,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
         </Field>
       ) : null}
       <fieldset className="merge-list">
-        <legend className="sr-only">Merge into</legend>
+        <legend className="sr-only">{t('Merge into')}</legend>
         {found.map(({ id, title, votes }) => (
           <label key={id}>
             <input type="radio" name="into" value={id} checked={chosen === id} onChange={() => choose(id)} />
@@ -89,15 +90,15 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
             {votes === undefined ? null : <span className="fact text-muted">{formatCount(votes, 'vote')}</span>}
           </label>
         ))}
-        {found.length === 0 ? <p className="text-muted">No matching topics.</p> : null}
+        {found.length === 0 ? <p className="text-muted">{t('No matching topics.')}</p> : null}
       </fieldset>
       <RefusalMessage place="merge" />
       <div className="flex flex-wrap gap-3">
         <Button type="submit" aria-disabled={into ? undefined : true}>
-          Merge
+          {t('Merge')}
         </Button>
         <Button variant="secondary" onClick={close}>
-          Cancel
+          {t('Cancel')}
         </Button>
       </div>
     </form>

@@ -8,6 +8,7 @@ import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type Props = {
@@ -22,13 +23,13 @@ export function MergedTopics({ intoId, merged, whole = false }: Props): ReactNod
   const moderator = useBoard(({ me, view }) => !whole && me?.moderator === true && view.stage !== 'closed')
   const words = useBoard(returnedVoteTextsOf, hasSameJson)
   return (
-    <ul className="merged" aria-label="Merged into this topic">
+    <ul className="merged" aria-label={t('Merged into this topic')}>
       {merged.map(({ id, title, details }) => {
         const word = words[id]
         return (
           <li key={id}>
             <span className="min-w-0 wrap-anywhere">
-              <span className="fact text-muted">Includes </span>
+              <span className="fact text-muted">{t('Includes')} </span>
               {bidiIsolate(title)}
             </span>
             {moderator ? (
@@ -40,7 +41,7 @@ export function MergedTopics({ intoId, merged, whole = false }: Props): ReactNod
                 command={{ type: 'unmerge-topic', topicId: id }}
                 aria-label={`Unmerge ${title}`}
               >
-                Unmerge
+                {t('Unmerge')}
               </CommandButton>
             ) : null}
             {word ? <p className="merged-word">{word}</p> : null}
@@ -61,7 +62,7 @@ function MergedTopicDetails({ details, whole }: { details: string; whole: boolea
     )
   return (
     <details className="fold merged-details">
-      <summary>Details</summary>
+      <summary>{t('Details')}</summary>
       <TopicDetailsText details={details} />
     </details>
   )
@@ -83,7 +84,7 @@ export function returnedVotesText(
 ): string {
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true
-  const why = own ? 'You can’t vote for your own topic here' : 'You voted for both'
+  const why = own ? t('You can’t vote for your own topic here') : t('You voted for both')
   return `${why}, so you got ${formatCount(votes, 'vote')} back.`
 }
 

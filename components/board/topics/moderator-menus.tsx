@@ -10,17 +10,19 @@ import { HideButton } from '#components/board/parts/hide-button.tsx'
 import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import type { Move } from './reorder-topics.ts'
 import { TopicDragHandle } from './topic-drag-handle.tsx'
 import { useMoveTopic } from './use-move-topic.ts'
 
-const moves: { move: Move; words: string; name: (title: string) => string }[] = [
-  { move: 'top', words: 'Move to top', name: (title) => `Move ${title} to top` },
-  { move: 'up', words: 'Move up', name: (title) => `Move ${title} up` },
-  { move: 'down', words: 'Move down', name: (title) => `Move ${title} down` },
-]
+const moves = perLanguage((): { move: Move; words: string; name: (title: string) => string }[] => [
+  { move: 'top', words: t('Move to top'), name: (title) => `Move ${title} to top` },
+  { move: 'up', words: t('Move up'), name: (title) => `Move ${title} up` },
+  { move: 'down', words: t('Move down'), name: (title) => `Move ${title} down` },
+])
 
 /** A moderator's drag handle and menu on a topic's card. The menu also has Edit and Withdraw for their own topics. */
 export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
@@ -79,7 +81,7 @@ function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicVie
   return (
     <>
       {several
-        ? moves.map(({ move: to, words, name }) => (
+        ? moves().map(({ move: to, words, name }) => (
             <Button key={words} size="small" variant="secondary" aria-label={name(title)} onClick={() => move(to)}>
               {words}
             </Button>
@@ -92,7 +94,7 @@ function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicVie
         command={{ type: 'park-topic', topicId }}
         aria-label={`Park ${title}`}
       >
-        Park
+        {t('Park')}
       </CommandButton>
       {several ? (
         <Button
@@ -101,7 +103,7 @@ function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicVie
           aria-label={`Merge ${title} with another topic`}
           onClick={() => openDialog({ kind: 'merge', topicId })}
         >
-          Merge…
+          {t('Merge…')}
         </Button>
       ) : null}
     </>
@@ -118,7 +120,7 @@ export function UnparkButton({ topic: { id: topicId, title } }: { topic: TopicVi
       command={{ type: 'unpark-topic', topicId }}
       aria-label={`Put ${title} back among the topics`}
     >
-      Back to the list
+      {t('Back to the list')}
     </CommandButton>
   )
 }

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 
 /** The "My votes" and "My topics" filters are offered only for lists with more topics than this. */
 const maxUnfilteredTopics = 6
@@ -26,9 +27,9 @@ export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readon
   const among = (some: readonly Id[]) => ids.filter((id) => some.includes(id))
   const filters = { All: ids, 'My votes': among(votes), 'My topics': among(topics) }
   const chips = (
-    <fieldset aria-label="Topics to show" className="own-filter needs-script">
+    <fieldset aria-label={t('Topics to show')} className="own-filter needs-script">
       {Object.entries(filters).map(([name, found]) => {
-        const pressed = name === (chosen?.name ?? 'All')
+        const pressed = name === (chosen?.name ?? t('All'))
         return (
           <button
             key={name}

@@ -6,6 +6,7 @@ import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { t } from '#lib/translation/t'
 
 const noSubscription = () => () => undefined
 
@@ -58,8 +59,8 @@ export function NameAndAdmissionCodeForm({
     event.preventDefault()
     const name = input('name')?.value.trim() ?? ''
     const code = input('code')?.value.trim() ?? ''
-    if (asksName && !name) return showError('name', 'Enter your name.')
-    if (asksCode && !code) return showError('code', 'Enter the board code. The moderator has it.')
+    if (asksName && !name) return showError('name', t('Enter your name.'))
+    if (asksCode && !code) return showError('code', t('Enter the board code. The moderator has it.'))
     setBusy(true)
     const outcome = await join(name, code)
     setBusy(false)
@@ -68,13 +69,13 @@ export function NameAndAdmissionCodeForm({
       return showError(asksCode && (joinCodeRefusals.has(reason) || !asksName) ? 'code' : 'name', message)
     }
     setError(null)
-    store.announce(name ? `You joined as ${bidiIsolate(name)}.` : 'You joined.')
+    store.announce(name ? `You joined as ${bidiIsolate(name)}.` : t('You joined.'))
   }
 
   if (blocked)
     return (
-      <Notice silent tone="warning" className="board-join" title="Your browser is blocking cookies.">
-        To join, allow cookies for this site and reload the page. You can follow along without them.
+      <Notice silent tone="warning" className="board-join" title={t('Your browser is blocking cookies.')}>
+        {t('To join, allow cookies for this site and reload the page. You can follow along without them.')}
       </Notice>
     )
   const errors = (field: Field) => (error?.field === field ? [error.message] : [])
@@ -87,14 +88,14 @@ export function NameAndAdmissionCodeForm({
             Join as a guest, or <a href={signIn}>sign in</a>.
           </>
         ) : (
-          'To join, you need the board code or an RSVP.'
+          t('To join, you need the board code or an RSVP.')
         )}
       </p>
       {asksName ? (
         <TextInput
           scope={scope}
           name="name"
-          label="Your name"
+          label={t('Your name')}
           autoComplete="name"
           maxLength={60}
           defaultValue={store.get().viewer.invitedName}
@@ -105,7 +106,7 @@ export function NameAndAdmissionCodeForm({
         <TextInput
           scope={scope}
           name="code"
-          label="Board code"
+          label={t('Board code')}
           autoComplete="off"
           autoCapitalize="characters"
           spellCheck={false}
@@ -113,7 +114,7 @@ export function NameAndAdmissionCodeForm({
           errors={errors('code')}
         />
       ) : null}
-      <SendButton busy={busy}>Join</SendButton>
+      <SendButton busy={busy}>{t('Join')}</SendButton>
     </form>
   )
 }

@@ -6,6 +6,7 @@ import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** The Edit and Withdraw buttons for the viewer's own topic, shown until the topic is discussed. */
 export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
@@ -23,7 +24,7 @@ export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
           aria-label={`Edit ${title}`}
           onClick={() => openDialog({ kind: 'edit', topicId })}
         >
-          Edit
+          {t('Edit')}
         </Button>
       )}
       <RemoveTopicButton topic={topic} mine />
@@ -35,7 +36,7 @@ type Props = { topic: TopicView; mine: boolean }
 
 export function RemoveTopicButton({ topic: { id: topicId, title }, mine }: Props): ReactNode {
   const openDialog = useDialog()
-  const word = mine ? 'Withdraw' : 'Remove'
+  const word = mine ? t('Withdraw') : t('Remove')
   return (
     <Button
       size="small"
@@ -45,7 +46,7 @@ export function RemoveTopicButton({ topic: { id: topicId, title }, mine }: Props
       onClick={() =>
         openDialog({
           kind: 'confirm',
-          title: mine ? 'Withdraw your topic?' : 'Remove this topic?',
+          title: mine ? t('Withdraw your topic?') : t('Remove this topic?'),
           text: `“${bidiIsolate(title)}” comes off the board. Everyone who voted for it gets their vote back.`,
           choices: [{ yes: word, command: { type: mine ? 'withdraw-topic' : 'remove-topic', topicId } }],
           place: `topic ${topicId}`,

@@ -4,6 +4,7 @@ import { type ReactNode, useMemo } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { isSecondClick } from '#components/board/parts/command-button.tsx'
 import { isSameTopic } from '#lib/search/rules-title-similarity'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { useFrequentTopics } from './frequent-topics-context.tsx'
 
@@ -21,8 +22,8 @@ export function PopularTopicSuggestions({ onPropose }: { onPropose: (title: stri
   if (left.length === 0) return null
   return (
     <div className="frequent">
-      <p className="fact text-muted">Popular here. Click one to propose it:</p>
-      <ul aria-label="Popular here">
+      <p className="fact text-muted">{t('Popular here. Click one to propose it:')}</p>
+      <ul aria-label={t('Popular here')}>
         {left.map((title) => (
           <li key={title}>
             <button

@@ -8,6 +8,7 @@ import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** A second click within `confirmWindowMs` confirms removing a note. One within `doubleClickMs` is ignored. */
 const confirmWindowMs = 5_000
@@ -34,9 +35,9 @@ export function RemoveNoteButton({ line, mine, author }: { line: LineView; mine:
       const text = `“${bidiIsolate(line.text)}”${author ? ` by ${bidiIsolate(author)}` : ''} comes off the board and won’t be in the published notes.`
       openDialog({
         kind: 'confirm',
-        title: 'Remove this note?',
+        title: t('Remove this note?'),
         text,
-        choices: [{ yes: 'Remove note', command }],
+        choices: [{ yes: t('Remove note'), command }],
         place,
       })
       return
@@ -51,7 +52,7 @@ export function RemoveNoteButton({ line, mine, author }: { line: LineView; mine:
     }
   }
 
-  const word = armed ? 'Yes, remove' : 'Remove'
+  const word = armed ? t('Yes, remove') : t('Remove')
   return (
     <Button
       size="small"

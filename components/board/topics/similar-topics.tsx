@@ -8,6 +8,7 @@ import { castVote } from '#components/board/voting/use-voting.ts'
 import { Button } from '#components/ui/button.tsx'
 import { formatMonth } from '#lib/date-format'
 import type { SimilarTopics as Found } from '#lib/notes/schema-similar-topics'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type SimilarOnBoard = Found['here'][number]
@@ -29,10 +30,10 @@ type SimilarTopicsProps = {
 export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: SimilarTopicsProps): ReactNode {
   if (here.length + earlier.length === 0) return null
   return (
-    <section id={id} tabIndex={-1} aria-label="Similar topics" className="similar">
+    <section id={id} tabIndex={-1} aria-label={t('Similar topics')} className="similar">
       {here.length > 0 ? (
         <div>
-          <p className="similar-title">Already on this board</p>
+          <p className="similar-title">{t('Already on this board')}</p>
           <ul className="similar-list">
             {here.map((topic) => (
               <SimilarTopicItem key={topic.topicId} topic={topic} {...callbacks} />
@@ -44,7 +45,9 @@ export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: Si
         <ul className="similar-list">
           {earlier.map(({ kind, title, when, href }) => (
             <li key={`${href} ${title}`}>
-              <span className="fact text-muted">{kind === 'library' ? 'In the library' : whenDiscussedText(when)}</span>
+              <span className="fact text-muted">
+                {kind === 'library' ? t('In the library') : whenDiscussedText(when)}
+              </span>
               {/* Opens in a new tab, so that the user's draft stays open. */}
               <a dir={directionOf(title)} href={href} target="_blank" rel="noopener" className="wrap-anywhere">
                 {title}
@@ -81,7 +84,7 @@ function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: Simil
   const mayVote = useBoard((state) => mayVoteFor(state, topicId))
   const voted = useBoard((state) => state.me?.votes.includes(topicId) === true)
   const shown = known ?? title
-  const word = voted ? 'You voted for this' : 'Go to topic'
+  const word = voted ? t('You voted for this') : t('Go to topic')
   const vote = (): void => {
     void castVote(live, topicId)
     live.store.announce(`You voted for ${bidiIsolate(shown)}. Your own topic wasn’t added.`)
@@ -102,7 +105,7 @@ function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: Simil
       </span>
       {mayVote ? (
         <Button size="small" variant="secondary" aria-label={`Vote for this instead: ${shown}`} onClick={vote}>
-          Vote for this instead
+          {t('Vote for this instead')}
         </Button>
       ) : (
         <Button size="small" variant="quiet" aria-label={`${word}: ${shown}`} onClick={show}>

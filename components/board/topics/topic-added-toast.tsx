@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
+import { t } from '#lib/translation/t'
 
 const shownMs = 10_000
 
@@ -25,7 +26,7 @@ export function TopicAddedToast(): ReactNode {
   return (
     <div ref={message} className="topic-added">
       <Icon of={CircleCheck} size={20} />
-      <p>Your topic is on the board.</p>
+      <p>{t('Your topic is on the board.')}</p>
       <Button
         size="small"
         variant="quiet"
@@ -34,7 +35,7 @@ export function TopicAddedToast(): ReactNode {
           store.setAdded(null)
         }}
       >
-        See it
+        {t('See it')}
       </Button>
     </div>
   )

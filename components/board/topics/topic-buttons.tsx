@@ -6,6 +6,7 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** The buttons beside a topic's title: Vote, and also Start while no topic is being discussed. */
 export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
@@ -27,7 +28,7 @@ export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
           command={{ type: 'start-topic', topicId }}
           aria-label={`Start discussing ${title}`}
         >
-          Start
+          {t('Start')}
         </CommandButton>
       ) : null}
       <VoteButton hidden={isUnavailable} topicId={topicId} title={title} />

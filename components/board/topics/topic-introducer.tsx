@@ -7,6 +7,7 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type Id, isHiddenUntilVoting } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 
 /** Returns "Ana will introduce it" before a topic is discussed, then "introduced by Ana". Empty without a volunteer. */
 export function introducerTextOf({ index, me }: BoardState, topicId: Id): string {
@@ -42,10 +43,10 @@ export function IntroduceTopicButton({ topic }: { topic: TopicView }): ReactNode
       className="needs-script"
       place={`topic ${topicId}`}
       command={{ type: mine ? 'withdraw-intro' : 'offer-intro', topicId }}
-      title={mine ? undefined : 'Say a few words to open this topic'}
+      title={mine ? undefined : t('Say a few words to open this topic')}
       aria-label={mine ? `Don’t introduce ${title}` : `Introduce ${title}`}
     >
-      {mine ? 'Don’t introduce' : 'Introduce'}
+      {mine ? t('Don’t introduce') : t('Introduce')}
     </CommandButton>
   )
 }

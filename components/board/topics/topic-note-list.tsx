@@ -12,6 +12,7 @@ import { Button } from '#components/ui/button.tsx'
 import type { Id } from '#lib/board/model/state'
 import { urlsOfLine } from '#lib/board/view/extract-urls'
 import type { LineView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { OwnerAndDueDateLabel } from './action-owner-and-due.tsx'
 import { AddToLibraryLink } from './add-to-library-link.tsx'
@@ -63,7 +64,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
     )
   return (
     <li className={line.pending ? 'line pending' : 'line'}>
-      <span className={`line-kind fact line-${line.kind}`}>{noteKindLabels[line.kind]}</span>
+      <span className={`line-kind fact line-${line.kind}`}>{noteKindLabels()[line.kind]}</span>
       <div className="line-body">
         <p dir={directionOf(line.text)} className={line.hidden ? 'hidden-words wrap-anywhere' : 'wrap-anywhere'}>
           <TextWithLinks text={line.text} whole={line.kind === 'link'} />{' '}
@@ -89,7 +90,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
               aria-label={`Edit: ${line.text}`}
               onClick={() => edit(true)}
             >
-              Edit
+              {t('Edit')}
             </Button>
           )}
           <RemoveNoteButton line={line} mine={mine} author={author} />
@@ -109,6 +110,6 @@ function LibrarySuggestion({ line, mine }: { line: LineView; mine: boolean }): R
   const organizer = useBoard((state) => state.viewer.organizer === true)
   const [address] = urlsOfLine(line)
   if (!address) return null
-  if (!organizer) return mine ? <p className="fact text-muted">Suggested for the library</p> : null
+  if (!organizer) return mine ? <p className="fact text-muted">{t('Suggested for the library')}</p> : null
   return <AddToLibraryLink key={address} address={address} />
 }

@@ -2,6 +2,7 @@
 
 import type { ComponentProps, KeyboardEvent, ReactNode } from 'react'
 import { Field } from '#components/ui/field.tsx'
+import { t } from '#lib/translation/t'
 
 type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue'> & {
   scope: string
@@ -14,7 +15,7 @@ type Props = Pick<ComponentProps<'textarea'>, 'ref' | 'defaultValue'> & {
 /** The field for a topic's title. It wraps and grows, but holds one line of text: Enter sends its form. */
 export function TopicTitleField({ scope, errors, text, onType, ...rest }: Props): ReactNode {
   return (
-    <Field scope={scope} name="title" label="What should we talk about?" errors={errors}>
+    <Field scope={scope} name="title" label={t('What should we talk about?')} errors={errors}>
       {(control) => (
         <div className="growing-field">
           <div className="input" data-text={text} />

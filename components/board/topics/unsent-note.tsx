@@ -7,6 +7,7 @@ import { viewerIdsOf } from '#components/board/live/store.ts'
 import { Button } from '#components/ui/button.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { BoardNoteForm } from './board-note-form.tsx'
 import { parseNoteDraft } from './use-note-draft.ts'
 
@@ -58,7 +59,7 @@ export function UnsentNote(): ReactNode {
         setUnsent(null)
       }}
     >
-      Discard
+      {t('Discard')}
     </Button>
   )
   return (

@@ -23,7 +23,7 @@ export function useNoteDraft(key: string | null, onRestored: (draft: LineDraft) 
 export function parseNoteDraft(stored: string): LineDraft {
   try {
     const draft = JSON.parse(stored)
-    if (Object.hasOwn(noteKindLabels, draft.kind) && typeof draft.text === 'string') return draft
+    if (Object.hasOwn(noteKindLabels(), draft.kind) && typeof draft.text === 'string') return draft
   } catch {}
   return { kind: 'note', text: stored }
 }

@@ -7,6 +7,7 @@ import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { ownVoteCount } from '#components/board/voting/vote-button.tsx'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 /** Up to this many votes are drawn as dots. More don't fit on a card, so only the number is shown. */
@@ -18,7 +19,7 @@ export function TopicVotes({ topicId }: { topicId: Id }): ReactNode {
   const own = useBoard((state) => ownVoteCount(state, topicId))
   const idle = useBoard(({ view }) => view.phase === 'collecting' && !view.voting)
   if (votes === undefined)
-    return own ? <CountDots filled={own} own={own} label={own === 1 ? 'Your vote' : `Your ${own} votes`} /> : null
+    return own ? <CountDots filled={own} own={own} label={own === 1 ? t('Your vote') : `Your ${own} votes`} /> : null
   // Don't show "0" before voting has opened.
   if (votes === 0 && idle) return null
   const yours = own === 0 ? '' : own === 1 ? ', 1 is yours' : `, ${own} are yours`

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 
@@ -35,7 +36,7 @@ export function OwnVotesSummary(): ReactNode {
           </li>
         ))}
       </ul>
-      <p className="text-muted">Only you can see this.</p>
+      <p className="text-muted">{t('Only you can see this.')}</p>
     </details>
   )
 }

@@ -6,6 +6,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { paperVoteCommandsFromForm } from '#components/board/live/paper-vote-commands.ts'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
+import { t } from '#lib/translation/t'
 
 /** The form in which the moderator enters the votes of people without a phone. */
 export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
@@ -33,11 +34,13 @@ export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
   const number = { inputMode: 'numeric', autoComplete: 'off', className: 'paper-count' } as const
   return (
     <form className="grid gap-5" noValidate onSubmit={(event) => void save(event)}>
-      <p className="text-muted">Enter votes for people without a phone. They’re marked as paper votes on the cards.</p>
-      <TextInput {...field('voters')} {...number} label="People voting on paper" defaultValue={voters} />
+      <p className="text-muted">
+        {t('Enter votes for people without a phone. They’re marked as paper votes on the cards.')}
+      </p>
+      <TextInput {...field('voters')} {...number} label={t('People voting on paper')} defaultValue={voters} />
       {topics.length > 0 ? (
         <fieldset className="grid gap-3">
-          <legend className="field-label">Their votes</legend>
+          <legend className="field-label">{t('Their votes')}</legend>
           {topics.map(({ id, title, paperVotes = 0 }) => (
             <div key={id} className="paper-topic">
               <TextInput {...field(id)} {...number} label={<bdi>{title}</bdi>} defaultValue={paperVotes} />
@@ -46,9 +49,9 @@ export function PaperVotesForm({ close }: { close: () => void }): ReactNode {
         </fieldset>
       ) : null}
       <div className="flex flex-wrap gap-3">
-        <Button type="submit">Save</Button>
+        <Button type="submit">{t('Save')}</Button>
         <Button variant="secondary" onClick={close}>
-          Cancel
+          {t('Cancel')}
         </Button>
       </div>
     </form>

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
@@ -14,8 +15,8 @@ export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
       <p>
         Everyone gets {formatCount(each, 'new vote')}.{' '}
         {hidden
-          ? 'Earlier votes stop counting, and stay hidden until voting ends.'
-          : 'Earlier votes stay on the cards but stop counting.'}{' '}
+          ? t('Earlier votes stop counting, and stay hidden until voting ends.')
+          : t('Earlier votes stay on the cards but stop counting.')}{' '}
         Any order you set by hand is cleared.
       </p>
       <div className="flex flex-wrap gap-3">
@@ -25,10 +26,10 @@ export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
             void run({ type: 'fresh-ballots' }, 'phase')
           }}
         >
-          Reset votes
+          {t('Reset votes')}
         </Button>
         <Button variant="secondary" onClick={close}>
-          Cancel
+          {t('Cancel')}
         </Button>
       </div>
     </>

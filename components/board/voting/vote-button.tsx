@@ -9,6 +9,7 @@ import { Button } from '#components/ui/button.tsx'
 import { REFUSALS } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { useVoting } from './use-voting.ts'
 
 export function ownVoteCount({ me }: BoardState, topicId: Id): number {
@@ -17,8 +18,8 @@ export function ownVoteCount({ me }: BoardState, topicId: Id): number {
 
 /** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
 function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
-  if (!view.settings.selfVotes && me?.topics.includes(topicId)) return REFUSALS['own-topic'][1]
-  return me?.votesLeft === 0 ? REFUSALS['no-votes-left'][1] : ''
+  if (!view.settings.selfVotes && me?.topics.includes(topicId)) return REFUSALS()['own-topic'][1]
+  return me?.votesLeft === 0 ? REFUSALS()['no-votes-left'][1] : ''
 }
 
 const isVote = ({ type }: BoardCommand): boolean => type === 'vote' || type === 'unvote'
@@ -64,7 +65,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
         }}
       >
         <i aria-hidden="true" />
-        {own > 0 ? 'Take back' : 'Vote'}
+        {own > 0 ? t('Take back') : t('Vote')}
         <BusyDots on={busy} />
       </Button>
       {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}
@@ -97,7 +98,7 @@ function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number
           onClick={vote}
         >
           <i aria-hidden="true" />
-          {own > 0 ? 'Vote again' : 'Vote'}
+          {own > 0 ? t('Vote again') : t('Vote')}
           <BusyDots on={busy} />
         </Button>
       )}
@@ -116,7 +117,7 @@ function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number
             takeBack()
           }}
         >
-          {own === 1 ? 'Take back' : 'Take one back'}
+          {own === 1 ? t('Take back') : t('Take one back')}
         </Button>
       ) : null}
       {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { DoneVotingButton } from './voting-progress.tsx'
 
@@ -15,7 +16,7 @@ export function VotesLeft(): ReactNode {
   return (
     <div className="votes-left needs-script">
       <CountDots size="large" filled={left} total={each} own={left} label={`${left} of ${each}`} />
-      <span>{left === 0 ? 'No votes left' : `${formatCount(left, 'vote')} left`}</span>
+      <span>{left === 0 ? t('No votes left') : `${formatCount(left, 'vote')} left`}</span>
       <DoneVotingButton />
     </div>
   )

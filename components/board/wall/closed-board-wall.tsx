@@ -7,6 +7,7 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { FittedPages } from './auto-fit-pages.tsx'
 import { useWhereToTakePart } from './how-to-join.tsx'
@@ -57,12 +58,12 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
   const cards = table ? reportOutCardsOf(view, table) : takeawayCardsOf(view)
   const asks = isClosingRoundOpen(publicView, useCurrentMinute()) && wasHeld
   const where = useWhereToTakePart()
-  const closedText = publicView.cancelled ? 'This event is canceled.' : 'This board is closed.'
+  const closedText = publicView.cancelled ? t('This event is canceled.') : t('This board is closed.')
   const heading = table ? (
     <h2 className="heading-tight wall-title">{tableLabelOf(view, table)}</h2>
   ) : (
     <div>
-      <h2 className="heading-tight wall-title">{wasHeld ? 'Thank you for coming.' : closedText}</h2>
+      <h2 className="heading-tight wall-title">{wasHeld ? t('Thank you for coming.') : closedText}</h2>
       {asks ? <p className="wall-request">{`Add your takeaway ${where}.`}</p> : null}
     </div>
   )
@@ -78,7 +79,7 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
       <div className="wall-side">
         {event.next && wasHeld ? (
           <section className="wall-next">
-            <h2>We meet again on</h2>
+            <h2>{t('We meet again on')}</h2>
             <p className="heading">{event.next.when}</p>
           </section>
         ) : null}
@@ -92,7 +93,7 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
 
 function TakeawayCards({ cards, view }: { cards: readonly TakeawayCard[]; view: BoardView }): ReactNode {
   return (
-    <ul aria-label="Takeaways">
+    <ul aria-label={t('Takeaways')}>
       {cards.map(({ id, title, table, lines }) => (
         <li key={id} className="wall-takeaway">
           {title ? (

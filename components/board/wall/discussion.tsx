@@ -7,6 +7,7 @@ import { TopicTimer } from '#components/board/stage/timer.tsx'
 import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
@@ -33,7 +34,7 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
       <section className="wall-topic">
         {current ? (
           <>
-            <ColumnHeading title="Discussing" />
+            <ColumnHeading title={t('Discussing')} />
             <WallTitle title={title} />
             <div className="wall-cup">
               <TopicTimer current={current} />
@@ -60,12 +61,12 @@ function NextTopicOnWall(): ReactNode {
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   return (
     <>
-      <ColumnHeading title="Up next" />
-      <WallTitle title={next?.title ?? (othersTalk ? 'No topics are left.' : 'We’ve covered everything.')} />
+      <ColumnHeading title={t('Up next')} />
+      <WallTitle title={next?.title ?? (othersTalk ? t('No topics are left.') : t('We’ve covered everything.'))} />
       <div className="wall-cup">
         <EmptyCupDrawing />
       </div>
-      <p className="wall-word">{from ?? (next?.introduced ? 'Someone will introduce it.' : null)}</p>
+      <p className="wall-word">{from ?? (next?.introduced ? t('Someone will introduce it.') : null)}</p>
     </>
   )
 }

@@ -4,6 +4,7 @@ import { type CSSProperties, Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { t } from '#lib/translation/t'
 
 /** A host or path with more characters than this may wrap. */
 const maxUnbrokenLength = 22
@@ -32,11 +33,11 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
   const target = table ? `${address}?table=${table}` : address
   const parts = splitUrlForWrapping(online ? target : address)
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
-  const invitation = online ? 'Join at' : table ? 'Scan to join this table' : 'Join on your phone'
+  const invitation = online ? t('Join at') : table ? t('Scan to join this table') : t('Join on your phone')
   return (
     <div className={online ? 'wall-link' : 'wall-join'}>
       {online ? null : <QrCode text={target} label={`QR code of ${withoutUrlScheme(target)}`} className="wall-qr" />}
-      <p>{closed ? 'Get the notes and invitations by email' : invitation}</p>
+      <p>{closed ? t('Get the notes and invitations by email') : invitation}</p>
       <strong className="wall-address" style={style}>
         {parts.map((part, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: parts can repeat, and their order does not change

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 import type { Paging } from './use-paging.ts'
 
 /** Names the keys that turn the wall's pages. `oneAtATime` says whether they also step through topics or tables. */
@@ -8,10 +9,10 @@ export function KeysHint({ paging, oneAtATime }: { paging: Paging; oneAtATime: '
   const paused = held && pages > 1
   return (
     <p className="wall-keys">
-      <kbd>←</kbd> <kbd>→</kbd> {oneAtATime ? `One ${oneAtATime} at a time` : 'Turn pages yourself'}
+      <kbd>←</kbd> <kbd>→</kbd> {oneAtATime ? `One ${oneAtATime} at a time` : t('Turn pages yourself')}
       {slide !== undefined || paused ? (
         <span>
-          <kbd>Esc</kbd> {slide === undefined ? 'Resume' : 'Show all'}
+          <kbd>Esc</kbd> {slide === undefined ? t('Resume') : t('Show all')}
         </span>
       ) : null}
     </p>

@@ -13,6 +13,7 @@ import { contentId } from '#components/layout/skip-link.tsx'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { formatTime } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { ClosedBoardWall } from './closed-board-wall.tsx'
 import { DiscussionWall } from './discussion.tsx'
@@ -23,7 +24,9 @@ export type WallEvent = MeetingEnd & { title: string; startsAt: string; next?: {
 
 /** The fallback module if the code for the table tiles cannot be loaded. */
 const tilesFallback = {
-  default: (_: { join: ReactNode }): ReactNode => <p className="wall-word">Reload this page to see the tables.</p>,
+  default: (_: { join: ReactNode }): ReactNode => (
+    <p className="wall-word">{t('Reload this page to see the tables.')}</p>
+  ),
 }
 // This lazy component has no Suspense boundary on purpose, so that the server renders the tiles inline.
 const Tiles = lazy(() => import('./split-room-table-tiles.tsx').catch(() => tilesFallback))

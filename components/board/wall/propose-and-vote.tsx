@@ -10,6 +10,7 @@ import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { cx } from '#components/ui/cx.ts'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { FittedPages } from './auto-fit-pages.tsx'
@@ -34,8 +35,8 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
   const where = useWhereToTakePart()
   const heading = (
     <div>
-      <h2 className="heading-tight wall-title">{voting ? 'Time to vote.' : 'What should we talk about?'}</h2>
-      {secret ? <p className="wall-word">You’ll see each other’s topics when voting starts.</p> : null}
+      <h2 className="heading-tight wall-title">{voting ? t('Time to vote.') : t('What should we talk about?')}</h2>
+      {secret ? <p className="wall-word">{t('You’ll see each other’s topics when voting starts.')}</p> : null}
       {split && !table ? <p className="wall-request">{`Choose your table ${where}.`}</p> : null}
     </div>
   )
@@ -60,7 +61,7 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
       ) : (
         <FittedPages paging={paging} heading={heading} className="wall-notes">
           {topics.length > 0 ? (
-            <ul aria-label="Topics">
+            <ul aria-label={t('Topics')}>
               {topics.map((topic) => (
                 <TopicNote key={topic.id} topic={topic} />
               ))}
@@ -104,7 +105,7 @@ function WallProgress({ voting }: { voting: boolean }): ReactNode {
         {voting
           ? `${done} of ${people} done voting. Everyone has ${formatCount(votesEach, 'vote')}.`
           : topics === 0
-            ? 'No topics yet. Propose the first one.'
+            ? t('No topics yet. Propose the first one.')
             : `${formatCount(topics, 'topic')} so far. Propose yours.`}
       </p>
     </div>

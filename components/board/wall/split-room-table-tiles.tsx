@@ -13,6 +13,7 @@ import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { ColumnHeading, discussedTopicsOf } from './topic-columns.tsx'
@@ -31,16 +32,16 @@ export default function TableTiles({ join }: { join: ReactNode }): ReactNode {
   const style = { '--across': roomy ? tables.length : Math.ceil(Math.sqrt(tables.length)) } as CSSProperties
   return (
     <div className="wall-body wall-split">
-      <ul aria-label="Tables" className={cx('wall-tiles', roomy && 'roomy')} style={style}>
+      <ul aria-label={t('Tables')} className={cx('wall-tiles', roomy && 'roomy')} style={style}>
         {tables.map((table) => (
           <TableTile key={table.number} table={table} roomy={roomy} />
         ))}
       </ul>
       <div className="wall-side">
         <div className="wall-counts">
-          <ColumnHeading title="To discuss" count={waiting} />
-          <ColumnHeading title="Discussing" count={tables.filter(({ current }) => current).length} />
-          <ColumnHeading title="Discussed" count={discussed} />
+          <ColumnHeading title={t('To discuss')} count={waiting} />
+          <ColumnHeading title={t('Discussing')} count={tables.filter(({ current }) => current).length} />
+          <ColumnHeading title={t('Discussed')} count={discussed} />
         </div>
         {join}
       </div>
@@ -61,7 +62,7 @@ function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): Reac
       </div>
       <AutoFitPages className="wall-tile-topic">
         <p dir={directionOf(title ?? '')} className="heading text-wrap">
-          {title ?? (people > 0 ? 'Choosing a topic' : 'No one’s here yet')}
+          {title ?? (people > 0 ? t('Choosing a topic') : t('No one’s here yet'))}
         </p>
       </AutoFitPages>
       {current && round ? (
@@ -93,7 +94,7 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
       <TimerCup
         fraction={fraction}
         label={formatMinutesSeconds(ms)}
-        text={ms > 0 ? `${spokenDurationText(ms)} left${paused ? ', paused' : ''}.` : 'Time’s up.'}
+        text={ms > 0 ? `${spokenDurationText(ms)} left${paused ? ', paused' : ''}.` : t('Time’s up.')}
         total={people}
         filled={people}
         {...(paused && { note: 'paused' })}
@@ -106,25 +107,25 @@ function TableTileThumbVote({ current, round }: { current: Current; round: Round
   const { open, outcome, actsAt, tally, headCount } = round
   const seconds = useSecondsUntil(open ? round.endsAt : null)
   const result = useBoard(({ view }) =>
-    outcome && actsAt !== null ? thumbVoteOutcomeText(outcome, { ...view, current }) : 'Needs a decision',
+    outcome && actsAt !== null ? thumbVoteOutcomeText(outcome, { ...view, current }) : t('Needs a decision'),
   )
   const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
   if (realThumbs)
     return (
       <div className="wall-tile-vote">
-        <p className="heading">Another sip?</p>
-        <p>Show your thumb</p>
+        <p className="heading">{t('Another sip?')}</p>
+        <p>{t('Show your thumb')}</p>
       </div>
     )
   return (
     <div className="wall-tile-vote">
       <p className="heading">
-        {open ? 'Another sip?' : result}{' '}
+        {open ? t('Another sip?') : result}{' '}
         {seconds > 0 ? <span className="timer-label">{formatMinutesSeconds(seconds * 1000)}</span> : null}
       </p>
       <p>
         {tally && actsAt !== null
-          ? thumbChoices.map(({ value, sign, word }) => (
+          ? thumbChoices().map(({ value, sign, word }) => (
               <span key={value} role="img" aria-label={`${word}: ${tally[value]}`}>
                 {sign} {tally[value]}
               </span>

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { fetchBoard } from '#components/board/live/board-http-requests.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardView, LineView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { ColumnHeading } from './topic-columns.tsx'
@@ -53,7 +54,7 @@ export function latestTakeaways({ lines, topics }: BoardView, table: number | un
 export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] }): ReactNode {
   if (takeaways.length === 0) return null
   return (
-    <AutoFitPages heading={<ColumnHeading title="Latest takeaways" />} className="wall-list">
+    <AutoFitPages heading={<ColumnHeading title={t('Latest takeaways')} />} className="wall-list">
       <ul>
         {takeaways.map(({ id, text }) => (
           <li key={id} dir={directionOf(text)} className="wall-takeaway">
@@ -69,7 +70,9 @@ export function LatestTakeaways({ takeaways }: { takeaways: readonly LineView[] 
 export function PrivateNotesHint(): ReactNode {
   return (
     <p className="wall-hint">
-      The notes are private, so this screen shows no takeaways. To show them, sign in here as a moderator and reload.
+      {t(
+        'The notes are private, so this screen shows no takeaways. To show them, sign in here as a moderator and reload.',
+      )}
     </p>
   )
 }

@@ -16,6 +16,7 @@ import { cx } from '#components/ui/cx.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { RoundView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { useWhereToTakePart } from './how-to-join.tsx'
@@ -32,11 +33,11 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
         <p dir={directionOf(title)}>{title}</p>
       </AutoFitPages>
       <h2 className={cx('heading-tight wall-question', result && won === null && 'long')}>
-        {result ?? 'Another sip?'}
+        {result ?? t('Another sip?')}
       </h2>
       <p className="wall-word">{realThumbs ? prompt : result ? null : `${prompt} ${rule}`}</p>
       <ul className="wall-thumbs">
-        {thumbChoices.map(({ value, word }) => (
+        {thumbChoices().map(({ value, word }) => (
           <li key={value} className={cx('heading', `wall-thumb-${value}`, value === won && 'won')}>
             <span>
               <Icon of={ThumbsUp} />
@@ -48,7 +49,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
       </ul>
       {realThumbs ? (
         <div className="wall-vote-foot">
-          <p className="heading">Show your thumb</p>
+          <p className="heading">{t('Show your thumb')}</p>
         </div>
       ) : round.open ? (
         <ThumbVoteCountdown round={round} />
@@ -71,7 +72,11 @@ function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
         fraction={timed ? seconds / Math.max(length, seconds, 1) : 1}
         label={timed ? String(seconds) : '∞'}
         text={
-          !timed ? 'No time limit.' : seconds > 0 ? `${spokenDurationText(seconds * 1000)} left to vote.` : 'Time’s up.'
+          !timed
+            ? t('No time limit.')
+            : seconds > 0
+              ? `${spokenDurationText(seconds * 1000)} left to vote.`
+              : t('Time’s up.')
         }
         total={Math.max(round.headCount, round.thumbs)}
         filled={round.thumbs}
@@ -79,7 +84,7 @@ function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
       <div>
         <p className="heading">{`Vote ${where}`}</p>
         <p>{thumbVoteTurnoutText(round)}</p>
-        {timed ? null : <p className="text-muted">No time limit. The moderator decides.</p>}
+        {timed ? null : <p className="text-muted">{t('No time limit. The moderator decides.')}</p>}
       </div>
     </div>
   )
@@ -91,7 +96,7 @@ function ClosedVoteFooter({ round }: { round: RoundView }): ReactNode {
     <div className="wall-vote-foot">
       <div className="text-center">
         <p className="heading">{thumbVoteTurnoutText(round)}</p>
-        {round.actsAt === null ? null : <p>{actsIn > 0 ? `Happens ${inSeconds(actsIn)}` : 'One moment…'}</p>}
+        {round.actsAt === null ? null : <p>{actsIn > 0 ? `Happens ${inSeconds(actsIn)}` : t('One moment…')}</p>}
       </div>
     </div>
   )

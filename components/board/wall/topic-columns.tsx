@@ -8,6 +8,7 @@ import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#compon
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { BoardView, TopicView } from '#lib/board/view/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
@@ -44,11 +45,11 @@ export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact
   const waiting = useBoard(({ view }) => topicsLeftToDiscussOf(view).filter((one) => !one.elsewhere), haveSameItems)
   const fits = useTopicsThatFitBeforeEnd(useEventEnd(event))?.fits.length ?? waiting.length
   const remarks = [
-    waiting.some(({ placed }) => placed) && 'In the moderator’s order.',
-    fits < waiting.length && (fits > 0 ? `Probably time for ${fits} more.` : 'Probably no time for more.'),
+    waiting.some(({ placed }) => placed) && t('In the moderator’s order.'),
+    fits < waiting.length && (fits > 0 ? `Probably time for ${fits} more.` : t('Probably no time for more.')),
   ].filter(Boolean)
   return (
-    <AutoFitPages heading={<ColumnHeading title="To discuss" count={waiting.length} />} className="wall-list">
+    <AutoFitPages heading={<ColumnHeading title={t('To discuss')} count={waiting.length} />} className="wall-list">
       <TopicPile topics={waiting} listed={compact ? maxTopicsWithQrCode : maxTopics} />
       {remarks.length > 0 ? <p className="wall-hint">{remarks.join(' ')}</p> : null}
     </AutoFitPages>
@@ -66,7 +67,7 @@ export function discussedTopicsOf({ topics }: BoardView, table?: number): TopicV
 export function DiscussedColumn({ compact }: { compact: boolean }): ReactNode {
   const topics = useBoard(({ view, table }) => discussedTopicsOf(view, table ?? undefined).reverse(), haveSameItems)
   return (
-    <AutoFitPages heading={<ColumnHeading title="Discussed" count={topics.length} />} className="wall-list">
+    <AutoFitPages heading={<ColumnHeading title={t('Discussed')} count={topics.length} />} className="wall-list">
       <TopicPile topics={topics} listed={compact ? maxTopicsWithTakeaways : maxTopics} />
     </AutoFitPages>
   )

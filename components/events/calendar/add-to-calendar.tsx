@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react'
 import type { AddToCalendarLinks } from '#lib/events/queries-calendar'
+import { t } from '#lib/translation/t'
 
 export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
   return (
     <>
-      Add to <ExternalLink to={links.google}>Google Calendar</ExternalLink>,{' '}
-      <ExternalLink to={links.outlook}>Outlook.com</ExternalLink>,{' '}
-      <ExternalLink to={links.microsoft365}>Microsoft 365</ExternalLink>, or{' '}
+      Add to <ExternalLink to={links.google}>{t('Google Calendar')}</ExternalLink>,{' '}
+      <ExternalLink to={links.outlook}>{t('Outlook.com')}</ExternalLink>,{' '}
+      <ExternalLink to={links.microsoft365}>{t('Microsoft 365')}</ExternalLink>, or{' '}
       <ExternalLink to={links.file}>another calendar</ExternalLink>
     </>
   )

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { CalendarLinks } from '#lib/calendar/subscribe'
+import { t } from '#lib/translation/t'
 
 /** Buttons and a URL for subscribing to a calendar feed. `children` is a sentence that describes the feed. */
 export function CalendarSubscription({ links, children }: { links: CalendarLinks; children: ReactNode }): ReactNode {
@@ -10,22 +11,22 @@ export function CalendarSubscription({ links, children }: { links: CalendarLinks
       <p>{children}</p>
       <p className="mt-5 flex flex-wrap gap-3">
         <ButtonLink href={links.google} variant="secondary" plain>
-          Google Calendar
+          {t('Google Calendar')}
         </ButtonLink>
         <ButtonLink href={links.outlook} variant="secondary" plain>
-          Outlook.com
+          {t('Outlook.com')}
         </ButtonLink>
         <ButtonLink href={links.microsoft365} variant="secondary" plain>
-          Microsoft 365
+          {t('Microsoft 365')}
         </ButtonLink>
         <ButtonLink href={links.program} variant="secondary" plain>
-          Apple and other apps
+          {t('Apple and other apps')}
         </ButtonLink>
       </p>
       <p className="mt-6 text-fine text-muted">
-        Or add this address in your calendar’s settings. Some calendars take up to a day to show changes.
+        {t('Or add this address in your calendar’s settings. Some calendars take up to a day to show changes.')}
       </p>
-      <CopyableTextBox label="Calendar address" text={links.address} short />
+      <CopyableTextBox label={t('Calendar address')} text={links.address} short />
     </div>
   )
 }

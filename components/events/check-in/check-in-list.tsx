@@ -16,6 +16,7 @@ import {
 } from '#lib/events/check-in/view'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { useCheckIns } from './use-check-ins.ts'
 import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
@@ -42,14 +43,15 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
         {checkInSummary(shown)}
       </p>
       {waiting > 0 || signedOut ? (
-        <Notice tone="warning" title={signedOut ? 'You’re signed out.' : unsavedCheckInsText(waiting)}>
+        <Notice tone="warning" title={signedOut ? t('You’re signed out.') : unsavedCheckInsText(waiting)}>
           {signedOut ? (
             <p>
               {waiting > 0 ? `${unsavedCheckInsText(waiting)} ` : null}
-              <TextLink href={paths.signIn(paths.organizeDoor(eventId))}>Sign in</TextLink> to go on. Nothing is lost.
+              <TextLink href={paths.signIn(paths.organizeDoor(eventId))}>{t('Sign in')}</TextLink> to go on. Nothing is
+              lost.
             </p>
           ) : (
-            'We’ll keep trying. You can go on, and even reload this page.'
+            t('We’ll keep trying. You can go on, and even reload this page.')
           )}
         </Notice>
       ) : null}
@@ -58,7 +60,7 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
         scope="door"
         name="find"
         type="search"
-        label="Find a guest"
+        label={t('Find a guest')}
         autoComplete="off"
         value={typed}
         onChange={(event) => setTyped(event.currentTarget.value)}
@@ -75,9 +77,9 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
         />
       ) : null}
       {found.length > 0 ? null : shown.length === 0 ? (
-        <EmptyState>No RSVPs yet.</EmptyState>
+        <EmptyState>{t('No RSVPs yet.')}</EmptyState>
       ) : (
-        <p className="text-muted">No guest found. Try a part of the name.</p>
+        <p className="text-muted">{t('No guest found. Try a part of the name.')}</p>
       )}
       <ul className="grid gap-2">
         {found.slice(0, maxShownGuests).map((guest) => (
@@ -105,7 +107,7 @@ type CheckInButtonProps = { guest: CheckInGuest; isOrganizer: boolean; onClick: 
 
 function CheckInButton({ guest, isOrganizer, onClick }: CheckInButtonProps): ReactNode {
   const label = checkInButtonLabel(guest, isOrganizer)
-  if (!label) return isOrganizer ? null : <span className="shrink-0 text-fine text-muted">Ask an organizer</span>
+  if (!label) return isOrganizer ? null : <span className="shrink-0 text-fine text-muted">{t('Ask an organizer')}</span>
   return (
     <Button
       type="button"

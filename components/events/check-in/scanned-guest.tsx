@@ -8,17 +8,21 @@ import { type CheckInGuest, checkInButtonLabel } from '#lib/events/check-in/view
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { peopleCountText } from '#lib/events/seats/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const rsvpStateTexts: Record<RsvpState, string> = {
-  going: 'Has a seat.',
-  waitlisted: 'On the waitlist, without a seat.',
-  offered: 'Was offered a seat, and hasn’t accepted it.',
-  'to-approve': 'Not approved yet.',
-  cancelled: 'Canceled their RSVP.',
-  declined: 'An organizer declined their RSVP.',
-  removed: 'An organizer removed them from this event.',
-  blocked: 'An organizer blocked them.',
-}
+const rsvpStateTexts = perLanguage(
+  (): Record<RsvpState, string> => ({
+    going: t('Has a seat.'),
+    waitlisted: t('On the waitlist, without a seat.'),
+    offered: t('Was offered a seat, and hasn’t accepted it.'),
+    'to-approve': t('Not approved yet.'),
+    cancelled: t('Canceled their RSVP.'),
+    declined: t('An organizer declined their RSVP.'),
+    removed: t('An organizer removed them from this event.'),
+    blocked: t('An organizer blocked them.'),
+  }),
+)
 
 type Props = { action: FormAction; eventId: string; guest: CheckInGuest | null; isOrganizer: boolean }
 
@@ -26,22 +30,22 @@ type Props = { action: FormAction; eventId: string; guest: CheckInGuest | null; 
 export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): ReactNode {
   if (!guest)
     return (
-      <Notice tone="warning" title="This code is not for this event." className="mb-8">
-        Find the guest by name below.
+      <Notice tone="warning" title={t('This code is not for this event.')} className="mb-8">
+        {t('Find the guest by name below.')}
       </Notice>
     )
   const { personId, state, plusOnes, came } = guest
   const label = checkInButtonLabel(guest, isOrganizer)
   return (
-    <Card as="section" className="mb-8 grid gap-4" aria-label="Scanned guest">
+    <Card as="section" className="mb-8 grid gap-4" aria-label={t('Scanned guest')}>
       <h2 className="text-title wrap-anywhere">
         <bdi>{guestDisplayName(guest)}</bdi>
       </h2>
       <p>
-        {rsvpStateTexts[state]}
+        {rsvpStateTexts()[state]}
         {plusOnes > 0 ? ` Brings ${peopleCountText(plusOnes)}.` : null}
       </p>
-      {came ? <Notice tone="success" title="Checked in." /> : null}
+      {came ? <Notice tone="success" title={t('Checked in.')} /> : null}
       {label ? (
         <SingleButtonForm
           action={action}
@@ -51,7 +55,7 @@ export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): Re
           <SubmitButton variant={came ? 'secondary' : 'primary'}>{label}</SubmitButton>
         </SingleButtonForm>
       ) : (
-        <Notice tone="warning" title={isOrganizer ? 'Unblock them first.' : 'Ask an organizer.'} />
+        <Notice tone="warning" title={isOrganizer ? t('Unblock them first.') : t('Ask an organizer.')} />
       )}
     </Card>
   )

@@ -9,6 +9,7 @@ import {
 } from '#lib/events/check-in/view'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const syncIntervalMs = 5_000
@@ -93,7 +94,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
         setSignedOut(answer.status === 401)
         if (answer.status === 401) return
         if (!answer.ok) {
-          const { code, detail = 'That check-in wasn’t saved.' } = (await answer.json()) as Problem
+          const { code, detail = t('That check-in wasn’t saved.') } = (await answer.json()) as Problem
           setRefused('name' in checkIn ? `${checkIn.name}: ${detail}` : detail)
           // The person who is signed in now is not allowed to check guests in. Keep the queue, to send it later.
           if (code === 'organizers-only') return

@@ -3,6 +3,7 @@ import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { WalkInInput } from '#lib/events/check-in/view'
+import { t } from '#lib/translation/t'
 
 /**
  * `at` is when hosts can start adding walk-in guests. `now` is true if the server rendered after that time. The first
@@ -27,7 +28,9 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
   const [last, setLast] = useState<{ id: string; name: string } | null>(null)
   const form = useRef<HTMLFormElement>(null)
   if (!isOpen)
-    return <p className="text-muted">From 2 hours before the start, you can add people who come without an RSVP.</p>
+    return (
+      <p className="text-muted">{t('From 2 hours before the start, you can add people who come without an RSVP.')}</p>
+    )
   const submit = (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault()
     const given = new FormData(event.currentTarget)
@@ -53,7 +56,7 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
                 setLast(null)
               }}
             >
-              Undo
+              {t('Undo')}
             </Button>
           </span>
         </Notice>
@@ -65,12 +68,12 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
           if (missing === '') unfold(event.currentTarget.open)
         }}
       >
-        <summary>Add someone who’s here</summary>
+        <summary>{t('Add someone who’s here')}</summary>
         <form ref={form} onSubmit={submit} className="mt-3 grid max-w-[28rem] gap-4">
           <TextInput
             scope="walk-in"
             name="name"
-            label="Name"
+            label={t('Name')}
             autoComplete="off"
             required
             maxLength={60}
@@ -81,13 +84,13 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
             scope="walk-in"
             name="email"
             type="email"
-            label="Email"
-            hint="If they want the notes."
+            label={t('Email')}
+            hint={t('If they want the notes.')}
             optional
             autoComplete="off"
           />
           <div>
-            <Button type="submit">Add and check in</Button>
+            <Button type="submit">{t('Add and check in')}</Button>
           </div>
         </form>
       </details>

@@ -10,6 +10,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { ConfirmChange } from './confirm-event-change.tsx'
 
 type Props = {
@@ -28,19 +29,19 @@ export function CancelForm({ who, action, eventId, confirmation }: Props): React
       <UnsavedDraft who={who} name={`cancel ${eventId}`} answer={state} />
       <ErrorSummary failure={failure} scope="cancel" />
       <input type="hidden" name="id" value={eventId} />
-      <p>The event and its board stay on the site, marked as canceled.</p>
+      <p>{t('The event and its board stay on the site, marked as canceled.')}</p>
       <TextArea
         {...field('reason')}
-        label="Reason"
-        hint="It goes into the email and on the event’s page."
+        label={t('Reason')}
+        hint={t('It goes into the email and on the event’s page.')}
         rows={4}
         required
       />
       <ConfirmChange confirmation={confirmation} state={state} scope="cancel" hasReason />
       <div className="flex flex-wrap gap-3">
-        <SubmitButton variant="danger">Cancel event</SubmitButton>
+        <SubmitButton variant="danger">{t('Cancel event')}</SubmitButton>
         <ButtonLink href={paths.organizeEvent(eventId)} variant="secondary">
-          Keep event
+          {t('Keep event')}
         </ButtonLink>
       </div>
     </form>

@@ -6,6 +6,7 @@ import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
 import { peopleCountText } from '#lib/events/seats/view'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
 /** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */
@@ -43,20 +44,20 @@ export function ConfirmChange({
               Is <bdi>{place.to}</bdi> the same place as <bdi>{place.from}</bdi>?
             </>
           }
-          hint="Only the same place keeps the directions, door code, and photo."
+          hint={t('Only the same place keeps the directions, door code, and photo.')}
           defaultValue={values.samePlace ?? ''}
           required
         >
-          <option value="">Choose</option>
-          <option value="no">No, it’s another place</option>
-          <option value="yes">Yes, it’s the same</option>
+          <option value="">{t('Choose')}</option>
+          <option value="no">{t('No, it’s another place')}</option>
+          <option value="yes">{t('Yes, it’s the same')}</option>
         </Select>
       ) : null}
       {readers ? (
         <SendEmailCheckbox
           {...{ scope, values }}
           name="emailGuests"
-          label="Email guests"
+          label={t('Email guests')}
           hint={`${readers}. The email also updates calendars.`}
         />
       ) : null}
@@ -65,7 +66,7 @@ export function ConfirmChange({
           <SendEmailCheckbox
             {...{ scope, values }}
             name="emailInvited"
-            label="Email invited people"
+            label={t('Email invited people')}
             hint={
               invited.count === 1
                 ? '1 person was invited and hasn’t answered.'
@@ -76,13 +77,13 @@ export function ConfirmChange({
         </div>
       ) : null}
       {!readers && !invited ? (
-        <p className="text-muted">No one needs an email about the change.</p>
+        <p className="text-muted">{t('No one needs an email about the change.')}</p>
       ) : hasReason || !readers ? null : (
         <TextArea
           scope={scope}
           name="note"
-          label="Note in the email"
-          hint={invited ? 'Invited people without an RSVP won’t see this note.' : undefined}
+          label={t('Note in the email')}
+          hint={invited ? t('Invited people without an RSVP won’t see this note.') : undefined}
           optional
           rows={2}
           maxLength={1000}
@@ -111,7 +112,7 @@ function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): R
   const more = count - names.length
   return (
     <details className="fold">
-      <summary>See who</summary>
+      <summary>{t('See who')}</summary>
       <p className="text-fine text-muted wrap-anywhere">
         {names.map((name, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name

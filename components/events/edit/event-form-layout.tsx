@@ -8,6 +8,7 @@ import { formValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
+import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 import { EventOptions } from './event-options.tsx'
 import { PictureFields } from './picture-fields.tsx'
@@ -48,40 +49,40 @@ export function EventFormLayout({ fields, extras, draft, when, options, children
             <input key={name} type="hidden" name={name} value={typed[name]} readOnly />
           ),
         )}
-        <TextInput {...field('title')} label="Title" required />
+        <TextInput {...field('title')} label={t('Title')} required />
         {when}
         <div className="flex flex-wrap items-start gap-4">
           <div className="min-w-0 max-sm:flex-1 sm:w-52">
             <SelectField
               {...field('mode')}
-              label="Format"
+              label={t('Format')}
               options={[
-                ['in-person', 'In person'],
-                ['online', 'Online'],
-                ['hybrid', 'In person and online'],
+                ['in-person', t('In person')],
+                ['online', t('Online')],
+                ['hybrid', t('In person and online')],
               ]}
             />
           </div>
           <div className="w-32">
             <TextInput
               {...field('capacity')}
-              label={live.mode === 'hybrid' && live.separateSeats === 'yes' ? 'Seats in person' : 'Seats'}
-              placeholder="No limit"
+              label={live.mode === 'hybrid' && live.separateSeats === 'yes' ? t('Seats in person') : t('Seats')}
+              placeholder={t('No limit')}
               inputMode="numeric"
               autoComplete="off"
             />
           </div>
           <div className="min-w-0 grow basis-full group-has-[option[value=online]:checked]/event:hidden sm:basis-32">
-            <TextInput {...field('place')} label="Place" placeholder="Room, street, city" />
+            <TextInput {...field('place')} label={t('Place')} placeholder={t('Room, street, city')} />
           </div>
           <div className="min-w-0 grow basis-full group-has-[option[value=in-person]:checked]/event:hidden sm:basis-32">
             {/* Not type="url", since browsers would refuse to submit the form if this field is hidden and invalid. */}
             <TextInput
               {...field('joinUrl')}
               inputMode="url"
-              label="Link to join"
+              label={t('Link to join')}
               optional
-              hint="Only for guests with a seat."
+              hint={t('Only for guests with a seat.')}
               placeholder="https://"
               autoComplete="off"
             />
@@ -90,18 +91,18 @@ export function EventFormLayout({ fields, extras, draft, when, options, children
         <MarkdownEditor
           {...field('summary')}
           text={{ textKind: 'other' }}
-          label="Summary"
+          label={t('Summary')}
           optional
-          placeholder="What is it about? You can use Markdown."
+          placeholder={t('What is it about? You can use Markdown.')}
         />
       </div>
       <div className="lg:row-span-2">
-        <PictureFields fields={fields} name="cover" label="Cover" saved={extras.cover}>
+        <PictureFields fields={fields} name="cover" label={t('Cover')} saved={extras.cover}>
           {typed.id && extras.coverSpec ? (
             <ShuffleCoverButton cover={extras.coverSpec} fields={fields} />
           ) : (
             <p className="text-fine text-muted">
-              Without a cover, each event gets a café table of its own. You can shuffle it under Edit.
+              {t('Without a cover, each event gets a café table of its own. You can shuffle it under Edit.')}
             </p>
           )}
         </PictureFields>

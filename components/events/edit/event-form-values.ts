@@ -8,6 +8,7 @@ import type { EventMode } from '#lib/events/schema'
 import { type EventSettings, eventSettings, mapSettings } from '#lib/events/schema-settings'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { serializeWithRows, type WithRow, withRowsToFormValues } from '#lib/events/with/rules'
+import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
 import { joinWithAnd } from '#lib/wording'
 
@@ -79,17 +80,19 @@ export function newEventFormDefaults(timeZone: string, last: EventView | null): 
 }
 
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
-export const eventFieldLabels: Readonly<Record<string, string>> = {
-  title: 'title',
-  summary: 'summary',
-  date: 'day',
-  startTime: 'start',
-  endTime: 'end',
-  timeZone: 'zone',
-  mode: 'format',
-  ...mapSettings((name) => eventSettings[name].words.saved),
-  links: 'list of links',
-}
+export const eventFieldLabels = perLanguage(
+  (): Readonly<Record<string, string>> => ({
+    title: 'title',
+    summary: 'summary',
+    date: 'day',
+    startTime: 'start',
+    endTime: 'end',
+    timeZone: 'zone',
+    mode: 'format',
+    ...mapSettings((name) => eventSettings[name].words.saved),
+    links: 'list of links',
+  }),
+)
 
 function valueLabel(name: string, value: string): string | null {
   if (name !== 'with') return name === 'mode' ? modeLabel(value as EventMode) : null
@@ -102,7 +105,7 @@ export function stateAfterEditConflict(
   failure: Failure,
   typed: FormValues,
   saved: FormValues,
-  words = eventFieldLabels,
+  words = eventFieldLabels(),
 ): FormState {
   const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
   // The fields in `extras` are saved only if this user changed them, so the unchanged ones cannot conflict.

@@ -19,6 +19,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { describePattern } from '#lib/events/series/rules'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { ConfirmChange, PreviewBeforeSave } from './confirm-event-change.tsx'
 import { EventFormLayout } from './event-form-layout.tsx'
 import { withSubmittedValues } from './event-form-state.ts'
@@ -57,28 +58,28 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
       options={(live) => (
         <>
           <CollapsibleFields
-            title="Repeat"
-            summary={seriesId ? 'In a series' : describeRecurrence(live)}
+            title={t('Repeat')}
+            summary={seriesId ? t('In a series') : describeRecurrence(live)}
             open={hasError('repeat', ...seriesOptionNames)}
           >
             {id ? (
               <p>
                 {seriesId ? 'Changes here are for this event only. ' : null}
                 <TextLink href={seriesId ? paths.organizeSeries(seriesId) : paths.organizeNewSeries(id)}>
-                  {seriesId ? 'Edit the series' : 'Start a series like this event'}
+                  {seriesId ? t('Edit the series') : t('Start a series like this event')}
                 </TextLink>
               </p>
             ) : (
               <div className="group/repeat grid gap-5">
                 <SelectField
                   {...field('repeats')}
-                  label="Repeats"
+                  label={t('Repeats')}
                   options={[
-                    ['never', 'Never'],
-                    ['monthly', 'Every month'],
-                    ['last', 'Every month, in its last week'],
-                    ['two-weekly', 'Every two weeks'],
-                    ['weekly', 'Every week'],
+                    ['never', t('Never')],
+                    ['monthly', t('Every month')],
+                    ['last', t('Every month, in its last week')],
+                    ['two-weekly', t('Every two weeks')],
+                    ['weekly', t('Every week')],
                   ]}
                 />
                 <div className="grid gap-5 group-has-[option[value=never]:checked]/repeat:hidden">
@@ -88,16 +89,16 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
             )}
           </CollapsibleFields>
           <CollapsibleFields
-            title="Links"
-            summary={String(live.links?.split('\n').filter((line) => line.trim()).length || 'None')}
+            title={t('Links')}
+            summary={String(live.links?.split('\n').filter((line) => line.trim()).length || t('None'))}
             open={hasError('links')}
           >
             <TextArea
               {...field('links')}
-              label="Links"
+              label={t('Links')}
               optional
-              hint="One per line: a label, then its web address."
-              placeholder="Post on LinkedIn https://example.org/post"
+              hint={t('One per line: a label, then its web address.')}
+              placeholder={t('Post on LinkedIn https://example.org/post')}
               rows={3}
             />
           </CollapsibleFields>
@@ -109,14 +110,23 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
         return (
           <>
             {confirmation ? (
-              <PreviewBeforeSave title="Not saved yet. Check what happens first." seen={JSON.stringify(confirmation)}>
+              <PreviewBeforeSave
+                title={t('Not saved yet. Check what happens first.')}
+                seen={JSON.stringify(confirmation)}
+              >
                 <ConfirmChange confirmation={confirmation} state={state} scope={scope} />
               </PreviewBeforeSave>
             ) : null}
             {plan && repeats ? <SeriesPreview plan={plan} again={state.values.seen !== undefined} /> : null}
             <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
               <SubmitButton>
-                {repeats ? (plan ? 'Create series' : 'Preview dates') : confirmation ? 'Confirm and save' : button}
+                {repeats
+                  ? plan
+                    ? t('Create series')
+                    : t('Preview dates')
+                  : confirmation
+                    ? t('Confirm and save')
+                    : button}
               </SubmitButton>
               {confirmation ? null : (
                 <p className="max-w-[30rem] text-fine text-muted">
@@ -134,8 +144,8 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
 }
 
 function describeRecurrence(values: FormValues): string {
-  if (!isRepeating(values)) return 'Never'
-  return values.date ? describePattern(repeatPatternOfForm(values)) : 'Choose the first date'
+  if (!isRepeating(values)) return t('Never')
+  return values.date ? describePattern(repeatPatternOfForm(values)) : t('Choose the first date')
 }
 
 const scope = 'event'

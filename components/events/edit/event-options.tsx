@@ -7,6 +7,7 @@ import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-rsvp-questions'
 import { withRowNumbers } from '#lib/events/with/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import type { EventFormFields } from './event-form-state.ts'
 import { PictureFields } from './picture-fields.tsx'
@@ -14,7 +15,7 @@ import { RsvpQuestionRows } from './rsvp-question-rows.tsx'
 import { SelectField } from './select-field.tsx'
 import { WithRowFields } from './with-row-fields.tsx'
 
-function joinSummaryParts(parts: readonly (string | false | undefined)[], none = 'None'): string {
+function joinSummaryParts(parts: readonly (string | false | undefined)[], none = t('None')): string {
   const text = parts.filter(Boolean).join(', ') || none
   return text.charAt(0).toUpperCase() + text.slice(1)
 }
@@ -44,74 +45,82 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
   ]
   return (
     <>
-      <CollapsibleFields title="With" summary={String(withCount || 'Speakers, sponsors')} open={hasError('with')}>
+      <CollapsibleFields
+        title={t('With')}
+        summary={String(withCount || t('Speakers, sponsors'))}
+        open={hasError('with')}
+      >
         <div id={fieldId('with', field('with').scope)} className="grid gap-5">
-          <p className="field-hint">Speakers, co-hosts, and sponsors. Shown on the page and in the invitation.</p>
+          <p className="field-hint">
+            {t('Speakers, co-hosts, and sponsors. Shown on the page and in the invitation.')}
+          </p>
           <WithRowFields fields={fields} />
         </div>
       </CollapsibleFields>
       <div className="group-has-[option[value=online]:checked]/event:hidden">
         <CollapsibleFields
-          title="Getting there"
-          summary={isElsewhere ? 'Another place' : joinSummaryParts(directionParts)}
+          title={t('Getting there')}
+          summary={isElsewhere ? t('Another place') : joinSummaryParts(directionParts)}
           open={hasError('directions', 'doorCode', 'photo')}
         >
           <p className="field-hint">
-            {isElsewhere ? 'Only what you change here is saved for the new place.' : 'For every event at this place.'}
+            {isElsewhere
+              ? t('Only what you change here is saved for the new place.')
+              : t('For every event at this place.')}
           </p>
           <TextArea
             {...field('directions')}
-            label="Directions"
+            label={t('Directions')}
             optional
-            hint="Shown on the event’s page: the entrance, the floor, parking, the nearest stop."
+            hint={t('Shown on the event’s page: the entrance, the floor, parking, the nearest stop.')}
             rows={3}
           />
           <TextInput
             {...field('doorCode')}
-            label="Door code"
+            label={t('Door code')}
             optional
-            hint="Only people with a seat get it."
+            hint={t('Only people with a seat get it.')}
             autoComplete="off"
             maxLength={60}
           />
-          <PictureFields fields={fields} name="photo" label="Photo" saved={photo} />
+          <PictureFields fields={fields} name="photo" label={t('Photo')} saved={photo} />
         </CollapsibleFields>
       </div>
       <div className="group-has-[option[value=in-person]:checked]/event:hidden">
         <CollapsibleFields
-          title="Passcode or dial-in"
-          summary={live.joinDetails ? 'Set' : 'None'}
+          title={t('Passcode or dial-in')}
+          summary={live.joinDetails ? t('Set') : t('None')}
           open={hasError('joinDetails')}
         >
           <TextArea
             {...field('joinDetails')}
-            label="How to join online"
+            label={t('How to join online')}
             optional
-            hint="Only people with a seat online see it."
+            hint={t('Only people with a seat online see it.')}
             rows={2}
           />
         </CollapsibleFields>
       </div>
       <CollapsibleFields
-        title="RSVPs"
-        summary={joinSummaryParts(rsvps, 'Open to everyone')}
+        title={t('RSVPs')}
+        summary={joinSummaryParts(rsvps, t('Open to everyone'))}
         open={hasError('separateSeats', 'onlineSeats', 'rsvpHours', 'approves', 'plusOnes')}
       >
         <div className="group/pools hidden gap-5 group-has-[option[value=hybrid]:checked]/event:grid">
           <SelectField
             {...field('separateSeats')}
-            label="Guests in person and online"
-            hint="With separate seats, guests choose how they join, and each has a waitlist."
+            label={t('Guests in person and online')}
+            hint={t('With separate seats, guests choose how they join, and each has a waitlist.')}
             options={[
-              ['no', 'Share all seats'],
-              ['yes', 'Have separate seats'],
+              ['no', t('Share all seats')],
+              ['yes', t('Have separate seats')],
             ]}
           />
           <div className="hidden group-has-[option[value=yes]:checked]/pools:block">
             <TextInput
               {...field('onlineSeats')}
-              label="Seats online"
-              placeholder="No limit"
+              label={t('Seats online')}
+              placeholder={t('No limit')}
               inputMode="numeric"
               autoComplete="off"
             />
@@ -119,31 +128,35 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
         </div>
         <SelectField
           {...field('rsvpHours')}
-          label="RSVPs close"
+          label={t('RSVPs close')}
           options={deadlineOptions(typed.rsvpHours).map((hours) => [hours, deadlineLabel(hours)])}
         />
         <SelectField
           {...field('approves')}
-          label="New RSVPs"
+          label={t('New RSVPs')}
           options={[
-            ['off', 'Get a seat right away'],
-            ['on', 'Wait for an organizer’s approval'],
+            ['off', t('Get a seat right away')],
+            ['on', t('Wait for an organizer’s approval')],
           ]}
         />
         <TextInput
           {...field('plusOnes')}
-          label="People a guest can bring"
-          hint="Each takes a seat."
+          label={t('People a guest can bring')}
+          hint={t('Each takes a seat.')}
           inputMode="numeric"
           autoComplete="off"
         />
       </CollapsibleFields>
-      <CollapsibleFields title="Questions" summary={String(questions || 'None')} open={hasError('question')}>
+      <CollapsibleFields title={t('Questions')} summary={String(questions || t('None'))} open={hasError('question')}>
         <div id={fieldId('questions', field('questions').scope)} className="grid gap-5">
           <RsvpQuestionRows fields={fields} />
         </div>
       </CollapsibleFields>
-      <CollapsibleFields title="Roles" summary={needed > 0 ? `${needed} needed` : 'None'} open={hasError('wanted')}>
+      <CollapsibleFields
+        title={t('Roles')}
+        summary={needed > 0 ? `${needed} needed` : t('None')}
+        open={hasError('wanted')}
+      >
         <WantedRoleCountFields field={field} />
       </CollapsibleFields>
     </>
@@ -156,8 +169,8 @@ const deadlines = ['end', '0', '2', '12', '24', '48', '72', '168']
 const deadlineOptions = (saved = 'end') => (deadlines.includes(saved) ? deadlines : [...deadlines, saved])
 
 function deadlineLabel(hours: string): string {
-  if (hours === 'end') return 'When the event ends'
-  if (hours === '0') return 'When it starts'
+  if (hours === 'end') return t('When the event ends')
+  if (hours === '0') return t('When it starts')
   const [count, unit] = +hours % 24 === 0 ? [+hours / 24, 'day'] : [+hours, 'hour']
   return `${formatCount(count, unit)} before`
 }

@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 
 type Props = {
   field: (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue: string | undefined }
@@ -42,7 +43,7 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
             {...date}
             onChange={changeDate}
             type="date"
-            label={ofSeries ? 'From' : 'Date'}
+            label={ofSeries ? t('From') : t('Date')}
             min="1900-01-01"
             max="2999-12-31"
             required
@@ -52,18 +53,24 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
           {...startTime}
           {...watch('startTime')}
           {...hours}
-          hint={!typed.startTime && !ofSeries && 'A past event needs none.'}
-          label="Start"
+          hint={!typed.startTime && !ofSeries && t('A past event needs none.')}
+          label={t('Start')}
         />
         <TextInput
           {...endTime}
           {...watch('endTime')}
           {...hours}
-          hint={isOvernight && (ofSeries ? 'On the next day.' : endTimeHintOf(typed))}
-          label="End"
+          hint={isOvernight && (ofSeries ? t('On the next day.') : endTimeHintOf(typed))}
+          label={t('End')}
         />
         <div className="col-span-2 @min-[42.5rem]:col-span-1">
-          <AutocompleteInput {...field('timeZone')} label="Time zone" hint="Type a city." options={zones} required />
+          <AutocompleteInput
+            {...field('timeZone')}
+            label={t('Time zone')}
+            hint={t('Type a city.')}
+            options={zones}
+            required
+          />
         </div>
       </div>
     </div>
@@ -79,8 +86,8 @@ export function endTimeHintOf({
   startTime: string
   endTime: string
 }): string {
-  if (!startTime || !endTime || endTime >= startTime) return 'If it’s before the start, it’s the next day.'
+  if (!startTime || !endTime || endTime >= startTime) return t('If it’s before the start, it’s the next day.')
   const start = new Date(`${date}T12:00:00Z`)
-  if (Number.isNaN(start.getTime())) return 'The next day.'
+  if (Number.isNaN(start.getTime())) return t('The next day.')
   return `The next day, ${formatMonthAndDay(new Date(start.getTime() + 86_400_000), 'UTC')}.`
 }

@@ -5,6 +5,7 @@ import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { paths } from '#lib/paths'
 import type { PictureView } from '#lib/site/pictures/rules'
+import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 
 type Props = {
@@ -27,7 +28,7 @@ export function PictureFields({ fields: { field, typed }, name, label, saved, ch
       {saved || uploaded || chosen ? null : children}
       <PictureField
         {...{ name, scope, errors, label }}
-        hint={uploaded ? 'We have your new picture.' : 'PNG, JPEG, or WebP, up to 25 MB.'}
+        hint={uploaded ? t('We have your new picture.') : t('PNG, JPEG, or WebP, up to 25 MB.')}
         optional
         thumbnail={url ? `${url}?size=small` : null}
         onChoose={setChosen}
@@ -38,7 +39,7 @@ export function PictureFields({ fields: { field, typed }, name, label, saved, ch
           {...field(`${name}Alt`)}
           label={`What the ${name} shows`}
           optional
-          hint="For people who can’t see it."
+          hint={t('For people who can’t see it.')}
           maxLength={300}
         />
       </div>

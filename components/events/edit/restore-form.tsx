@@ -6,6 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Confirmation } from '#lib/events/changes/view'
+import { t } from '#lib/translation/t'
 import { ConfirmChange } from './confirm-event-change.tsx'
 
 type Props = { action: FormAction; eventId: string; confirmation: Confirmation }
@@ -14,14 +15,14 @@ export function RestoreEventForm({ action, eventId, confirmation }: Props): Reac
   const { state, failure, submit } = useForm(action)
   return (
     <details className="fold" open={failure !== null}>
-      <summary>Is it back on?</summary>
+      <summary>{t('Is it back on?')}</summary>
       <form action={submit} className="mt-2 grid max-w-[46rem] gap-5">
         <FormErrors failure={failure} scope="restore" />
         <input type="hidden" name="id" value={eventId} />
-        <p>People keep their seats and places on the waitlist.</p>
+        <p>{t('People keep their seats and places on the waitlist.')}</p>
         <ConfirmChange confirmation={confirmation} state={state} scope="restore" />
         <div>
-          <SubmitButton variant="secondary">Uncancel event</SubmitButton>
+          <SubmitButton variant="secondary">{t('Uncancel event')}</SubmitButton>
         </div>
       </form>
     </details>

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Checkbox, TextArea, TextInput } from '#components/ui/field.tsx'
 import { questionSlots } from '#lib/events/rules-rsvp-questions'
+import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 import { SelectField } from './select-field.tsx'
 
@@ -16,23 +17,23 @@ export function RsvpQuestionRows({ fields, slot = 1 }: { fields: EventFormFields
           {...field(`questionText${slot}`)}
           label={`Question ${slot}`}
           maxLength={300}
-          hint={typed[`questionText${slot}`] && 'Clear it to remove it.'}
+          hint={typed[`questionText${slot}`] && t('Clear it to remove it.')}
         />
         <div className="flex flex-wrap items-end gap-x-5 gap-y-2">
           <SelectField
             {...field(`questionType${slot}`)}
-            label="Type"
+            label={t('Type')}
             options={[
-              ['text', 'Text'],
-              ['yes-no', 'Yes or no'],
-              ['choice', 'One of several'],
+              ['text', t('Text')],
+              ['yes-no', t('Yes or no')],
+              ['choice', t('One of several')],
             ]}
           />
           <input type="hidden" name={required.name} value="no" />
-          <Checkbox {...required} value="yes" label="Required" defaultChecked={isRequired === 'yes'} />
+          <Checkbox {...required} value="yes" label={t('Required')} defaultChecked={isRequired === 'yes'} />
         </div>
         <div className="hidden group-has-[option[value=choice]:checked]/question:block">
-          <TextArea {...field(`questionChoices${slot}`)} label="Choices" hint="One per line." rows={3} />
+          <TextArea {...field(`questionChoices${slot}`)} label={t('Choices')} hint={t('One per line.')} rows={3} />
         </div>
       </fieldset>
       <RsvpQuestionRows fields={fields} slot={slot + 1} />
@@ -41,7 +42,7 @@ export function RsvpQuestionRows({ fields, slot = 1 }: { fields: EventFormFields
   if (slot === 1 || questionSlots.some((later) => later >= slot && typed[`questionText${later}`])) return rows
   return (
     <details className="fold">
-      <summary>Add a question</summary>
+      <summary>{t('Add a question')}</summary>
       <div className="mt-2 grid gap-5">{rows}</div>
     </details>
   )

@@ -5,6 +5,7 @@ import { Button } from '#components/ui/button.tsx'
 import { Checkbox } from '#components/ui/field.tsx'
 import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { type CoverSpec, generatedCoverSize, generatedCoverUrl, nextCoverSeed } from '#lib/events/pictures/view'
+import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 
 type Props = { cover: CoverSpec; fields: EventFormFields }
@@ -19,17 +20,17 @@ export function ShuffleCoverButton({ cover, fields: { field, typed } }: Props): 
       <img
         src={generatedCoverUrl({ ...cover, seed: seed ?? cover.seed })}
         {...generatedCoverSize}
-        alt="The generated cover: a café table from above"
+        alt={t('The generated cover: a café table from above')}
         className="h-auto w-full rounded-field"
       />
       {hydrated ? (
         <div className="flex min-h-11 items-center gap-3">
           <input type="hidden" name="coverSeed" value={seed ?? ''} readOnly />
           <Button type="button" variant="secondary" onClick={() => setSeed(nextCoverSeed(seed ?? cover.seed))}>
-            Shuffle
+            {t('Shuffle')}
           </Button>
           <p className="text-fine text-muted" role="status">
-            {seed ? 'Save to keep this one.' : 'Or upload your own.'}
+            {seed ? t('Save to keep this one.') : t('Or upload your own.')}
           </p>
         </div>
       ) : (
@@ -38,7 +39,7 @@ export function ShuffleCoverButton({ cover, fields: { field, typed } }: Props): 
             scope={field('coverSeed').scope}
             name="coverSeed"
             value={String(seed ?? nextCoverSeed(cover.seed))}
-            label="Shuffle the cover"
+            label={t('Shuffle the cover')}
             defaultChecked={seed !== null}
           />
         </div>

@@ -3,6 +3,7 @@ import { PictureField } from '#components/organize/picture-field.tsx'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { withLimits, withRowNumbers } from '#lib/events/with/rules'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 
 /**
@@ -27,14 +28,14 @@ export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; s
         <TextInput {...field('name')} label={`Name ${slot}`} maxLength={withLimits.name} autoComplete="off" />
         <TextInput
           {...field('line')}
-          label="One line"
+          label={t('One line')}
           optional
-          placeholder="Their talk, or how they help"
+          placeholder={t('Their talk, or how they help')}
           maxLength={withLimits.line}
         />
         <TextInput
           {...field('url')}
-          label="Website"
+          label={t('Website')}
           optional
           inputMode="url"
           placeholder="https://"
@@ -42,16 +43,16 @@ export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; s
         />
         <PictureField
           {...picture}
-          label="Portrait or logo"
+          label={t('Portrait or logo')}
           optional
-          hint="A square one fits best."
+          hint={t('A square one fits best.')}
           thumbnail={pictureId ? `${paths.storedPicture(pictureId)}?size=small` : null}
         />
         {['pictureId', 'offerId', 'nameWas'].map(field).map(({ name, defaultValue = '' }) => (
           <input key={name} type="hidden" name={name} value={defaultValue} readOnly />
         ))}
-        {pictureId ? <Checkbox {...checkbox('pictureRemoved')} label="Remove the picture" /> : null}
-        {isUsed(slot) ? <Checkbox {...checkbox('removed')} label="Remove this row" /> : null}
+        {pictureId ? <Checkbox {...checkbox('pictureRemoved')} label={t('Remove the picture')} /> : null}
+        {isUsed(slot) ? <Checkbox {...checkbox('removed')} label={t('Remove this row')} /> : null}
       </fieldset>
       <WithRowFields fields={fields} slot={slot + 1} />
     </>
@@ -59,7 +60,7 @@ export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; s
   if (slot === 1 || withRowNumbers.slice(slot - 1).some(isUsed)) return rows
   return (
     <details className="fold">
-      <summary>Add another</summary>
+      <summary>{t('Add another')}</summary>
       <div className="mt-2 grid gap-5">{rows}</div>
     </details>
   )

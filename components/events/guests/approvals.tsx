@@ -10,6 +10,7 @@ import type { ManagedEvent } from '#lib/events/queries'
 import { peopleCountText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Props = {
   event: Pick<ManagedEvent, 'id'>
@@ -31,7 +32,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
           className="mb-5"
         >
           <SubmitButton size="small">
-            {total > guests.length ? `Approve these ${guests.length}` : 'Approve all'}
+            {total > guests.length ? `Approve these ${guests.length}` : t('Approve all')}
           </SubmitButton>
         </SingleButtonForm>
       ) : null}
@@ -51,7 +52,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
                   .filter(Boolean)
                   .join(', ')}
               </span>
-              {[...answers, ...heldTopics.map((answer) => ({ question: 'Topic:', answer }))].map(
+              {[...answers, ...heldTopics.map((answer) => ({ question: t('Topic:'), answer }))].map(
                 ({ question, answer }) => (
                   <span key={question + answer} dir="auto" className="block text-fine wrap-anywhere">
                     <span className="text-muted">{question}</span> {answer}

@@ -10,18 +10,22 @@ import {
   guestSorts,
   guestStateLabels,
 } from '#lib/events/guests/view'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 const filterLabels = (past: boolean): Record<GuestListFilter, string> => ({
-  ...guestStateLabels,
-  all: 'All',
-  going: past ? 'Had a seat' : 'Going',
-  waitlisted: 'Waitlist',
-  came: past ? 'Came' : 'Here',
-  absent: past ? 'No-shows' : 'Not here yet',
+  ...guestStateLabels(),
+  all: t('All'),
+  going: past ? t('Had a seat') : t('Going'),
+  waitlisted: t('Waitlist'),
+  came: past ? t('Came') : t('Here'),
+  absent: past ? t('No-shows') : t('Not here yet'),
 })
 const alwaysShownFilters: readonly GuestListFilter[] = ['all', 'going', 'waitlisted', 'cancelled']
-const sortLabels: Record<GuestSort, string> = { order: 'By status', name: 'By name', latest: 'Latest first' }
+const sortLabels = perLanguage(
+  (): Record<GuestSort, string> => ({ order: t('By status'), name: t('By name'), latest: t('Latest first') }),
+)
 
 /** Searches, filters and sorts the guest list. Plain forms and links, which work without JavaScript. */
 export function GuestFilter({
@@ -45,7 +49,7 @@ export function GuestFilter({
   return (
     <>
       <ListSearchForm
-        label={addresses ? 'Search by name or email address' : 'Search by name'}
+        label={addresses ? t('Search by name or email address') : t('Search by name')}
         typed={q}
         filter={{ similar, problem: null }}
         action={paths.organizeGuests(eventId)}
@@ -54,7 +58,7 @@ export function GuestFilter({
         maxLength={100}
       />
       <FilterLinks
-        label="Show"
+        label={t('Show')}
         links={guestListFilters
           .filter((each) => each === show || counts[each] > 0 || alwaysShownFilters.includes(each))
           .map((each) => ({
@@ -65,9 +69,9 @@ export function GuestFilter({
           }))}
       />
       <FilterLinks
-        label="Sort"
+        label={t('Sort')}
         links={guestSorts.map((each) => ({
-          label: sortLabels[each],
+          label: sortLabels()[each],
           href: href({ sort: each === 'order' ? '' : each }),
           current: each === sort,
         }))}

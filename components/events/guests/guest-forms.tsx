@@ -8,6 +8,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t } from '#lib/translation/t'
 
 type AddGuestFormProps = {
   action: FormAction
@@ -22,23 +23,23 @@ export function AddGuestForm({ action, eventId, separate }: AddGuestFormProps): 
     <form action={submit} className="grid max-w-[28rem] gap-4">
       <ErrorSummary failure={failure} scope="guest" />
       <input type="hidden" name="id" value={eventId} />
-      <TextInput {...field('name')} label="Name" autoComplete="off" required maxLength={60} />
+      <TextInput {...field('name')} label={t('Name')} autoComplete="off" required maxLength={60} />
       <TextInput
         {...field('email')}
         type="email"
-        label="Email"
-        hint="We’ll email them right away, with a link to cancel."
+        label={t('Email')}
+        hint={t('We’ll email them right away, with a link to cancel.')}
         autoComplete="off"
         required
       />
       {separate ? (
-        <Select key={typed.mode} scope="guest" name="mode" label="Joins" defaultValue={typed.mode}>
-          <option value="in-person">In person</option>
-          <option value="online">Online</option>
+        <Select key={typed.mode} scope="guest" name="mode" label={t('Joins')} defaultValue={typed.mode}>
+          <option value="in-person">{t('In person')}</option>
+          <option value="online">{t('Online')}</option>
         </Select>
       ) : null}
       <div>
-        <SubmitButton variant="secondary">Add guest</SubmitButton>
+        <SubmitButton variant="secondary">{t('Add guest')}</SubmitButton>
       </div>
     </form>
   )
@@ -67,11 +68,18 @@ export function RemoveGuestForm({ who, action, eventId, guest, declines, back }:
       <p className="wrap-anywhere">
         We’ll email <bdi>{guest.email}</bdi>.{declines ? null : ' If they have a seat, it goes to the waitlist.'}
       </p>
-      <TextArea {...field('reason')} label="Reason" hint="It goes into the email." optional rows={3} maxLength={1000} />
+      <TextArea
+        {...field('reason')}
+        label={t('Reason')}
+        hint={t('It goes into the email.')}
+        optional
+        rows={3}
+        maxLength={1000}
+      />
       <div className="flex flex-wrap gap-3">
-        <SubmitButton variant="danger">{declines ? 'Decline RSVP' : 'Remove guest'}</SubmitButton>
+        <SubmitButton variant="danger">{declines ? t('Decline RSVP') : t('Remove guest')}</SubmitButton>
         <ButtonLink href={back} variant="secondary">
-          {declines ? 'Cancel' : 'Keep guest'}
+          {declines ? t('Cancel') : t('Keep guest')}
         </ButtonLink>
       </div>
     </form>

@@ -19,6 +19,7 @@ import {
 import { peopleCountText } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type GuestTableProps = {
@@ -43,22 +44,22 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
       caption={guestTableCaption(found, listQuery)}
       middle
       showCaption={found.found > 0}
-      empty={<EmptyState>{q ? 'No guest found. Try a part of the name.' : 'No one here.'}</EmptyState>}
+      empty={<EmptyState>{q ? t('No guest found. Try a part of the name.') : t('No one here.')}</EmptyState>}
       columns={[
-        { label: 'Name' },
-        ...(addresses ? [{ label: 'Email' }] : []),
-        { label: 'Status' },
-        ...(separate ? [{ label: 'Joins' }] : []),
-        ...(hasPlusOnes ? [{ label: 'Brings' }] : []),
-        { label: 'RSVP’d' },
-        ...(seat ? [{ label: 'Change', hideLabel: true }] : []),
+        { label: t('Name') },
+        ...(addresses ? [{ label: t('Email') }] : []),
+        { label: t('Status') },
+        ...(separate ? [{ label: t('Joins') }] : []),
+        ...(hasPlusOnes ? [{ label: t('Brings') }] : []),
+        { label: t('RSVP’d') },
+        ...(seat ? [{ label: t('Change'), hideLabel: true }] : []),
       ]}
       rows={found.guests.map((guest, at) => ({
         key: guest.id,
         cells: [
           <WithAvatar key="name" name={guest.name}>
             {numbered ? <span className="fact mr-3 text-muted">{found.before + at + 1}.</span> : null}
-            <bdi>{guest.name || 'No name yet'}</bdi>
+            <bdi>{guest.name || t('No name yet')}</bdi>
             {guest.answers.map(({ question, answer }) => (
               <span key={question} dir="auto" className="block font-normal text-fine text-muted">
                 {question} {answer}
@@ -76,7 +77,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
           ...(separate
             ? [
                 <span key="mode">
-                  {guest.mode ? modeNames[guest.mode] : ''}
+                  {guest.mode ? modeNames()[guest.mode] : ''}
                   {guest.wanted ? <span className="text-muted">, waits to switch</span> : null}
                 </span>,
               ]
@@ -100,7 +101,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
                 href={paths.organizeGuests(eventId, { q, show, sort, page, remove: guest.id })}
                 className="inline-flex min-h-8 items-center"
               >
-                {guest.state === 'to-approve' ? 'Decline' : 'Remove'}
+                {guest.state === 'to-approve' ? t('Decline') : t('Remove')}
                 <span className="sr-only">
                   {' '}
                   <bdi>{guestDisplayName(guest)}</bdi>
@@ -125,17 +126,18 @@ function GuestStatus({ guest: { state, came, cameOnline, stillComing }, past, co
   if (came && !isEndedByOrganizer(state))
     return (
       <Badge tone="yes">
-        {past ? 'Came' : 'Here'}
+        {past ? t('Came') : t('Here')}
         {cameOnline ? ' online' : null}
       </Badge>
     )
-  if (state === 'going' && past) return <span className="text-muted">{counted ? 'Didn’t come' : 'Had a seat'}</span>
-  if (state === 'going') return <Badge tone="yes">{stillComing ? 'Still coming' : 'Going'}</Badge>
-  return <span className="text-muted">{guestStateLabels[state]}</span>
+  if (state === 'going' && past)
+    return <span className="text-muted">{counted ? t('Didn’t come') : t('Had a seat')}</span>
+  if (state === 'going') return <Badge tone="yes">{stillComing ? t('Still coming') : t('Going')}</Badge>
+  return <span className="text-muted">{guestStateLabels()[state]}</span>
 }
 
 function guestTableCaption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
-  const rsvps = formatCount(found, 'RSVP')
+  const rsvps = formatCount(found, t('RSVP'))
   if (search) return `${rsvps} with ${similar ? 'a name like ' : ''}“${search}”`
   if (show === 'waitlisted') return `${rsvps} on the waitlist, next first`
   if (show === 'came' || show === 'absent') return show === 'came' ? `${rsvps} checked in` : `${rsvps} not checked in`
@@ -143,5 +145,5 @@ function guestTableCaption({ found, similar }: GuestsPage, { search, show }: Gue
     ? `${rsvps} with a seat`
     : show === 'all'
       ? rsvps
-      : `${rsvps} ${guestStateLabels[show].toLowerCase()}`
+      : `${rsvps} ${guestStateLabels()[show].toLowerCase()}`
 }

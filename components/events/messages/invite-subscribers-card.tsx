@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t } from '#lib/translation/t'
 import { subscriberCountText } from './announcement-texts.ts'
 
 const scope = 'invitation'
@@ -35,8 +36,8 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
       <input type="hidden" name="topics" value={values.topics} />
       <TextArea
         {...field('note')}
-        label="Personal note"
-        hint="It opens the email. Markdown: **bold**, - for a list, [words](https://…) for a link."
+        label={t('Personal note')}
+        hint={t('It opens the email. Markdown: **bold**, - for a list, [words](https://…) for a link.')}
         rows={3}
         maxLength={1000}
         optional
@@ -44,10 +45,10 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
       <div className="flex flex-wrap gap-3">
         {/* This button comes first, so that pressing Enter in a field saves instead of sending. */}
         <SubmitButton name="intent" value="save" variant="secondary">
-          Save and preview
+          {t('Save and preview')}
         </SubmitButton>
         <SubmitButton name="intent" value="try" variant="secondary">
-          Send me a test
+          {t('Send me a test')}
         </SubmitButton>
         {recipients > 0 ? (
           <SubmitButton name="intent" value={late ? 'send-late' : 'send'}>
@@ -56,22 +57,23 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
         ) : null}
       </div>
       <p className="text-fine text-muted">
-        No one gets it twice. People who already RSVP’d aren’t included. The email has only the topics that you see
-        above when you save or send it.
+        {t(
+          'No one gets it twice. People who already RSVP’d aren’t included. The email has only the topics that you see above when you save or send it.',
+        )}
       </p>
       {late ? null : (
         <details className="fold" open={Boolean(typed.inviteDays)}>
-          <summary>Send it later</summary>
+          <summary>{t('Send it later')}</summary>
           <div className="mt-3 grid justify-items-start gap-4">
             <TextInput
               {...field('inviteDays')}
               inputMode="numeric"
-              label="Days before the event"
-              hint="If you move the event, this moves too."
+              label={t('Days before the event')}
+              hint={t('If you move the event, this moves too.')}
               optional
             />
             <SubmitButton name="intent" value="save" variant="secondary">
-              Save schedule
+              {t('Save schedule')}
             </SubmitButton>
           </div>
         </details>

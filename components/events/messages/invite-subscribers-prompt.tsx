@@ -4,6 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { subscriberCountText } from './announcement-texts.ts'
 
 type Props = {
@@ -23,21 +24,21 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
           {announcement.sendsAt
             ? `We’ll invite subscribers on ${formatMonthAndDay(announcement.sendsAt, timeZone)}. You can also do it now.`
             : announcement.held
-              ? 'The invitation is on hold.'
-              : 'Your subscribers haven’t heard of this event yet.'}
+              ? t('The invitation is on hold.')
+              : t('Your subscribers haven’t heard of this event yet.')}
         </p>
         <ButtonLink href={paths.organizeAnnounce(eventId)} variant={announcement.sendsAt ? 'secondary' : 'primary'}>
           Invite {subscriberCountText(announcement.recipients)}
         </ButtonLink>
-        <p className="text-fine text-muted">You’ll see the email first.</p>
+        <p className="text-fine text-muted">{t('You’ll see the email first.')}</p>
       </div>
     )
   const statusText =
     announcement?.state !== 'sent'
-      ? 'There are no subscribers to invite.'
+      ? t('There are no subscribers to invite.')
       : announcement.finished
         ? `Emailed to ${subscriberCountText(announcement.mailed)}.`
-        : 'We’re emailing subscribers now.'
+        : t('We’re emailing subscribers now.')
   return (
     <>
       {children}
@@ -50,7 +51,7 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
         <p className="text-fine text-muted">
           {statusText}{' '}
           <TextLink href={paths.organizePost(eventId)} className="whitespace-nowrap">
-            Post it on LinkedIn
+            {t('Post it on LinkedIn')}
           </TextLink>
         </p>
       ) : null}

@@ -4,16 +4,21 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
-const deliveryStatusLabels = {
-  sent: 'Sent',
-  waiting: 'Waiting',
-  retrying: 'Trying again',
-  failed: 'Failed',
-  dropped: 'Not needed anymore',
-} as const
+const deliveryStatusLabels = perLanguage(
+  () =>
+    ({
+      sent: t('Sent'),
+      waiting: t('Waiting'),
+      retrying: t('Trying again'),
+      failed: t('Failed'),
+      dropped: t('Not needed anymore'),
+    }) as const,
+)
 
 type Props = { eventId: string | null; id: string; outcome: NonNullable<MessageView['outcome']> }
 
@@ -30,19 +35,19 @@ export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNod
     <>
       <p className="mb-6">
         {numbers.join(', ')}.{' '}
-        {failed > 0 ? <TextLink href={paths.organizeMail()}>Resend failed emails</TextLink> : null}
+        {failed > 0 ? <TextLink href={paths.organizeMail()}>{t('Resend failed emails')}</TextLink> : null}
       </p>
       <Table
-        caption="Recipients, failed ones first"
-        empty={<EmptyState>We keep delivery records for 30 days.</EmptyState>}
-        columns={[{ label: 'To' }, { label: 'Status' }, { label: 'Reason' }]}
+        caption={t('Recipients, failed ones first')}
+        empty={<EmptyState>{t('We keep delivery records for 30 days.')}</EmptyState>}
+        columns={[{ label: t('To') }, { label: t('Status') }, { label: t('Reason') }]}
         rows={rows.map((row) => ({
           key: row.id,
           cells: [
             <TextLink key="to" href={paths.organizeMailStatus(row.id)}>
               <span className="wrap-anywhere">{row.recipient}</span>
             </TextLink>,
-            deliveryStatusLabels[row.status],
+            deliveryStatusLabels()[row.status],
             row.reason ? (
               <span key="reason" className="wrap-anywhere">
                 {row.reason}

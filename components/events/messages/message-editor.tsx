@@ -8,6 +8,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageDeliveryStatus } from './message-delivery-status.tsx'
@@ -31,28 +32,28 @@ export function MessageEditor({ id, message, who, later, write, stop }: Props): 
   return (
     <>
       {state === 'scheduled' && saved?.sendAt ? (
-        <Notice title="This message is scheduled." className="mb-12">
+        <Notice title={t('This message is scheduled.')} className="mb-12">
           <SingleButtonForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
               It goes to {formatCount(saved.recipients, 'person', 'people')} on{' '}
               <Timestamp at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
             </p>
-            <SubmitButton variant="secondary">Change or stop it</SubmitButton>
+            <SubmitButton variant="secondary">{t('Change or stop it')}</SubmitButton>
           </SingleButtonForm>
         </Notice>
       ) : null}
       {outcome ? (
-        <Section title={state === 'sent' ? 'Who got it' : 'Sending'}>
+        <Section title={state === 'sent' ? t('Who got it') : t('Sending')}>
           <MessageDeliveryStatus eventId={event?.id ?? null} id={id} outcome={outcome} />
         </Section>
       ) : null}
       {saved ? (
-        <Section title="The email">
+        <Section title={t('The email')}>
           <MailPreview mail={saved.mail} />
         </Section>
       ) : null}
       {state === 'draft' ? (
-        <Section title={saved ? 'Edit the message' : 'Write a message'}>
+        <Section title={saved ? t('Edit the message') : t('Write a message')}>
           <MessageForm
             who={who}
             action={write}

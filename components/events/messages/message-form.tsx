@@ -8,6 +8,7 @@ import { Checkbox, Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
+import { t } from '#lib/translation/t'
 import { formatCount, formatNumber } from '#lib/wording'
 import { audienceLabels } from './message-labels.ts'
 
@@ -52,10 +53,10 @@ export function MessageForm({
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="eventId" value={typed.eventId} readOnly />
       <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
-      <TextInput {...field('subject')} label="Subject" maxLength={150} required />
+      <TextInput {...field('subject')} label={t('Subject')} maxLength={150} required />
       <TextArea
         {...field('markdown')}
-        label="Message"
+        label={t('Message')}
         hint={`Markdown: **bold**, - for a list, [words](https://…) for a link.${values.eventId ? ' We add the event’s date and place below.' : ''}`}
         rows={12}
         required
@@ -64,15 +65,15 @@ export function MessageForm({
         <TextArea
           scope={scope}
           name="theirs"
-          label="Their version"
-          hint="Copy what you want to keep into yours. Saving replaces theirs."
+          label={t('Their version')}
+          hint={t('Copy what you want to keep into yours. Saving replaces theirs.')}
           value={typed.theirs}
           readOnly
           rows={8}
         />
       ) : null}
       <fieldset className="grid gap-3">
-        <legend className="field-label mb-2">Who gets it?</legend>
+        <legend className="field-label mb-2">{t('Who gets it?')}</legend>
         {audiences
           .filter((each) => values.eventId || each === 'subscribers')
           .map((each) => (
@@ -80,8 +81,8 @@ export function MessageForm({
               key={`${each} ${typed[each]}`}
               scope={scope}
               name={each}
-              label={`${audienceLabels[each].label} (${formatNumber(counts[each])})`}
-              hint={audienceLabels[each].hint}
+              label={`${audienceLabels()[each].label} (${formatNumber(counts[each])})`}
+              hint={audienceLabels()[each].hint}
               errors={failure?.fields?.[each]}
               defaultChecked={typed[each] === 'on'}
             />
@@ -90,23 +91,23 @@ export function MessageForm({
           <Select
             {...field('pool')}
             key={`pool ${typed.pool}`}
-            label="Which guests?"
-            hint="For seats and the waitlist."
+            label={t('Which guests?')}
+            hint={t('For seats and the waitlist.')}
           >
-            <option value="">In person and online</option>
-            <option value="in-person">Only in person</option>
-            <option value="online">Only online</option>
+            <option value="">{t('In person and online')}</option>
+            <option value="in-person">{t('Only in person')}</option>
+            <option value="online">{t('Only online')}</option>
           </Select>
         ) : null}
         {tags.length > 0 ? (
           <Select
             {...field('tag')}
             key={`tag ${typed.tag}`}
-            label="People with a tag"
-            hint="Without those who unsubscribed from our emails."
+            label={t('People with a tag')}
+            hint={t('Without those who unsubscribed from our emails.')}
             optional
           >
-            <option value="">Choose a tag</option>
+            <option value="">{t('Choose a tag')}</option>
             {tags.map(({ tag, count }) => (
               <option key={tag} value={tag}>
                 {`${tag} (${formatNumber(count)})`}
@@ -116,25 +117,25 @@ export function MessageForm({
         ) : null}
       </fieldset>
       <fieldset className="grid gap-3">
-        <legend className="field-label mb-2">Send it later? Leave both blank to send it now.</legend>
+        <legend className="field-label mb-2">{t('Send it later? Leave both blank to send it now.')}</legend>
         <div className="grid grid-cols-2 items-start gap-4 sm:grid-cols-[10.5rem_8.75rem]">
-          <TextInput {...field('date')} type="date" label="Date" optional />
-          <TextInput {...field('time')} type="time" label="Time" optional hint={zone} />
+          <TextInput {...field('date')} type="date" label={t('Date')} optional />
+          <TextInput {...field('time')} type="time" label={t('Time')} optional hint={zone} />
         </div>
       </fieldset>
       <div className="flex flex-wrap gap-3">
         <SubmitButton name="intent" value="save" variant={recipients > 0 ? 'secondary' : 'primary'}>
-          Save and preview
+          {t('Save and preview')}
         </SubmitButton>
         <SubmitButton name="intent" value="try" variant="secondary">
-          Send me a test
+          {t('Send me a test')}
         </SubmitButton>
         {recipients > 0 ? (
           <SubmitButton name="intent" value="send">
             Send to {formatCount(recipients, 'person', 'people')}
           </SubmitButton>
         ) : isNew ? null : (
-          <p className="self-center text-muted">No one would get it yet.</p>
+          <p className="self-center text-muted">{t('No one would get it yet.')}</p>
         )}
       </div>
     </form>

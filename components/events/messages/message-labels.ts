@@ -1,15 +1,21 @@
 import type { Audience, MessageState } from '#lib/events/messages/rules'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-export const audienceLabels: Record<Audience, { label: string; hint?: string }> = {
-  going: { label: 'People with a seat' },
-  waitlist: { label: 'People on the waitlist' },
-  last: { label: 'People who came last time', hint: 'Without those who unsubscribed from our emails.' },
-  subscribers: { label: 'Subscribers', hint: 'Everyone who wants to hear about new events.' },
-}
+export const audienceLabels = perLanguage(
+  (): Record<Audience, { label: string; hint?: string }> => ({
+    going: { label: t('People with a seat') },
+    waitlist: { label: t('People on the waitlist') },
+    last: { label: t('People who came last time'), hint: t('Without those who unsubscribed from our emails.') },
+    subscribers: { label: t('Subscribers'), hint: t('Everyone who wants to hear about new events.') },
+  }),
+)
 
-export const messageStateLabels: Record<MessageState, string> = {
-  draft: 'Draft',
-  scheduled: 'Scheduled',
-  sending: 'Sending',
-  sent: 'Sent',
-}
+export const messageStateLabels = perLanguage(
+  (): Record<MessageState, string> => ({
+    draft: t('Draft'),
+    scheduled: t('Scheduled'),
+    sending: t('Sending'),
+    sent: t('Sent'),
+  }),
+)

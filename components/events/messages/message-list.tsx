@@ -7,6 +7,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { ListedMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { messageStateLabels } from './message-labels.ts'
 
@@ -22,17 +23,22 @@ type Props = {
 export function MessageList({ eventId, timeZone, messages, nextId }: Props): ReactNode {
   return (
     <div className="grid justify-items-start gap-6">
-      <ButtonLink href={paths.organizeMessage(eventId, nextId)}>Write a message</ButtonLink>
+      <ButtonLink href={paths.organizeMessage(eventId, nextId)}>{t('Write a message')}</ButtonLink>
       <Table
-        caption="Messages, latest first"
+        caption={t('Messages, latest first')}
         empty={
           <EmptyState>
             {eventId
-              ? 'Anything else to tell guests, the waitlist, or subscribers? Write them a message.'
-              : 'No messages yet.'}
+              ? t('Anything else to tell guests, the waitlist, or subscribers? Write them a message.')
+              : t('No messages yet.')}
           </EmptyState>
         }
-        columns={[{ label: 'Subject' }, { label: 'Status' }, { label: 'When' }, { label: 'Emails', end: true }]}
+        columns={[
+          { label: t('Subject') },
+          { label: t('Status') },
+          { label: t('When') },
+          { label: t('Emails'), end: true },
+        ]}
         rows={messages.map(({ id, subject, state, at, mailed }) => ({
           key: id,
           cells: [
@@ -40,7 +46,7 @@ export function MessageList({ eventId, timeZone, messages, nextId }: Props): Rea
               <bdi>{subject}</bdi>
             </TextLink>,
             <Badge key="state" tone={state === 'sent' ? 'yes' : 'quiet'}>
-              {messageStateLabels[state]}
+              {messageStateLabels()[state]}
             </Badge>,
             <Timestamp key="when" at={at} zone={timeZone} />,
             mailed > 0 ? formatNumber(mailed) : '–',

@@ -6,26 +6,28 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import type { ReminderView } from '#lib/events/reminders/queries'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
-const reminderTexts = {
-  week: { title: 'A week before', text: 'Reminds guests of the event and its topics.' },
+const reminderTexts = perLanguage(() => ({
+  week: { title: t('A week before'), text: t('Reminds guests of the event and its topics.') },
   day: {
-    title: 'A day before',
-    text: 'Reminds guests and the organizer. If seats are limited, it asks guests “Still coming?”.',
+    title: t('A day before'),
+    text: t('Reminds guests and the organizer. If seats are limited, it asks guests “Still coming?”.'),
   },
-  hour: { title: 'An hour before', text: 'Has the button to join online, or the ticket for the door.' },
+  hour: { title: t('An hour before'), text: t('Has the button to join online, or the ticket for the door.') },
   'all-without-seat-limit': {
-    title: 'All reminders for events with no seat limit',
-    text: 'Such events remind a week before too, and ask “Still coming?”.',
+    title: t('All reminders for events with no seat limit'),
+    text: t('Such events remind a week before too, and ask “Still coming?”.'),
   },
   thanks: {
-    title: 'After the event',
-    text: 'Thanks guests when you publish the notes, and asks for a rating.',
+    title: t('After the event'),
+    text: t('Thanks guests when you publish the notes, and asks for a rating.'),
   },
-}
-const order = Object.keys(reminderTexts)
+}))
+const order = Object.keys(reminderTexts())
 
 type Props = { reminders: readonly ReminderView[]; event?: { id: string; timeZone: string }; action: FormAction }
 
@@ -37,7 +39,7 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
         .toSorted((one, other) => order.indexOf(one.reminder) - order.indexOf(other.reminder))
         .map((view) => {
           const { reminder, on, offForSite } = view
-          const { title, text } = reminderTexts[reminder]
+          const { title, text } = reminderTexts()[reminder]
           return (
             <li key={reminder}>
               <SingleButtonForm
@@ -52,10 +54,10 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
                   {event ? <p className="text-fine text-muted">{reminderStatusText(view, event.timeZone)}</p> : null}
                 </div>
                 {event && offForSite ? (
-                  <TextLink href={paths.organizeSettings()}>Off for events like this</TextLink>
+                  <TextLink href={paths.organizeSettings()}>{t('Off for events like this')}</TextLink>
                 ) : (
                   <SubmitButton variant="secondary" size="small">
-                    {on ? 'Turn off' : 'Turn on'}
+                    {on ? t('Turn off') : t('Turn on')}
                     <span className="sr-only">: {title}</span>
                   </SubmitButton>
                 )}
@@ -69,8 +71,8 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
 
 function reminderStatusText({ at, over, sent, on, offForSite }: ReminderView, timeZone: string): ReactNode {
   if (sent > 0) return `Sent to ${formatCount(sent, 'guest')}.`
-  if (!on || offForSite) return 'Off.'
-  if (!at) return 'Goes out with the notes.'
+  if (!on || offForSite) return t('Off.')
+  if (!at) return t('Goes out with the notes.')
   if (over) return `Was due ${formatUpcomingDay(at, timeZone)}. No one got it.`
   if (at <= new Date())
     return `Was due ${formatUpcomingDay(at, timeZone)}. Guests who got their seat since don’t need it.`

@@ -6,6 +6,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { lacksJoinLink } from './event-status-notice.tsx'
 
 type Props = { event: ManagedEvent; past: boolean; publish: FormAction }
@@ -13,15 +14,17 @@ type Props = { event: ManagedEvent; past: boolean; publish: FormAction }
 export function DraftEventPreviewNotice({ event, past, publish }: Props): ReactNode {
   const { id } = event
   return (
-    <Notice tone="warning" title="Preview. Only organizers see this page." className="sticky top-3 z-20 mb-10">
+    <Notice tone="warning" title={t('Preview. Only organizers see this page.')} className="sticky top-3 z-20 mb-10">
       <SingleButtonForm action={publish} fields={{ id }} className="mt-1 flex flex-wrap gap-3">
-        <SubmitButton size="small">{lacksJoinLink(event, past) ? 'Publish without a link' : 'Publish'}</SubmitButton>
+        <SubmitButton size="small">
+          {lacksJoinLink(event, past) ? t('Publish without a link') : t('Publish')}
+        </SubmitButton>
         <ButtonLink href={paths.organizeEdit(id)} variant="secondary" size="small">
-          Back to edit
+          {t('Back to edit')}
         </ButtonLink>
         {past ? null : (
           <ButtonLink href={paths.organizeAnnounce(id)} variant="secondary" size="small">
-            Email to subscribers
+            {t('Email to subscribers')}
           </ButtonLink>
         )}
       </SingleButtonForm>

@@ -8,6 +8,7 @@ import type { ManagedEvent } from '#lib/events/queries'
 import { seatModes } from '#lib/events/schema'
 import { seatsTakenLabel } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
+import { t } from '#lib/translation/t'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventStatusLineProps = { event: ManagedEvent; now: Date; seats?: boolean }
@@ -20,7 +21,7 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
   const times = { startsAt, endsAt, timeZone, hasTime: startTime !== null }
   return (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 text-fine sm:gap-x-4 sm:text-body">
-      {event.skippedFrom ? <Badge tone="no">Skipped</Badge> : <StatusBadge event={state} now={now} />}
+      {event.skippedFrom ? <Badge tone="no">{t('Skipped')}</Badge> : <StatusBadge event={state} now={now} />}
       <span className="text-pretty">
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, past)} />
         {startTime ? '' : ', time not recorded'}
@@ -29,7 +30,7 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
         seatModes.map((mode) => (
           <SeatsTaken
             key={mode}
-            name={`${modeNames[mode]}: `}
+            name={`${modeNames()[mode]}: `}
             capacity={mode === 'online' ? event.onlineSeats : event.capacity}
             going={countSeatedPeople(parties.filter((party) => party.mode === mode))}
             past={past}

@@ -11,6 +11,7 @@ import type { Confirmation } from '#lib/events/changes/view'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import type { Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 export function lacksJoinLink(event: Pick<ManagedEvent, 'mode' | 'joinUrl'>, past: boolean): boolean {
   return event.mode !== 'in-person' && !event.joinUrl && !past
@@ -29,11 +30,11 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
   const linkless = lacksJoinLink(event, past)
   if (event.skippedFrom && event.seriesId)
     return (
-      <Notice tone="info" title="This date is skipped. Only organizers see it." className="mb-5">
+      <Notice tone="info" title={t('This date is skipped. Only organizers see it.')} className="mb-5">
         <div className="grid justify-items-start gap-3">
-          <p>Restore it on the page of its series. It comes back as it was.</p>
+          <p>{t('Restore it on the page of its series. It comes back as it was.')}</p>
           <ButtonLink href={paths.organizeSeries(event.seriesId)} variant="secondary">
-            Open the series
+            {t('Open the series')}
           </ButtonLink>
         </div>
       </Notice>
@@ -42,13 +43,13 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
     return (
       <>
         {linkless ? <MissingJoinLinkNotice event={event} /> : null}
-        <Notice tone="info" title="This is a draft. Only organizers see it." className="mb-5">
+        <Notice tone="info" title={t('This is a draft. Only organizers see it.')} className="mb-5">
           <SingleButtonForm action={acts.publish} fields={fields} className="grid justify-items-start gap-3">
-            <p>Once it’s published, it shows on the site and people can RSVP.</p>
+            <p>{t('Once it’s published, it shows on the site and people can RSVP.')}</p>
             <div className="flex flex-wrap gap-3">
-              <SubmitButton>{linkless ? 'Publish without a link' : 'Publish'}</SubmitButton>
+              <SubmitButton>{linkless ? t('Publish without a link') : t('Publish')}</SubmitButton>
               <ButtonLink href={paths.event(event.slug)} variant="secondary">
-                Preview
+                {t('Preview')}
               </ButtonLink>
             </div>
           </SingleButtonForm>
@@ -58,7 +59,7 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
   if (event.status === 'published' && linkless) return <MissingJoinLinkNotice event={event} />
   if (event.status !== 'cancelled') return null
   return (
-    <Notice tone="warning" title="This event is canceled." className="mb-5">
+    <Notice tone="warning" title={t('This event is canceled.')} className="mb-5">
       {event.cancelReason ? (
         <p dir="auto" className="whitespace-pre-line wrap-anywhere">
           {event.cancelReason}
@@ -71,11 +72,11 @@ export function EventStatusNotice({ event, past, actions: acts, restoring }: Eve
 
 function MissingJoinLinkNotice({ event }: { event: ManagedEvent }): ReactNode {
   return (
-    <Notice tone="warning" title="There’s no link to join yet." className="mb-5">
+    <Notice tone="warning" title={t('There’s no link to join yet.')} className="mb-5">
       <div className="grid justify-items-start gap-3">
-        <p>Guests get a personal link. It only works once you add the meeting’s own link.</p>
+        <p>{t('Guests get a personal link. It only works once you add the meeting’s own link.')}</p>
         <ButtonLink href={paths.organizeEdit(event.id)} variant="secondary">
-          Add the link
+          {t('Add the link')}
         </ButtonLink>
       </div>
     </Notice>
@@ -98,15 +99,15 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
       <SingleButtonForm action={remove} fields={{ id: event.id }} className="mt-12 grid justify-items-start gap-3">
         <ConfirmButton
           variant="quiet"
-          question="Delete this draft?"
+          question={t('Delete this draft?')}
           text={[
             ...removing.value.effects,
-            'You can’t undo this.',
-            ...(removing.value.readers ? ['People with a role get an email.'] : []),
+            t('You can’t undo this.'),
+            ...(removing.value.readers ? [t('People with a role get an email.')] : []),
           ].join(' ')}
-          yes="Delete draft"
+          yes={t('Delete draft')}
         >
-          Delete draft
+          {t('Delete draft')}
         </ConfirmButton>
       </SingleButtonForm>
     ) : (
@@ -116,17 +117,17 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
   if (event.status !== 'published' || (past && !removing.ok)) return null
   return (
     <details className="fold mt-6">
-      <summary>Call it off</summary>
+      <summary>{t('Call it off')}</summary>
       <div className="mt-3 flex flex-wrap items-start gap-x-10 gap-y-6">
         {past ? null : (
           <div className="grid max-w-[22rem] justify-items-start gap-3">
             <p className="text-muted">
               {who
                 ? `Next, you’ll give a reason. Then we’ll email the ${who}.`
-                : 'It stays on the site, marked as canceled.'}
+                : t('It stays on the site, marked as canceled.')}
             </p>
             <ButtonLink href={paths.organizeCancel(event.id)} variant="secondary">
-              Cancel this event
+              {t('Cancel this event')}
             </ButtonLink>
           </div>
         )}
@@ -138,11 +139,11 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
           >
             <p className="text-muted">
               {[
-                'No one has RSVP’d, so you can unpublish it. It goes back to being a draft.',
+                t('No one has RSVP’d, so you can unpublish it. It goes back to being a draft.'),
                 ...removing.value.effects,
               ].join(' ')}
             </p>
-            <SubmitButton variant="secondary">Unpublish</SubmitButton>
+            <SubmitButton variant="secondary">{t('Unpublish')}</SubmitButton>
           </SingleButtonForm>
         ) : who ? null : (
           <p className="max-w-[22rem] text-muted">You can’t unpublish it. {removing.failure.message}</p>

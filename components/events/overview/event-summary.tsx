@@ -12,6 +12,7 @@ import { peopleCountText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Props = {
   event: ManagedEvent
@@ -30,10 +31,10 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
   const { going } = countExpectedGuests(parties)
   const plusOnes = countSeatedPeople(parties) - going
   const links = [
-    { label: 'Event page', icon: Globe, href: paths.event(slug) },
-    { label: 'Board', icon: StickyNote, href: paths.board(slug) },
-    ...(edits ? [{ label: 'Copy event', icon: Copy, href: paths.organizeEventCopy(id) }] : []),
-    ...(edits && !seriesId ? [{ label: 'Repeat event', icon: Repeat, href: paths.organizeNewSeries(id) }] : []),
+    { label: t('Event page'), icon: Globe, href: paths.event(slug) },
+    { label: t('Board'), icon: StickyNote, href: paths.board(slug) },
+    ...(edits ? [{ label: t('Copy event'), icon: Copy, href: paths.organizeEventCopy(id) }] : []),
+    ...(edits && !seriesId ? [{ label: t('Repeat event'), icon: Repeat, href: paths.organizeNewSeries(id) }] : []),
   ]
   const guests = (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 wrap-anywhere">
@@ -45,18 +46,20 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
   return (
     <div className="mb-5 grid gap-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
       <Card as="section">
-        <h2 className="mb-3 text-lead">Details</h2>
+        <h2 className="mb-3 text-lead">{t('Details')}</h2>
         <LabeledDetailsList
           items={[
-            ...(names.length > 0 ? [{ label: 'Guests', value: guests }] : []),
-            ...(plusOnes > 0 && !past ? [{ label: 'They bring', value: peopleCountText(plusOnes) }] : []),
-            ...(unconfirmed > 0 && !past ? [{ label: 'Not confirmed yet', value: peopleCountText(unconfirmed) }] : []),
+            ...(names.length > 0 ? [{ label: t('Guests'), value: guests }] : []),
+            ...(plusOnes > 0 && !past ? [{ label: t('They bring'), value: peopleCountText(plusOnes) }] : []),
+            ...(unconfirmed > 0 && !past
+              ? [{ label: t('Not confirmed yet'), value: peopleCountText(unconfirmed) }]
+              : []),
             {
-              label: 'Moderators',
-              value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || 'No one yet'}</span>,
+              label: t('Moderators'),
+              value: <span dir="auto">{moderators.map(({ name }) => name).join(', ') || t('No one yet')}</span>,
             },
             {
-              label: 'Where',
+              label: t('Where'),
               value: (
                 <span dir="auto" className="block first-letter:uppercase">
                   {[place, modeLabel(mode)].filter(Boolean).join(', ')}
@@ -64,12 +67,17 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
               ),
             },
             ...(edits && online
-              ? [{ label: 'Link to join', value: <span className="wrap-anywhere">{joinUrl ?? 'Not set yet'}</span> }]
+              ? [
+                  {
+                    label: t('Link to join'),
+                    value: <span className="wrap-anywhere">{joinUrl ?? t('Not set yet')}</span>,
+                  },
+                ]
               : []),
             ...(edits && online && joinDetails
               ? [
                   {
-                    label: 'How to join',
+                    label: t('How to join'),
                     value: <span className="whitespace-pre-line wrap-anywhere">{joinDetails}</span>,
                   },
                 ]
@@ -77,8 +85,8 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
             ...(edits && seriesId
               ? [
                   {
-                    label: 'Series',
-                    value: <TextLink href={paths.organizeSeries(seriesId)}>All dates of this series</TextLink>,
+                    label: t('Series'),
+                    value: <TextLink href={paths.organizeSeries(seriesId)}>{t('All dates of this series')}</TextLink>,
                   },
                 ]
               : []),
@@ -86,9 +94,9 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
         />
       </Card>
       <Card as="section">
-        <h2 className="text-lead">Links</h2>
+        <h2 className="text-lead">{t('Links')}</h2>
         {event.status === 'published' && !past ? (
-          <CopyableTextBox label="Link to the event" text={url} button="Copy link" short />
+          <CopyableTextBox label={t('Link to the event')} text={url} button={t('Copy link')} short />
         ) : null}
         <ul className="mt-2 divide-y divide-line">
           {links.map(({ label, icon, href }) => (

@@ -8,6 +8,7 @@ import { formatTime, shortZoneName } from '#lib/date-format'
 import { seats } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventTableProps = {
@@ -28,11 +29,11 @@ export function EventTable({ caption, events, toApprove, announced, now, empty }
       empty={empty}
       middle
       columns={[
-        { label: 'Event' },
-        { label: 'When', className: 'lg:w-44' },
-        { label: 'Status', className: 'lg:w-36' },
-        { label: 'RSVPs', end: true, className: 'lg:w-28' },
-        { label: 'Go to', hideLabel: true, className: 'lg:w-24' },
+        { label: t('Event') },
+        { label: t('When'), className: 'lg:w-44' },
+        { label: t('Status'), className: 'lg:w-36' },
+        { label: t('RSVPs'), end: true, className: 'lg:w-28' },
+        { label: t('Go to'), hideLabel: true, className: 'lg:w-24' },
       ]}
       rows={events.map((event) => ({
         key: event.id,
@@ -49,7 +50,7 @@ export function EventTable({ caption, events, toApprove, announced, now, empty }
           <span key="state">
             <StatusBadge event={event} now={now} />
             {event.status === 'published' && announced?.has(event.id) === false ? (
-              <span className="block text-fine text-muted">Not announced</span>
+              <span className="block text-fine text-muted">{t('Not announced')}</span>
             ) : null}
           </span>,
           <RsvpCounts key="coming" event={event} toApprove={toApprove?.get(event.id) ?? 0} />,
@@ -90,7 +91,7 @@ function EventDateCell({ event: { startsAt, timeZone, hasTime } }: { event: Even
         {hasTime ? (
           <TimeText write={(hourCycle) => `${formatTime(at, timeZone, hourCycle)} ${shortZoneName(timeZone)}`} />
         ) : (
-          'Time not recorded'
+          t('Time not recorded')
         )}
       </span>
     </span>
@@ -119,10 +120,10 @@ function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): 
   if (status === 'cancelled') return null
   const [label, href] =
     status === 'draft'
-      ? ['Edit', paths.organizeEdit(id)]
+      ? [t('Edit'), paths.organizeEdit(id)]
       : new Date(overAt) <= now
-        ? ['Notes', paths.organizeNotes(id)]
-        : ['Board', paths.board(slug)]
+        ? [t('Notes'), paths.organizeNotes(id)]
+        : [t('Board'), paths.board(slug)]
   return (
     <TextLink href={href} className="inline-flex min-h-8 items-center">
       {label}

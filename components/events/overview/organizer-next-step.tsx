@@ -3,6 +3,7 @@ import { countExpectedGuests } from '#components/events/guests/guest-counts.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import type { ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 export function OrganizerNextStep({
   event,
@@ -17,14 +18,14 @@ export function OrganizerNextStep({
   const isSoon = +event.startsAt - +now < 2 * 3_600_000
   const [text, button, href] =
     event.overAt <= now
-      ? ['Share what you learned.', 'Edit notes', paths.organizeNotes(event.id)]
+      ? [t('Share what you learned.'), t('Edit notes'), paths.organizeNotes(event.id)]
       : event.boardIsClosed
-        ? ['The board is closed, so no one can add topics.', 'Reopen the board…', paths.board(event.slug)]
+        ? [t('The board is closed, so no one can add topics.'), t('Reopen the board…'), paths.board(event.slug)]
         : edits && toApprove > 0
-          ? ['People are waiting for your approval.', 'Review RSVPs', paths.organizeGuests(event.id)]
+          ? [t('People are waiting for your approval.'), t('Review RSVPs'), paths.organizeGuests(event.id)]
           : isSoon
-            ? ['It’s time to run the event.', 'Open the board', paths.board(event.slug)]
-            : ['See what people want to talk about.', 'See the topics', paths.board(event.slug)]
+            ? [t('It’s time to run the event.'), t('Open the board'), paths.board(event.slug)]
+            : [t('See what people want to talk about.'), t('See the topics'), paths.board(event.slug)]
   return (
     <div className="grid justify-items-start gap-3">
       <p>{text}</p>

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
+import { t } from '#lib/translation/t'
 
 type Props = {
   event: { status: 'draft' | 'published' | 'cancelled'; startsAt: string; overAt: string; hasTime: boolean }
@@ -8,8 +9,8 @@ type Props = {
 
 /** The status of an event: draft, published, live or canceled. Times are ISO strings. */
 export function StatusBadge({ event, now }: Props): ReactNode {
-  if (event.status === 'cancelled') return <Badge tone="no">Canceled</Badge>
-  if (event.status === 'draft') return <Badge>Draft</Badge>
+  if (event.status === 'cancelled') return <Badge tone="no">{t('Canceled')}</Badge>
+  if (event.status === 'draft') return <Badge>{t('Draft')}</Badge>
   const live = event.hasTime && new Date(event.startsAt) <= now && now < new Date(event.overAt)
-  return live ? <Badge tone="now">Live now</Badge> : <Badge tone="yes">Published</Badge>
+  return live ? <Badge tone="now">{t('Live now')}</Badge> : <Badge tone="yes">{t('Published')}</Badge>
 }

@@ -7,13 +7,14 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { ToDo } from '#lib/events/organizer-to-dos'
 import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: string, href: string]> = {
   approve: (count, id) => [`Approve ${formatCount(count, 'RSVP')}`, paths.organizeGuests(id)],
-  publish: (_, id) => ['Finish the draft', paths.organizeEvent(id)],
-  announce: (_, id) => ['Invite subscribers', paths.organizeAnnounce(id)],
-  notes: (_, id) => ['Publish the notes', paths.organizeNotes(id)],
+  publish: (_, id) => [t('Finish the draft'), paths.organizeEvent(id)],
+  announce: (_, id) => [t('Invite subscribers'), paths.organizeAnnounce(id)],
+  notes: (_, id) => [t('Publish the notes'), paths.organizeNotes(id)],
   'send-notes': (count, id) => [`Email the notes to ${count} who asked`, paths.organizeNotes(id)],
   offers: (count) => [`Answer ${formatCount(count, 'offer')}`, paths.organizeOffers()],
   reports: (count) => [`Handle ${formatCount(count, 'report')}`, paths.organizeReports()],
@@ -35,7 +36,7 @@ export function ToDoList({ problems, toDos, suggestions, children }: Props): Rea
     rows.push([`Review ${formatCount(suggestions, 'suggestion')} for the library`, paths.organizeSuggestions(), null])
   return (
     <Card as="section" className="mb-5">
-      <h2 className="mb-1 text-lead">To do</h2>
+      <h2 className="mb-1 text-lead">{t('To do')}</h2>
       <FailedHealthChecks problems={problems} />
       {rows.length > 0 ? (
         <ul className="divide-y divide-line">
@@ -56,7 +57,7 @@ export function ToDoList({ problems, toDos, suggestions, children }: Props): Rea
           ))}
         </ul>
       ) : children || problems.length > 0 ? null : (
-        <p className="text-muted">You’re all caught up.</p>
+        <p className="text-muted">{t('You’re all caught up.')}</p>
       )}
       {children}
     </Card>

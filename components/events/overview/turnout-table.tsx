@@ -3,16 +3,21 @@ import { Card } from '#components/ui/card.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { MIN_RATINGS } from '#lib/board/view/ratings'
 import { formatTimestamp } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
 import type { Turnout } from '#lib/notes/turnout'
+import { t } from '#lib/translation/t'
 import { EventName } from './event-table.tsx'
 
-const barSegments = [
-  ['returning', 'returning'],
-  ['first', 'first time'],
-  ['unknown', 'not known'],
-] as const
+const barSegments = perLanguage(
+  () =>
+    [
+      ['returning', 'returning'],
+      ['first', 'first time'],
+      ['unknown', 'not known'],
+    ] as const,
+)
 
-const unknownCell = (
+const unknownCell = () => (
   <span className="text-muted">
     <span aria-hidden="true">–</span>
     <span className="sr-only">not known</span>
@@ -26,9 +31,9 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
   return (
     <Card as="section" className="turnout">
       <div className="mb-4 flex flex-wrap items-baseline justify-between gap-x-6 gap-y-1">
-        <h2 className="text-lead">Who comes, and who comes back</h2>
+        <h2 className="text-lead">{t('Who comes, and who comes back')}</h2>
         <p aria-hidden="true" className="fact flex gap-4 text-muted">
-          {barSegments.map(([part, words]) => (
+          {barSegments().map(([part, words]) => (
             <span key={part} className="flex items-center gap-1.5">
               <span className="turnout-part size-3" data-part={part} />
               {words}
@@ -37,12 +42,15 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
         </p>
       </div>
       <Table
-        caption="Past events in numbers"
+        caption={t('Past events in numbers')}
         middle
         columns={[
-          { label: 'Event' },
-          { label: 'Returning and new', hideLabel: true, className: 'w-1/4' },
-          ...['Had a seat', 'Came', 'First time', 'Topics', 'Rating'].map((label) => ({ label, end: true })),
+          { label: t('Event') },
+          { label: t('Returning and new'), hideLabel: true, className: 'w-1/4' },
+          ...[t('Had a seat'), t('Came'), t('First time'), t('Topics'), t('Rating')].map((label) => ({
+            label,
+            end: true,
+          })),
         ]}
         rows={events.map(({ event, people, topics, rating }) => ({
           key: event.id,
@@ -51,32 +59,34 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
               {formatTimestamp(new Date(event.startsAt), event.timeZone, null)}
             </EventName>,
             event.came ? <AttendanceBar key="bar" came={event.came} people={people} most={most} /> : null,
-            event.going || unknownCell,
+            event.going || unknownCell(),
             event.came ?? (
               <span key="came" className="fact whitespace-nowrap text-muted">
                 not counted
               </span>
             ),
-            people?.first ?? unknownCell,
-            topics ?? unknownCell,
-            rating?.toFixed(1) ?? unknownCell,
+            people?.first ?? unknownCell(),
+            topics ?? unknownCell(),
+            rating?.toFixed(1) ?? unknownCell(),
           ],
         }))}
       />
       {children}
       <details className="fold mt-3">
-        <summary>How we count</summary>
+        <summary>{t('How we count')}</summary>
         <ul className="grid max-w-[46rem] list-disc gap-1 ps-5 text-fine text-muted">
           <li>
-            “Came” counts people who were checked in, used their link to the call, or took part on the board. It can be
-            too low. A number in the published notes replaces it.
+            {t(
+              '“Came” counts people who were checked in, used their link to the call, or took part on the board. It can be too low. A number in the published notes replaces it.',
+            )}
           </li>
-          <li>“First time” means that this site has no record of an earlier visit.</li>
+          <li>{t('“First time” means that this site has no record of an earlier visit.')}</li>
           <li>
-            We can’t tell for plus-ones, people who only gave a name, or guests who only had a seat at events without
-            check-ins. The first event with a count has no such number if others came before it.
+            {t(
+              'We can’t tell for plus-ones, people who only gave a name, or guests who only had a seat at events without check-ins. The first event with a count has no such number if others came before it.',
+            )}
           </li>
-          <li>People who deleted their account still count only if they took part on the board.</li>
+          <li>{t('People who deleted their account still count only if they took part on the board.')}</li>
           <li>A rating shows once {MIN_RATINGS} people have given one.</li>
         </ul>
       </details>
@@ -87,7 +97,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
 function AttendanceBar({ came, people, most }: { came: number; people: Turnout['people']; most: number }): ReactNode {
   const { returning = 0, first = 0 } = people ?? {}
   const counts = { returning, first, unknown: came - returning - first }
-  const shown = barSegments.filter(([part]) => counts[part] > 0)
+  const shown = barSegments().filter(([part]) => counts[part] > 0)
   const label = shown.map(([part, words]) => `${counts[part]} ${words}`).join(', ')
   return (
     <span

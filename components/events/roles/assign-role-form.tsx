@@ -7,6 +7,7 @@ import { Select, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { eventRoles } from '#lib/events/roles/rules'
 import { roleNames } from '#lib/events/roles/view'
+import { t } from '#lib/translation/t'
 
 export function AssignRoleForm({ action, eventId }: { action: FormAction; eventId: string }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'role' })
@@ -18,23 +19,23 @@ export function AssignRoleForm({ action, eventId }: { action: FormAction; eventI
         <TextInput
           {...field('email')}
           type="email"
-          label="Add by email"
-          hint="New here? Add them under Guests first, unless they’ll moderate."
+          label={t('Add by email')}
+          hint={t('New here? Add them under Guests first, unless they’ll moderate.')}
           autoComplete="off"
           required
           errors={messages}
         />
         {/* React resets a select after a form action. Changing the key remounts it with the new default value. */}
-        <Select key={typed.role} scope="role" name="role" label="Role" defaultValue={typed.role}>
+        <Select key={typed.role} scope="role" name="role" label={t('Role')} defaultValue={typed.role}>
           {eventRoles.map((role) => (
             <option key={role} value={role}>
-              {roleNames[role].one}
+              {roleNames()[role].one}
             </option>
           ))}
         </Select>
       </div>
       <div>
-        <SubmitButton variant="secondary">Add person</SubmitButton>
+        <SubmitButton variant="secondary">{t('Add person')}</SubmitButton>
       </div>
     </form>
   )

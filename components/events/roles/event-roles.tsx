@@ -7,6 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { openRolesPhrase, type RoleHolderView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { AssignRoleForm } from './assign-role-form.tsx'
 
 type EventRolesProps = {
@@ -25,7 +26,7 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
   return (
     <div className="grid max-w-[36rem] gap-8">
       {people.length + invited.length === 0 ? (
-        <p className="text-muted">No one yet. Organizers can run the board, too.</p>
+        <p className="text-muted">{t('No one yet. Organizers can run the board, too.')}</p>
       ) : (
         <ul className="border-line border-t">
           {people.map((person) => (
@@ -38,7 +39,7 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
             </RoleHolderRow>
           ))}
           {invited.map((email) => (
-            <RoleHolderRow key={email} name={email} detail="Becomes a moderator when they first sign in">
+            <RoleHolderRow key={email} name={email} detail={t('Becomes a moderator when they first sign in')}>
               {actions ? (
                 <RemoveRoleButton
                   action={actions.uninvite}
@@ -56,7 +57,7 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
           {needed ? `Still needed: ${needed}. ` : null}
           {actions ? (
             <TextLink href={`${paths.organizeEdit(eventId)}#event-wantedModerators`}>
-              {needed ? 'Change the numbers' : 'Let members claim roles'}
+              {needed ? t('Change the numbers') : t('Let members claim roles')}
             </TextLink>
           ) : null}
         </p>
@@ -67,7 +68,7 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
 }
 
 function roleHolderDetails({ role, name, email, waits, hasSeat }: RoleHolderView): string {
-  const what = waits && role === 'moderator' ? 'Wants to moderate' : roleNames[role].one
+  const what = waits && role === 'moderator' ? t('Wants to moderate') : roleNames()[role].one
   const claimed = waits && role === 'host' ? 'can check guests in once accepted' : null
   const seat = hasSeat || role === 'moderator' ? null : 'no seat yet'
   return [what, claimed, seat, name ? email : null].filter(Boolean).join(' · ')
@@ -125,8 +126,8 @@ type RemoveRoleButtonProps = {
 }
 
 function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveRoleButtonProps): ReactNode {
-  const { one } = roleNames[duty]
-  const verb = waits ? 'Decline' : 'Remove'
+  const { one } = roleNames()[duty]
+  const verb = waits ? t('Decline') : t('Remove')
   return (
     <SingleButtonForm action={action} fields={fields} className="grid gap-2">
       <ConfirmButton
@@ -135,8 +136,8 @@ function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveR
         question={`${verb} ${name} as a ${one.toLowerCase()}?`}
         text={
           duty === 'moderator' && !waits
-            ? 'They can no longer run this event’s board or see its guests.'
-            : `We’ll email them that they don’t need to ${roleWords[duty].act}. If they have a seat, they keep it.`
+            ? t('They can no longer run this event’s board or see its guests.')
+            : `We’ll email them that they don’t need to ${roleWords()[duty].act}. If they have a seat, they keep it.`
         }
         yes={`${verb} ${one.toLowerCase()}`}
       >

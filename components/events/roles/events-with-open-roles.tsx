@@ -4,11 +4,12 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatUpcomingDay } from '#lib/date-format'
 import type { EventWithOpenRoles } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 export function EventsWithOpenRoles({ events }: { events: readonly EventWithOpenRoles[] }): ReactNode {
   if (events.length === 0) return null
   return (
-    <Section title="Help out at an event">
+    <Section title={t('Help out at an event')}>
       <ul className="border-line border-t">
         {events.map(({ id, slug, title, startsAt, timeZone, needed }) => (
           <li

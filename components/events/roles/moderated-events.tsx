@@ -3,6 +3,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Moderated = { id: string; slug: string; title: string; startsAt: Date; timeZone: string }
 
@@ -24,8 +25,8 @@ export function ModeratedEvents({ events }: { events: readonly Moderated[] }): R
             </span>
           </span>
           <span className="flex gap-x-4">
-            <TextLink href={paths.board(slug)}>Board</TextLink>
-            <TextLink href={paths.organizeGuests(id)}>Guests</TextLink>
+            <TextLink href={paths.board(slug)}>{t('Board')}</TextLink>
+            <TextLink href={paths.organizeGuests(id)}>{t('Guests')}</TextLink>
           </span>
         </li>
       ))}

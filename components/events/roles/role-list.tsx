@@ -6,6 +6,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
@@ -29,14 +30,14 @@ export function RoleList({ event, roles, actions: acts, over, showsAvatars }: Ro
           <li key={view.role} className="grid gap-3 border-line border-b py-4">
             <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
               <div className="min-w-0 flex-[1_1_12rem]">
-                <p className="font-semibold">{roleNames[view.role].one}</p>
+                <p className="font-semibold">{roleNames()[view.role].one}</p>
                 <p className="text-muted wrap-anywhere">{roleDescription(view)}</p>
               </div>
               {showsAvatars ? <Avatars names={view.names} most={3} /> : null}
               {acts && view.open > 0 && !view.mine ? (
                 <SingleButtonForm action={acts.claim} fields={hiddenFieldsOf(event, view)} className={formClass}>
                   <SubmitButton variant="secondary" size="small">
-                    {roleWords[view.role].button}
+                    {roleWords()[view.role].button}
                   </SubmitButton>
                 </SingleButtonForm>
               ) : null}
@@ -50,7 +51,7 @@ export function RoleList({ event, roles, actions: acts, over, showsAvatars }: Ro
       {needsPeople && !acts ? (
         <p className="mt-5">
           <ButtonLink href={paths.signIn(paths.event(event.slug))} variant="secondary">
-            Sign in to help out
+            {t('Sign in to help out')}
           </ButtonLink>
         </p>
       ) : null}
@@ -76,7 +77,7 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
         {more ? `. ${more}` : null}
       </>
     )
-  return open > 0 || mine ? `${roleWords[role].about}${open > 1 ? ` We need ${open}.` : ''}` : null
+  return open > 0 || mine ? `${roleWords()[role].about}${open > 1 ? ` We need ${open}.` : ''}` : null
 }
 
 type OwnRoleControlsProps = {
@@ -95,25 +96,25 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
   return (
     <div className="grid gap-3">
       {unaccepted ? (
-        <p>You offered to moderate. We’ll email you once an organizer accepts.</p>
+        <p>{t('You offered to moderate. We’ll email you once an organizer accepts.')}</p>
       ) : (
         <p>
-          {over ? 'That was you.' : 'That’s you. Thank you!'}{' '}
+          {over ? t('That was you.') : t('That’s you. Thank you!')}{' '}
           <span className="text-muted">
-            {mine.agreed ? 'This page shows your name.' : 'Only organizers and moderators see your name.'}
+            {mine.agreed ? t('This page shows your name.') : t('Only organizers and moderators see your name.')}
           </span>
         </p>
       )}
-      {isHost && mine.waits && !over ? <p>Once an organizer accepts, you can also check guests in.</p> : null}
+      {isHost && mine.waits && !over ? <p>{t('Once an organizer accepts, you can also check guests in.')}</p> : null}
       <div className="flex flex-wrap gap-3">
         {isHost && !mine.waits ? (
           <ButtonLink href={paths.organizeDoor(event.id)} size="small">
-            Check guests in
+            {t('Check guests in')}
           </ButtonLink>
         ) : null}
         {view.role === 'note-taker' ? (
           <ButtonLink href={paths.organizeNotes(event.id)} size="small">
-            Edit notes
+            {t('Edit notes')}
           </ButtonLink>
         ) : null}
         {unaccepted ? null : (
@@ -123,15 +124,15 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
             className={formClass}
           >
             <SubmitButton variant="secondary" size="small">
-              {mine.agreed ? 'Hide my name' : 'Show my name'}
+              {mine.agreed ? t('Hide my name') : t('Show my name')}
             </SubmitButton>
           </SingleButtonForm>
         )}
         {over ? null : (
           <SingleButtonForm action={acts.giveBack} fields={fields} className={formClass}>
             <SubmitButton variant="secondary" size="small">
-              {unaccepted ? 'Take it back' : 'Give it back'}{' '}
-              <span className="sr-only">({roleNames[view.role].one.toLowerCase()})</span>
+              {unaccepted ? t('Take it back') : t('Give it back')}{' '}
+              <span className="sr-only">({roleNames()[view.role].one.toLowerCase()})</span>
             </SubmitButton>
           </SingleButtonForm>
         )}

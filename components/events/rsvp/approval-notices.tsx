@@ -1,9 +1,10 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
+import { t } from '#lib/translation/t'
 
 export function AwaitingApprovalNotice(): ReactNode {
-  return <Notice title="We got your RSVP.">An organizer still has to approve it. We’ll email you.</Notice>
+  return <Notice title={t('We got your RSVP.')}>{t('An organizer still has to approve it. We’ll email you.')}</Notice>
 }
 
 export function RsvpRejectedNotice({ state }: { state: GuestState }): ReactNode {

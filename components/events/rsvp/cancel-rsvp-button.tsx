@@ -3,25 +3,27 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import type { GuestState } from '#lib/events/guests/rules'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const seatDialog = {
-  question: 'Give up your seat?',
-  text: 'It can go to the next person on the waitlist right away, so you may not get it back.',
-  yes: 'Give up my seat',
-  no: 'Keep my seat',
-}
-const waitlistDialog = {
-  question: 'Leave the waitlist?',
-  text: 'You’ll lose your place in line.',
-  yes: 'Leave the waitlist',
-  no: 'Stay on it',
-}
-const requestDialog = {
-  question: 'Withdraw your RSVP?',
-  text: 'You can ask again later.',
-  yes: 'Withdraw my RSVP',
-  no: 'Keep my RSVP',
-}
+const seatDialog = perLanguage(() => ({
+  question: t('Give up your seat?'),
+  text: t('It can go to the next person on the waitlist right away, so you may not get it back.'),
+  yes: t('Give up my seat'),
+  no: t('Keep my seat'),
+}))
+const waitlistDialog = perLanguage(() => ({
+  question: t('Leave the waitlist?'),
+  text: t('You’ll lose your place in line.'),
+  yes: t('Leave the waitlist'),
+  no: t('Stay on it'),
+}))
+const requestDialog = perLanguage(() => ({
+  question: t('Withdraw your RSVP?'),
+  text: t('You can ask again later.'),
+  yes: t('Withdraw my RSVP'),
+  no: t('Keep my RSVP'),
+}))
 
 /**
  * The button that cancels an RSVP. It asks for confirmation, because the seat goes to the next person at once. `roles`
@@ -29,11 +31,11 @@ const requestDialog = {
  */
 export function CancelRsvpButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } =
-    state === 'going' ? seatDialog : state === 'to-approve' ? requestDialog : waitlistDialog
+    state === 'going' ? seatDialog() : state === 'to-approve' ? requestDialog() : waitlistDialog()
   const rolesWarning = roles.length > 0 ? ` You also give up ${rolesPhrase(roles)}, so we can ask someone else.` : ''
   return (
     <ConfirmButton variant="quiet" wide question={question} text={text + rolesWarning} yes={yes} no={no}>
-      I can’t make it
+      {t('I can’t make it')}
     </ConfirmButton>
   )
 }

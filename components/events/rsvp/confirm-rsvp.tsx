@@ -7,6 +7,7 @@ import { answersToFormFields, checkRsvpAnswers } from '#lib/events/rules-rsvp-qu
 import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
+import { t } from '#lib/translation/t'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { KnownEmailNotice, RsvpForSecondPersonForm } from './known-email-notice.tsx'
 import { PlusOnesField, plusOnesLabel } from './plus-ones-field.tsx'
@@ -16,16 +17,16 @@ import { ShowNameCheckbox } from './show-name-checkbox.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
 
 function confirmButtonHintOf(event: EventPageView, mode: string | null, plusOnes: number): string {
-  if (event.approves) return 'Confirm to finish. We’ll email you once an organizer has approved your RSVP.'
+  if (event.approves) return t('Confirm to finish. We’ll email you once an organizer has approved your RSVP.')
   if (isFull(event))
-    return 'This event is full. Confirm to join the waitlist, and we’ll email you if a seat opens up for you.'
+    return t('This event is full. Confirm to join the waitlist, and we’ll email you if a seat opens up for you.')
   const pool = mode === 'online' || mode === 'in-person' ? event.pools?.[mode] : null
   const free = freeSeatCount(pool ?? event) ?? Number.POSITIVE_INFINITY
   if (free === 0)
     return `All ${mode} seats are taken. Confirm to join the waitlist, or change your details to a free seat.`
   if (free <= Math.min(plusOnes, event.plusOnes))
     return `Only ${seats(free)} left. Confirm to join the waitlist together, or bring fewer people.`
-  return 'Confirm to save your seat. We’ll email you a calendar invite.'
+  return t('Confirm to save your seat. We’ll email you a calendar invite.')
 }
 
 /** The submitted RSVP details as lines to display. Each line is a value, or a label and a value. */
@@ -43,11 +44,11 @@ function rsvpSummaryLines({
   return [
     [mayActForGuest ? name : ''],
     [email],
-    [event.pools && mode ? modeNames[mode] : ''],
+    [event.pools && mode ? modeNames()[mode] : ''],
     [plusOnes > 0 ? plusOnesLabel(plusOnes) : ''],
     ...(answers ?? []).map(({ question, answer }) => [question, answer]),
-    ['Topic:', (mayActForGuest && topic) || ''],
-    [subscribe ? 'Invitations to future events' : ''],
+    [t('Topic:'), (mayActForGuest && topic) || ''],
+    [subscribe ? t('Invitations to future events') : ''],
   ].filter((parts) => parts.every(Boolean))
 }
 
@@ -77,13 +78,13 @@ export function ConfirmRsvpPage(props: Props): ReactNode {
           {canAddPlusOne(link) ? (
             <RsvpActionForm token={token} action="confirm">
               <input type="hidden" name="asPlusOne" value="on" />
-              <SubmitButton wide>Add a guest to my RSVP</SubmitButton>
+              <SubmitButton wide>{t('Add a guest to my RSVP')}</SubmitButton>
             </RsvpActionForm>
           ) : null}
           <RsvpForSecondPersonForm link={link} open />
           <RsvpActionForm token={token} action="confirm">
             <SubmitButton variant="quiet" wide>
-              Open my RSVP
+              {t('Open my RSVP')}
             </SubmitButton>
           </RsvpActionForm>
         </>
@@ -114,10 +115,10 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
               draft?.values.mode ?? link.mode,
               Number(draft?.values.plusOnes ?? link.plusOnes),
             )
-          : 'Confirm to add these details to your RSVP.'}
+          : t('Confirm to add these details to your RSVP.')}
         {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
       </p>
-      {losesTopic ? <p>The board is closed, so we can’t add your topic.</p> : null}
+      {losesTopic ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}
       <div className="group/details grid gap-2">
         <ul className="font-semibold wrap-anywhere group-has-open/details:hidden">
@@ -128,7 +129,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
           ))}
         </ul>
         <details className="fold not-has-[input,select]:hidden" open={draft !== null || !hasRequiredAnswers(link)}>
-          <summary>Change details</summary>
+          <summary>{t('Change details')}</summary>
           <div className="mt-3 grid gap-5">
             {isNew && link.event.pools ? (
               <InPersonOrOnlineField
@@ -146,7 +147,12 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
             />
             <QuestionFields questions={link.event.questions} answers={link.answers ?? []} draft={draft} />
             {link.mayActForGuest ? (
-              <NameAndTopicFields link={link} draft={draft} board={board} topicLabel="What should we talk about?" />
+              <NameAndTopicFields
+                link={link}
+                draft={draft}
+                board={board}
+                topicLabel={t('What should we talk about?')}
+              />
             ) : null}
             {link.mayActForGuest ? (
               <ShowNameCheckbox checked={draft?.values.named ? draft.values.named !== 'off' : link.named} />
@@ -157,8 +163,8 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
                 <input type="hidden" name="subscribe" value="off" />
                 <Checkbox
                   name="subscribe"
-                  label="Invite me to future events too"
-                  hint="An email when we announce one. Unsubscribe anytime."
+                  label={t('Invite me to future events too')}
+                  hint={t('An email when we announce one. Unsubscribe anytime.')}
                   defaultChecked={draft?.values.subscribe !== 'off'}
                 />
               </>
@@ -169,11 +175,11 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
       {canAddPlusOne(link) ? (
         <Checkbox
           name="asPlusOne"
-          label="Add a guest to my RSVP"
+          label={t('Add a guest to my RSVP')}
           defaultChecked={link.plusOnes > (link.known?.rsvp?.plusOnes ?? 0)}
         />
       ) : null}
-      <SubmitButton wide>{full && !link.event.approves ? 'Join the waitlist' : 'Confirm'}</SubmitButton>
+      <SubmitButton wide>{full && !link.event.approves ? t('Join the waitlist') : t('Confirm')}</SubmitButton>
     </RsvpActionForm>
   )
 }

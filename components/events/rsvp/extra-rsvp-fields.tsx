@@ -2,12 +2,13 @@ import type { ReactNode } from 'react'
 import { isFull } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
+import { t } from '#lib/translation/t'
 import { InPersonOrOnlineField } from './in-person-or-online-field.tsx'
 import { PlusOnesField } from './plus-ones-field.tsx'
 import { QuestionFields } from './question-fields.tsx'
 
 export function rsvpButtonLabel(event: EventPageView): string {
-  return event.approves ? 'Ask for a seat' : isFull(event) ? 'Join the waitlist' : 'Save my seat'
+  return event.approves ? t('Ask for a seat') : isFull(event) ? t('Join the waitlist') : t('Save my seat')
 }
 
 /** The fields that an event adds to a new RSVP: in person or online, plus-ones, and questions. Often there are none. */

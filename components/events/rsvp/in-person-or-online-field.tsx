@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { seatModes } from '#lib/events/schema'
 import { isFull, seatsLeftLabel } from '#lib/events/seats/view'
 import { modeNames, type Pools } from '#lib/events/view'
+import { t } from '#lib/translation/t'
 
 type Props = { pools: Pools; scope: string; chosen: string | null | undefined; errors?: string[] | undefined }
 
@@ -9,7 +10,7 @@ type Props = { pools: Pools; scope: string; chosen: string | null | undefined; e
 export function InPersonOrOnlineField({ pools, scope, chosen, errors }: Props): ReactNode {
   return (
     <fieldset className="field" aria-describedby={errors ? `${scope}-mode-error` : undefined}>
-      <legend className="field-label">How will you join?</legend>
+      <legend className="field-label">{t('How will you join?')}</legend>
       <div className="mt-2 grid gap-3 @md:grid-cols-2">
         {seatModes.map((mode, at) => {
           // The first radio button gets the field's id without a suffix, since the error summary links to that id.
@@ -26,9 +27,9 @@ export function InPersonOrOnlineField({ pools, scope, chosen, errors }: Props): 
                 aria-describedby={`${id}-hint`}
               />
               <div>
-                <label htmlFor={id}>{modeNames[mode]}</label>
+                <label htmlFor={id}>{modeNames()[mode]}</label>
                 <p id={`${id}-hint`} className="field-hint">
-                  {isFull(pools[mode]) ? 'Full. You’d join the waitlist.' : seatsLeftLabel(pools[mode])}
+                  {isFull(pools[mode]) ? t('Full. You’d join the waitlist.') : seatsLeftLabel(pools[mode])}
                 </p>
               </div>
             </div>

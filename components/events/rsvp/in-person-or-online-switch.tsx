@@ -4,6 +4,7 @@ import type { SeatMode } from '#lib/events/schema'
 import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /**
  * Says whether a guest joins in person or online, with a button to switch. If the other kind of seat is full, the
@@ -35,7 +36,9 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
         button={`Switch to ${modeLabel(other)}`}
       />
     )
-  const consequenceText = seated ? 'You’d keep your seat until you get one.' : 'You’d go to the end of that waitlist.'
+  const consequenceText = seated
+    ? t('You’d keep your seat until you get one.')
+    : t('You’d go to the end of that waitlist.')
   return (
     <InPersonOrOnlineSwitchForm
       token={token}

@@ -12,6 +12,7 @@ import type { InvitationView } from '#lib/events/announcements/view'
 import type { JoinOption } from '#lib/events/api-meeting-links'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 import { InvitedRsvpStatus, NotYouButton } from './invited-rsvp-status.tsx'
 import { TimeZoneField } from './time-zone-field.tsx'
@@ -38,13 +39,13 @@ export function InvitationCard({
     return (
       <Card as="section" className="grid gap-5">
         <Notice tone="warning" title={closed} />
-        <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
+        <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
       </Card>
     )
   return (
     <Card as="section" tone="act" className="grid gap-4">
       <div className="wrap-anywhere">
-        {forwarded ? 'This invitation went to another address. You’re signed in as' : 'This invitation is for'}{' '}
+        {forwarded ? t('This invitation went to another address. You’re signed in as') : t('This invitation is for')}{' '}
         <strong>
           <bdi>{name || email}</bdi>
         </strong>
@@ -53,7 +54,7 @@ export function InvitationCard({
           <NotYouButton slug={event.slug} />
         ) : (
           <TextLink href={`${paths.event(event.slug)}#rsvp`} className="whitespace-nowrap">
-            Not you?
+            {t('Not you?')}
           </TextLink>
         )}
       </div>
@@ -66,7 +67,7 @@ export function InvitationCard({
             <form method="post" action={paths.api.rsvpLink(event.slug)}>
               <input type="hidden" name="email" value={email} />
               <SubmitButton variant="quiet" wide>
-                Email me my RSVP link
+                {t('Email me my RSVP link')}
               </SubmitButton>
             </form>
           )}
@@ -79,7 +80,7 @@ export function InvitationCard({
             <TextInput
               scope="rsvp"
               name="name"
-              label="Your name"
+              label={t('Your name')}
               autoComplete="name"
               maxLength={60}
               required

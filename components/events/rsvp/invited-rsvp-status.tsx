@@ -1,23 +1,28 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-const statusTexts = {
-  going: { title: 'Your seat is saved.', text: 'Check your email for the details, and a link to change or cancel.' },
-  waitlisted: { title: 'You’re on the waitlist.', text: 'If a seat opens up for you, we’ll email you.' },
-  'to-approve': { title: 'We got your RSVP.', text: 'An organizer still has to approve it. We’ll email you.' },
-  ended: {
-    title: 'This RSVP is canceled.',
-    text: 'An invitation can’t change that. Open the link to your RSVP instead.',
+const statusTexts = perLanguage(() => ({
+  going: {
+    title: t('Your seat is saved.'),
+    text: t('Check your email for the details, and a link to change or cancel.'),
   },
-}
+  waitlisted: { title: t('You’re on the waitlist.'), text: t('If a seat opens up for you, we’ll email you.') },
+  'to-approve': { title: t('We got your RSVP.'), text: t('An organizer still has to approve it. We’ll email you.') },
+  ended: {
+    title: t('This RSVP is canceled.'),
+    text: t('An invitation can’t change that. Open the link to your RSVP instead.'),
+  },
+}))
 
 /** The status of an RSVP, for a guest who is identified only by their invitation link. */
 export function InvitedRsvpStatus({ state }: { state: NonNullable<InvitationView['state']> }): ReactNode {
   return (
-    <Notice tone={state === 'going' ? 'success' : 'info'} title={statusTexts[state].title}>
-      {statusTexts[state].text}
+    <Notice tone={state === 'going' ? 'success' : 'info'} title={statusTexts()[state].title}>
+      {statusTexts()[state].text}
     </Notice>
   )
 }
@@ -27,7 +32,7 @@ export function NotYouButton({ slug }: { slug: string }): ReactNode {
   return (
     <form method="post" action={paths.api.forgetSeat(slug)} className="inline">
       <button type="submit" className="cursor-pointer whitespace-nowrap underline underline-offset-4">
-        Not you?
+        {t('Not you?')}
       </button>
     </form>
   )

@@ -4,6 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 // Components for a guest whose email address already has an RSVP, or is known under a different name.
 
@@ -13,7 +14,7 @@ type KnownEmailNoticeProps = { name: string } & NonNullable<RsvpLinkView['known'
 export function KnownEmailNotice({ name, otherName, rsvp }: KnownEmailNoticeProps): ReactNode {
   if (!rsvp)
     return (
-      <Notice title="We know this email address by another name.">
+      <Notice title={t('We know this email address by another name.')}>
         <span className="wrap-anywhere">
           This RSVP will be for <bdi>{name}</bdi>, not <bdi>{otherName}</bdi>. A second person needs their own email
           address.
@@ -42,13 +43,19 @@ export function RsvpForSecondPersonForm({ link: { known, event, topic }, open }:
   const field = { scope: 'other', autoComplete: 'off', required: true }
   return (
     <details className="fold" open={open}>
-      <summary>Use another email address</summary>
+      <summary>{t('Use another email address')}</summary>
       <form method="post" action={paths.api.rsvps(event.slug)} className="mt-3 grid gap-4">
         <input type="hidden" name="topic" value={known?.otherName ? topic : ''} />
-        <TextInput {...field} name="name" label="Their name" maxLength={60} defaultValue={known?.otherName ?? ''} />
-        <TextInput {...field} name="email" type="email" label="Their email address" />
+        <TextInput
+          {...field}
+          name="name"
+          label={t('Their name')}
+          maxLength={60}
+          defaultValue={known?.otherName ?? ''}
+        />
+        <TextInput {...field} name="email" type="email" label={t('Their email address')} />
         <SubmitButton variant="secondary" wide>
-          Email them a link
+          {t('Email them a link')}
         </SubmitButton>
       </form>
     </details>

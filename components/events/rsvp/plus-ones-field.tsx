@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Select } from '#components/ui/field.tsx'
 import { freeSeatCount } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type Props = {
@@ -19,7 +20,7 @@ export function PlusOnesField({ most, seats, scope, chosen, errors }: Props): Re
   const pools = seats?.pools ? Object.values(seats.pools) : [seats]
   const free = Math.max(...pools.map((pool) => (pool && freeSeatCount(pool)) ?? Number.POSITIVE_INFINITY))
   return (
-    <Select scope={scope} name="plusOnes" label="Who’s coming?" defaultValue={chosen ?? 0} errors={errors}>
+    <Select scope={scope} name="plusOnes" label={t('Who’s coming?')} defaultValue={chosen ?? 0} errors={errors}>
       {Array.from({ length: most + 1 }, (_, count) => count).map((count) => (
         <option key={count} value={count}>
           {plusOnesLabel(count) + (free > 0 && count >= free ? ' (waitlist)' : '')}
@@ -29,4 +30,4 @@ export function PlusOnesField({ most, seats, scope, chosen, errors }: Props): Re
   )
 }
 
-export const plusOnesLabel = (count: number) => (count === 0 ? 'Just me' : `Me and ${formatCount(count, 'guest')}`)
+export const plusOnesLabel = (count: number) => (count === 0 ? t('Just me') : `Me and ${formatCount(count, 'guest')}`)

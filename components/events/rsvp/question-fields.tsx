@@ -8,6 +8,7 @@ import {
   questionSlots,
 } from '#lib/events/rules-rsvp-questions'
 import type { Draft } from '#lib/http/handler/form-drafts'
+import { t } from '#lib/translation/t'
 
 type QuestionFieldsProps = {
   questions: readonly Question[]
@@ -68,7 +69,7 @@ function QuestionField({ question, slot, saved, scope, draft }: QuestionFieldPro
         <TextInput {...field} maxLength={500} />
       ) : (
         <Select {...field}>
-          <option value="">{required ? 'Choose' : 'No answer'}</option>
+          <option value="">{required ? t('Choose') : t('No answer')}</option>
           {options.map((choice) => (
             <option key={choice} value={choice}>
               {choice}

@@ -4,6 +4,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Props = {
   slug: string
@@ -17,20 +18,20 @@ export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
   const scope = 'again'
   return (
     <details className="fold mt-5" open={draft !== null}>
-      <summary>{known ? 'Can’t find the email?' : 'Already have an RSVP?'}</summary>
+      <summary>{known ? t('Can’t find the email?') : t('Already have an RSVP?')}</summary>
       <form
         method="post"
         action={known ? paths.api.rememberedRsvpLink(slug) : paths.api.rsvpLink(slug)}
         className="mt-4 grid gap-4"
       >
-        <p>We’ll email you the link again, to join, or to change or cancel your RSVP.</p>
+        <p>{t('We’ll email you the link again, to join, or to change or cancel your RSVP.')}</p>
         <FormErrors failure={draft?.failure} scope={scope} />
         {known ? null : (
           <TextInput
             scope={scope}
             name="email"
             type="email"
-            label="The address you used"
+            label={t('The address you used')}
             autoComplete="email"
             required
             defaultValue={draft?.values.email}
@@ -38,7 +39,7 @@ export function ResendRsvpLink({ slug, draft, known }: Props): ReactNode {
           />
         )}
         <SubmitButton variant="secondary" wide>
-          Email me the link
+          {t('Email me the link')}
         </SubmitButton>
       </form>
     </details>

@@ -17,6 +17,7 @@ import { isFull } from '#lib/events/seats/view'
 import { type EventPageView, missingNotesText } from '#lib/events/view'
 import type { Draft, SentForm } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
@@ -69,17 +70,17 @@ export function rsvpCardState({ event, past, member, remembered }: RsvpCardProps
   const upcoming = event.status === 'published' && !past
   const open = upcoming && (hasRsvp || undo !== null || !event.rsvpsClosed)
   const title = (): string => {
-    if (event.status !== 'published') return event.status === 'draft' ? 'Draft' : 'Canceled'
-    if (!open) return upcoming ? 'RSVPs are closed' : 'This event is over'
+    if (event.status !== 'published') return event.status === 'draft' ? t('Draft') : t('Canceled')
+    if (!open) return upcoming ? t('RSVPs are closed') : t('This event is over')
     if (hasRsvp)
       return state === 'going'
-        ? 'You’re going'
+        ? t('You’re going')
         : state === 'to-approve'
-          ? 'Waiting for approval'
-          : 'You’re on the waitlist'
+          ? t('Waiting for approval')
+          : t('You’re on the waitlist')
     if (undo) return undoCancelPromptTexts(undo).title
-    if (event.moderates) return 'You moderate this event'
-    return full ? 'Join the waitlist' : event.approves ? 'Ask for a seat' : 'Save a seat'
+    if (event.moderates) return t('You moderate this event')
+    return full ? t('Join the waitlist') : event.approves ? t('Ask for a seat') : t('Save a seat')
   }
   return { full, undo, upcoming, open, title: title(), isNew: open && !hasRsvp && !undo && !event.moderates }
 }
@@ -101,8 +102,8 @@ export function RsvpCard(props: RsvpCardProps): ReactNode {
       {canResendLink && props.sent === 'link' ? (
         <CheckYourEmailNotice mailbox={props.mailbox} sentTo={props.sentTo} again={`${paths.event(event.slug)}#rsvp`}>
           {props.remembered
-            ? 'We’ve sent you your link.'
-            : 'If you have an RSVP with this address, we’ve sent you its link.'}
+            ? t('We’ve sent you your link.')
+            : t('If you have an RSVP with this address, we’ve sent you its link.')}
         </CheckYourEmailNotice>
       ) : open ? (
         <RsvpCardBody {...props} full={full} undo={undo} />
@@ -132,7 +133,7 @@ function RsvpCardBody({
   if (sent && !member)
     return (
       <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={`${paths.event(event.slug)}#rsvp`}>
-        Open the link we sent you and confirm. Your RSVP isn’t final until you do.
+        {t('Open the link we sent you and confirm. Your RSVP isn’t final until you do.')}
       </CheckYourEmailNotice>
     )
   if (remembered)
@@ -154,11 +155,11 @@ function RsvpCardBody({
   return (
     <div className="grid gap-4">
       {sent === 'other' ? (
-        <Notice title="We’ve emailed them a link.">Their RSVP isn’t final until they confirm it.</Notice>
+        <Notice title={t('We’ve emailed them a link.')}>{t('Their RSVP isn’t final until they confirm it.')}</Notice>
       ) : null}
       {later ? (
-        <Notice tone="warning" title="Nothing changed.">
-          You’ve changed your RSVP too many times this hour. Try again later.
+        <Notice tone="warning" title={t('Nothing changed.')}>
+          {t('You’ve changed your RSVP too many times this hour. Try again later.')}
         </Notice>
       ) : null}
       {undo ? (
@@ -189,27 +190,27 @@ function MemberRsvp({
         <input type="hidden" name="eventId" value={event.id} />
         <input type="hidden" name="slug" value={event.slug} />
         {mine.state === 'going' ? (
-          <Notice tone="success" title={mine.mode ? `Your ${mine.mode} seat is saved.` : 'Your seat is saved.'}>
-            We’ve emailed you a calendar invite.
+          <Notice tone="success" title={mine.mode ? `Your ${mine.mode} seat is saved.` : t('Your seat is saved.')}>
+            {t('We’ve emailed you a calendar invite.')}
           </Notice>
         ) : mine.state === 'to-approve' ? (
           <AwaitingApprovalNotice />
         ) : mine.state === 'offered' ? (
-          <Notice title="A seat opened up for you.">Open your RSVP to accept it.</Notice>
+          <Notice title={t('A seat opened up for you.')}>{t('Open your RSVP to accept it.')}</Notice>
         ) : (
           <Notice title={`You’re #${mine.place ?? 1} on the waitlist.`}>
-            If a seat opens up for you, we’ll email you.
+            {t('If a seat opens up for you, we’ll email you.')}
           </Notice>
         )}
         {link ? (
           <ButtonLink href={link} variant="secondary" plain wide>
-            View or change my RSVP
+            {t('View or change my RSVP')}
           </ButtonLink>
         ) : null}
         {event.series?.regular ? (
           <p className="text-fine text-muted">
             You’re counted in for every event of this series.{' '}
-            <TextLink href={`${paths.settings()}#series`}>Change that</TextLink>
+            <TextLink href={`${paths.settings()}#series`}>{t('Change that')}</TextLink>
           </p>
         ) : null}
         <CancelRsvpButton state={mine.state} roles={roles} />
@@ -231,7 +232,7 @@ function MemberRsvp({
           scope="rsvp"
           name="subscribe"
           defaultChecked={draft?.values.subscribe === 'true'}
-          label="Invite me to future events too"
+          label={t('Invite me to future events too')}
         />
       )}
       {event.series && !event.series.regular ? (
@@ -240,12 +241,12 @@ function MemberRsvp({
           name="series"
           defaultChecked={Boolean(draft?.values.series)}
           value={event.series.id}
-          label="Count me in by default"
-          hint="We’ll save you a seat at every event of this series."
+          label={t('Count me in by default')}
+          hint={t('We’ll save you a seat at every event of this series.')}
         />
       ) : null}
       <SubmitButton wide>{rsvpButtonLabel(event)}</SubmitButton>
-      <p className="text-fine text-muted">We’ll email you the details. Got a topic? Add it on the board.</p>
+      <p className="text-fine text-muted">{t('We’ll email you the details. Got a topic? Add it on the board.')}</p>
     </form>
   )
 }
@@ -271,7 +272,7 @@ type ModeratorRsvpProps = { event: EventPageView; acts: MemberRsvpActions; full:
 function ModeratorRsvp({ event, acts, full }: ModeratorRsvpProps): ReactNode {
   return (
     <div className="grid gap-4">
-      <p>You run the board, so you don’t need a seat.</p>
+      <p>{t('You run the board, so you don’t need a seat.')}</p>
       {full ? null : (
         <form action={acts.rsvp}>
           <input type="hidden" name="eventId" value={event.id} />
@@ -282,7 +283,7 @@ function ModeratorRsvp({ event, acts, full }: ModeratorRsvpProps): ReactNode {
             </div>
           ) : null}
           <SubmitButton variant="secondary" wide>
-            Save a seat, too
+            {t('Save a seat, too')}
           </SubmitButton>
         </form>
       )}
@@ -294,23 +295,23 @@ function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): 
   if (event.status === 'cancelled')
     return (
       <div className="grid justify-items-start gap-4">
-        <p>This event won’t take place.</p>
+        <p>{t('This event won’t take place.')}</p>
         <UpcomingEventsLink />
       </div>
     )
-  if (event.status === 'draft') return <p>Only organizers can see this page. Publish it so people can RSVP.</p>
+  if (event.status === 'draft') return <p>{t('Only organizers can see this page. Publish it so people can RSVP.')}</p>
   if (!over)
     return (
       <div className="grid justify-items-start gap-4">
-        <p>The deadline has passed. Maybe you can make it next time.</p>
+        <p>{t('The deadline has passed. Maybe you can make it next time.')}</p>
         <UpcomingEventsLink />
       </div>
     )
   return (
     <div className="grid justify-items-start gap-4">
-      <p>{event.hasNotes ? 'Missed it? Read what we talked about.' : missingNotesText(event, new Date())}</p>
+      <p>{event.hasNotes ? t('Missed it? Read what we talked about.') : missingNotesText(event, new Date())}</p>
       <p className="flex flex-wrap gap-3">
-        {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>Read the notes</ButtonLink> : null}
+        {event.hasNotes ? <ButtonLink href={paths.notes(event.slug)}>{t('Read the notes')}</ButtonLink> : null}
         <UpcomingEventsLink />
       </p>
     </div>
@@ -320,7 +321,7 @@ function RsvpsClosed({ event, over }: { event: EventPageView; over: boolean }): 
 function UpcomingEventsLink(): ReactNode {
   return (
     <ButtonLink href={paths.events()} variant="secondary">
-      See upcoming events
+      {t('See upcoming events')}
     </ButtonLink>
   )
 }

@@ -6,6 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { ExtraRsvpFields, rsvpButtonLabel } from './extra-rsvp-fields.tsx'
 
 type Props = { event: EventPageView; board: BoardState; draft: Draft | null }
@@ -20,7 +21,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
         <TextInput
           scope="rsvp"
           name="name"
-          label="Your name"
+          label={t('Your name')}
           autoComplete="name"
           maxLength={60}
           required
@@ -31,7 +32,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
           scope="rsvp"
           name="email"
           type="email"
-          label="Email"
+          label={t('Email')}
           autoComplete="email"
           required
           defaultValue={draft?.values.email}
@@ -43,9 +44,9 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
         <TextInput
           scope="rsvp"
           name="topic"
-          label="What should we talk about?"
+          label={t('What should we talk about?')}
           optional
-          hint="We’ll add it to the board, with your name unless the board hides names."
+          hint={t('We’ll add it to the board, with your name unless the board hides names.')}
           maxLength={140}
           defaultValue={draft?.values.topic}
           errors={fields?.topic}
@@ -54,7 +55,7 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
       <Checkbox
         scope="rsvp"
         name="subscribe"
-        label="Invite me to future events too"
+        label={t('Invite me to future events too')}
         defaultChecked={draft?.values.subscribe === 'on'}
       />
       <div className="grid items-center gap-x-6 gap-y-3 @md:grid-cols-[auto_1fr]">

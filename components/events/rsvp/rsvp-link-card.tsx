@@ -18,6 +18,7 @@ import { freedSeatsText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AwaitingApprovalNotice, RsvpRejectedNotice } from './approval-notices.tsx'
 import { CancelRsvpButton } from './cancel-rsvp-button.tsx'
@@ -63,15 +64,15 @@ export function RsvpLinkCard(props: RsvpLinkCardProps): ReactNode {
       <FormErrors failure={draft?.failure} />
       {past ? (
         <>
-          <p>This event is over.</p>
-          <ButtonLink href={paths.event(link.event.slug)}>Event details</ButtonLink>
+          <p>{t('This event is over.')}</p>
+          <ButtonLink href={paths.event(link.event.slug)}>{t('Event details')}</ButtonLink>
         </>
       ) : link.event.status === 'cancelled' ? (
         <>
-          <Notice tone="warning" title="This event is canceled.">
+          <Notice tone="warning" title={t('This event is canceled.')}>
             {link.event.cancelReason ? <CancelReason text={link.event.cancelReason} /> : null}
           </Notice>
-          <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
+          <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
         </>
       ) : link.state === 'unconfirmed' ? (
         <ConfirmRsvpPage {...props} />
@@ -90,9 +91,9 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
     return (
       <RsvpActionForm token={token} action="change">
         <input type="hidden" name="id" value={props.changeId} />
-        <NameAndTopicFields link={link} draft={props.draft} board={props.board} topicLabel="Another topic" />
-        <SubmitButton wide>Save</SubmitButton>
-        <TextLink href={paths.rsvp(token)}>Cancel</TextLink>
+        <NameAndTopicFields link={link} draft={props.draft} board={props.board} topicLabel={t('Another topic')} />
+        <SubmitButton wide>{t('Save')}</SubmitButton>
+        <TextLink href={paths.rsvp(token)}>{t('Cancel')}</TextLink>
       </RsvpActionForm>
     )
   // Don't ask "Still coming?" right after the guest confirmed or changed something, or shortly before the start.
@@ -117,15 +118,15 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       {asksStillComing ? (
         <StillComingPrompt token={token} roles={link.roles} othersWait={pool.waiting > 0} />
       ) : link.state === 'going' ? (
-        <Notice tone="success" title={done === 'undo' ? 'You have your seat back.' : 'Your seat is saved.'}>
-          {done === 'confirm' || done === 'accept' ? 'We’re emailing you a calendar invite.' : null}
+        <Notice tone="success" title={done === 'undo' ? t('You have your seat back.') : t('Your seat is saved.')}>
+          {done === 'confirm' || done === 'accept' ? t('We’re emailing you a calendar invite.') : null}
           {done === 'undo' && link.roles.length > 0 ? `You’re ${rolesPhrase(link.roles)} again. Thank you!` : null}
-          {done === 'unchanged' ? 'You already had a seat, so we didn’t add another.' : null}
-          {done === 'keep' ? 'Thanks for telling us. See you there.' : null}
-          {done === 'switch' ? 'We’re emailing you the details.' : null}
-          {isSaved ? 'Your change is saved.' : null}
-          {done === 'bring' ? 'Your topic is on the board.' : null}
-          {done === 'let-go' ? 'You dropped your topic.' : null}
+          {done === 'unchanged' ? t('You already had a seat, so we didn’t add another.') : null}
+          {done === 'keep' ? t('Thanks for telling us. See you there.') : null}
+          {done === 'switch' ? t('We’re emailing you the details.') : null}
+          {isSaved ? t('Your change is saved.') : null}
+          {done === 'bring' ? t('Your topic is on the board.') : null}
+          {done === 'let-go' ? t('You dropped your topic.') : null}
         </Notice>
       ) : link.state === 'to-approve' ? (
         <AwaitingApprovalNotice />
@@ -156,13 +157,13 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
         className="fold"
         open={props.draft !== null || done === 'save' || done === 'switch' || done === 'plus-one'}
       >
-        <summary>Change my RSVP</summary>
+        <summary>{t('Change my RSVP')}</summary>
         <div className="mt-3 grid gap-5">
           <InPersonOrOnlineSwitch token={token} event={link.event} />
           <RsvpDetailsForm {...props} />
           {link.mayActForGuest ? (
             <ButtonLink href={`${paths.rsvp(token)}?change=1`} variant="secondary" wide>
-              Change name or add a topic
+              {t('Change name or add a topic')}
             </ButtonLink>
           ) : (
             <SignInToEdit link={link} />
@@ -184,9 +185,9 @@ function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferPr
     <RsvpActionForm token={token} action="accept">
       <Notice title={`${freedSeatsText(1 + plusOnes, wanted)} opened up for you.`}>
         Accept by <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />.{' '}
-        {wanted ? 'If you don’t, you keep the seat you have.' : 'After that, it goes to the next person.'}
+        {wanted ? t('If you don’t, you keep the seat you have.') : t('After that, it goes to the next person.')}
       </Notice>
-      <SubmitButton wide>{plusOnes === 0 ? 'Accept the seat' : 'Accept the seats'}</SubmitButton>
+      <SubmitButton wide>{plusOnes === 0 ? t('Accept the seat') : t('Accept the seats')}</SubmitButton>
     </RsvpActionForm>
   )
 }
@@ -209,7 +210,7 @@ function RsvpDetailsForm({ token, link, draft }: RsvpLinkCardProps): ReactNode {
       <QuestionFields questions={questions} answers={mine?.answers} draft={draft} />
       {link.mayActForGuest ? <ShowNameCheckbox checked={named ? named !== 'off' : link.named} /> : null}
       <SubmitButton variant="secondary" wide>
-        Save
+        {t('Save')}
       </SubmitButton>
     </RsvpActionForm>
   )
@@ -220,7 +221,7 @@ function UndoCancelForm({ token, link: { undo, state } }: RsvpLinkCardProps): Re
     return (
       <>
         <RsvpRejectedNotice state={state} />
-        <ButtonLink href={paths.events()}>See upcoming events</ButtonLink>
+        <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
       </>
     )
   const { title, text, button } = undoCancelPromptTexts(undo)
@@ -237,9 +238,9 @@ function CheckInQrCode({ address }: { address: string }): ReactNode {
   return (
     <section aria-labelledby="door-code" className="ticket-stub grid justify-items-center gap-2 text-center">
       <h2 id="door-code" className="font-semibold">
-        Show this at the door
+        {t('Show this at the door')}
       </h2>
-      <QrCode text={address} label="QR code for check-in" className="w-44 rounded-field" />
+      <QrCode text={address} label={t('QR code for check-in')} className="w-44 rounded-field" />
     </section>
   )
 }

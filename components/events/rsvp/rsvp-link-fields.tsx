@@ -6,6 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type RsvpActionFormProps = { token: string; action: string; children: ReactNode }
 
@@ -30,7 +31,7 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
       {link.known ? null : (
         <TextInput
           name="name"
-          label="Your name"
+          label={t('Your name')}
           autoComplete="name"
           maxLength={60}
           required
@@ -60,22 +61,22 @@ export function SignInToEdit({ link }: { link: RsvpLinkView }): ReactNode {
     <LabeledDetailsList
       items={[
         {
-          label: 'Name',
+          label: t('Name'),
           value: (
             <>
-              <bdi>{link.name}</bdi> <TextLink href={signIn}>Sign in to edit</TextLink>
+              <bdi>{link.name}</bdi> <TextLink href={signIn}>{t('Sign in to edit')}</TextLink>
             </>
           ),
         },
         ...(link.topic
           ? [
               {
-                label: 'Topic',
+                label: t('Topic'),
                 value: (
                   <>
                     <q dir="auto">{link.topic}</q>
                     <span className="block text-muted">
-                      Not posted yet. <TextLink href={signIn}>Sign in to post it</TextLink>
+                      Not posted yet. <TextLink href={signIn}>{t('Sign in to post it')}</TextLink>
                     </span>
                   </>
                 ),

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Checkbox } from '#components/ui/field.tsx'
+import { t } from '#lib/translation/t'
 
 export function ShowNameCheckbox({ checked }: { checked: boolean }): ReactNode {
   return (
@@ -8,8 +9,8 @@ export function ShowNameCheckbox({ checked }: { checked: boolean }): ReactNode {
       <input type="hidden" name="named" value="off" />
       <Checkbox
         name="named"
-        label="Show my name on the event’s page"
-        hint="Otherwise only organizers and moderators see it."
+        label={t('Show my name on the event’s page')}
+        hint={t('Otherwise only organizers and moderators see it.')}
         defaultChecked={checked}
       />
     </>

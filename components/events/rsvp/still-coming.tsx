@@ -4,6 +4,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type StillComingPromptProps = {
   token: string
@@ -19,30 +20,30 @@ type StillComingPromptProps = {
 export function StillComingPrompt({ token, roles, othersWait }: StillComingPromptProps): ReactNode {
   return (
     <div className="grid gap-4">
-      <h2 className="text-title">Still coming?</h2>
+      <h2 className="text-title">{t('Still coming?')}</h2>
       <p>
         If you can’t make it, release your seat, so {othersWait ? 'someone else can have it' : 'we know who to expect'}.
         {roles.length > 0 ? ` You’d also give up ${rolesPhrase(roles)}.` : null}
       </p>
       <div className="grid gap-3 sm:grid-cols-2">
         <StillComingAnswerForm token={token} action="keep">
-          <SubmitButton wide>Keep my seat</SubmitButton>
+          <SubmitButton wide>{t('Keep my seat')}</SubmitButton>
         </StillComingAnswerForm>
         <StillComingAnswerForm token={token} action="cancel">
           {othersWait ? (
             <ConfirmButton
               wide
               variant="secondary"
-              question="Give up your seat?"
-              text="People are on the waitlist, so you may not get it back."
-              yes="Give up my seat"
-              no="Keep my seat"
+              question={t('Give up your seat?')}
+              text={t('People are on the waitlist, so you may not get it back.')}
+              yes={t('Give up my seat')}
+              no={t('Keep my seat')}
             >
-              Release my seat
+              {t('Release my seat')}
             </ConfirmButton>
           ) : (
             <SubmitButton wide variant="secondary">
-              Release my seat
+              {t('Release my seat')}
             </SubmitButton>
           )}
         </StillComingAnswerForm>

@@ -3,6 +3,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RegularSeriesView } from '#lib/events/queries'
+import { t } from '#lib/translation/t'
 
 type Props = { series: readonly RegularSeriesView[]; action: FormAction }
 
@@ -25,11 +26,13 @@ export function AutoRsvpSwitches({ series, action }: Props): ReactNode {
             </div>
             <p>
               {regular
-                ? 'You’re counted in. We save you a seat at each event and email you. If you can’t make it, cancel that one.'
-                : 'Coming every time? We’ll save you a seat at each event and email you.'}
+                ? t(
+                    'You’re counted in. We save you a seat at each event and email you. If you can’t make it, cancel that one.',
+                  )
+                : t('Coming every time? We’ll save you a seat at each event and email you.')}
             </p>
             <SubmitButton variant="secondary">
-              {regular ? 'Stop counting me in' : 'Count me in by default'}
+              {regular ? t('Stop counting me in') : t('Count me in by default')}
               <span className="sr-only">
                 {' '}
                 for <bdi>{name}</bdi>

@@ -8,6 +8,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t } from '#lib/translation/t'
 
 const scope = 'end'
 
@@ -19,7 +20,7 @@ export function EndSeriesForm({ who, action, seriesId }: Props): ReactNode {
   const { confirmation } = state
   return (
     <details className="fold max-w-[46rem]" open={Boolean(failure || confirmation)}>
-      <summary>End series</summary>
+      <summary>{t('End series')}</summary>
       <form action={submit} className="mt-4 grid gap-6">
         <UnsavedDraft who={who} name={`end ${seriesId}`} answer={state} />
         <ErrorSummary failure={failure} scope={scope} />
@@ -28,26 +29,26 @@ export function EndSeriesForm({ who, action, seriesId }: Props): ReactNode {
           <TextInput
             {...field('after')}
             type="date"
-            label="Last day"
+            label={t('Last day')}
             optional
-            hint="Later events are canceled. Leave it blank to cancel all upcoming ones."
+            hint={t('Later events are canceled. Leave it blank to cancel all upcoming ones.')}
           />
         </div>
         <TextArea
           {...field('reason')}
-          label="Reason"
-          hint="It goes into the email and on the events’ pages."
+          label={t('Reason')}
+          hint={t('It goes into the email and on the events’ pages.')}
           rows={3}
           required
         />
         {confirmation ? (
-          <PreviewBeforeSave title="Not ended yet. Check what happens first." seen={JSON.stringify(confirmation)}>
+          <PreviewBeforeSave title={t('Not ended yet. Check what happens first.')} seen={JSON.stringify(confirmation)}>
             <ConfirmChange confirmation={confirmation} state={state} scope={scope} hasReason />
           </PreviewBeforeSave>
         ) : null}
         <div>
           <SubmitButton variant={confirmation ? 'danger' : 'secondary'}>
-            {confirmation ? 'End series' : 'Continue'}
+            {confirmation ? t('End series') : t('Continue')}
           </SubmitButton>
         </div>
       </form>

@@ -4,6 +4,7 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type Props = { seriesId: string; dates: readonly SeriesDate[]; publish: FormAction }
@@ -14,8 +15,8 @@ export function PublishSeriesDraftsNotice({ seriesId, dates, publish }: Props): 
   return (
     <Notice title={formatCount(drafts, 'event is a draft.', 'events are drafts.')} className="mb-8">
       <SingleButtonForm action={publish} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
-        <p>Only organizers see drafts.</p>
-        <SubmitButton variant="secondary">{drafts === 1 ? 'Publish it' : `Publish all ${drafts}`}</SubmitButton>
+        <p>{t('Only organizers see drafts.')}</p>
+        <SubmitButton variant="secondary">{drafts === 1 ? t('Publish it') : `Publish all ${drafts}`}</SubmitButton>
       </SingleButtonForm>
     </Notice>
   )

@@ -11,6 +11,7 @@ import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { formatSettingNames } from '#lib/events/series/rules-inherited-settings'
 import type { SeriesDate } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type SeriesDatesProps = {
   seriesId: string
@@ -23,14 +24,16 @@ type SeriesDatesProps = {
 export function SeriesDates({ seriesId, dates, now, skip, restore }: SeriesDatesProps): ReactNode {
   return (
     <Table
-      caption="Upcoming dates"
-      empty={<p className="text-muted">This series has no more dates. To go on, choose a later last date below.</p>}
+      caption={t('Upcoming dates')}
+      empty={
+        <p className="text-muted">{t('This series has no more dates. To go on, choose a later last date below.')}</p>
+      }
       columns={[
-        { label: 'When' },
-        { label: 'Event' },
-        { label: 'Status', className: 'lg:w-32' },
-        { label: 'Going', end: true, className: 'lg:w-20' },
-        { label: 'Change', hideLabel: true, end: true, className: 'lg:w-36' },
+        { label: t('When') },
+        { label: t('Event') },
+        { label: t('Status'), className: 'lg:w-32' },
+        { label: t('Going'), end: true, className: 'lg:w-20' },
+        { label: t('Change'), hideLabel: true, end: true, className: 'lg:w-36' },
       ]}
       rows={dates.map((date) => ({
         key: date.date,
@@ -50,7 +53,7 @@ export function SeriesDates({ seriesId, dates, now, skip, restore }: SeriesDates
             />
           ) : (
             <Badge key="status" tone="no">
-              Skipped
+              {t('Skipped')}
             </Badge>
           ),
           date.event?.going ?? '',
@@ -68,7 +71,7 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
         <bdi>{skippedEvent.title}</bdi>
       </TextLink>
     )
-  if (!event) return <span className="text-muted">No event</span>
+  if (!event) return <span className="text-muted">{t('No event')}</span>
   return (
     <span>
       <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold wrap-anywhere">
@@ -109,7 +112,7 @@ function SkipOrRestoreDateButton({
   return (
     <SingleButtonForm action={event ? skip : restore} fields={{ id: seriesId, date }}>
       <SubmitButton variant="secondary" size="small">
-        {event ? 'Skip' : 'Restore'}
+        {event ? t('Skip') : t('Restore')}
         {day}
       </SubmitButton>
     </SingleButtonForm>

@@ -11,6 +11,7 @@ import type { ManagedSeries } from '#lib/events/series/queries'
 import { monthlyPatternOf, patternOf } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
+import { perLanguage } from '#lib/language'
 import { seriesDefaults } from './repeat-values.ts'
 
 /** The state of the series form. `plan` previews what saving would do, for the organizer to confirm. */
@@ -50,12 +51,12 @@ export function newSeriesFormDefaults(
 }
 
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
-export const seriesFieldLabels = {
-  ...eventFieldLabels,
+export const seriesFieldLabels = perLanguage(() => ({
+  ...eventFieldLabels(),
   repeat: 'rhythm',
   weekday: 'day of the week',
   from: 'first date',
   until: 'last date',
   inviteDays: 'number of days for invitations',
   ahead: 'number of upcoming events',
-}
+}))

@@ -14,6 +14,8 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { needsConfirmation } from '#lib/events/changes/rules-needs-confirmation'
 import type { SavedCoverAndVenue } from '#lib/events/form/cover-venue'
 import { type repeats, weekdayNames } from '#lib/events/series/rules'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { SeriesAction } from './series-form-values.ts'
 import { describeInvitationTiming, SeriesOptions, seriesOptionNames } from './series-options.tsx'
 import { SeriesPreview } from './series-preview.tsx'
@@ -44,15 +46,15 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
       when={
         <>
           <div className="grid items-start gap-4 sm:grid-cols-2">
-            <SelectField {...fields.field('repeat')} label="Repeats" options={Object.entries(repeatNames)} />
-            <SelectField {...fields.field('weekday')} label="Day" options={Object.entries(weekdayNames)} />
+            <SelectField {...fields.field('repeat')} label={t('Repeats')} options={Object.entries(repeatNames())} />
+            <SelectField {...fields.field('weekday')} label={t('Day')} options={Object.entries(weekdayNames())} />
           </div>
           <EventTimeFields field={fields.field} zones={zones} ofSeries />
         </>
       }
       options={(live) => (
         <CollapsibleFields
-          title="Series"
+          title={t('Series')}
           summary={describeInvitationTiming(live)}
           open={fields.hasError(...seriesOptionNames)}
         >
@@ -70,7 +72,7 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
             </SeriesPreview>
           ) : null}
           <div>
-            <SubmitButton>{plan ? button : 'Preview dates'}</SubmitButton>
+            <SubmitButton>{plan ? button : t('Preview dates')}</SubmitButton>
           </div>
         </>
       )}
@@ -80,12 +82,14 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
 
 const scope = 'series'
 
-const repeatNames: Readonly<Record<(typeof repeats)[number], string>> = {
-  weekly: 'Every week',
-  'two-weekly': 'Every two weeks',
-  first: 'Monthly, on the first…',
-  second: 'Monthly, on the second…',
-  third: 'Monthly, on the third…',
-  fourth: 'Monthly, on the fourth…',
-  last: 'Monthly, on the last…',
-}
+const repeatNames = perLanguage(
+  (): Readonly<Record<(typeof repeats)[number], string>> => ({
+    weekly: t('Every week'),
+    'two-weekly': t('Every two weeks'),
+    first: t('Monthly, on the first…'),
+    second: t('Monthly, on the second…'),
+    third: t('Monthly, on the third…'),
+    fourth: t('Monthly, on the fourth…'),
+    last: t('Monthly, on the last…'),
+  }),
+)

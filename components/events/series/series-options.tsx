@@ -4,6 +4,7 @@ import { SelectField } from '#components/events/edit/select-field.tsx'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { maxEventsAhead } from '#lib/events/series/rules'
+import { t } from '#lib/translation/t'
 
 export const seriesOptionNames = ['inviteDays', 'until', 'ahead', 'publishes']
 
@@ -12,26 +13,28 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
     <>
       <TextInput
         {...field('inviteDays')}
-        label="Invite subscribers"
+        label={t('Invite subscribers')}
         optional
-        hint="This many days before each event, or in three hours if it’s closer. We email you first. Leave it blank to invite them yourself."
+        hint={t(
+          'This many days before each event, or in three hours if it’s closer. We email you first. Leave it blank to invite them yourself.',
+        )}
         inputMode="numeric"
         autoComplete="off"
       />
-      <TextInput {...field('until')} type="date" label="Until" optional />
+      <TextInput {...field('until')} type="date" label={t('Until')} optional />
       <TextInput
         {...field('ahead')}
-        label="Upcoming events"
+        label={t('Upcoming events')}
         hint={`How many to have on the site, up to ${maxEventsAhead}. A number after # in the title counts up.`}
         inputMode="numeric"
         autoComplete="off"
       />
       <SelectField
         {...field('publishes')}
-        label="New events"
+        label={t('New events')}
         options={[
-          ['true', 'Publish them right away'],
-          ['false', 'Save them as drafts'],
+          ['true', t('Publish them right away')],
+          ['false', t('Save them as drafts')],
         ]}
       />
     </>
@@ -41,5 +44,5 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
 export function describeInvitationTiming({ inviteDays }: FormValues): string {
   return inviteDays?.trim()
     ? `Invites subscribers ${inviteDays} ${inviteDays === '1' ? 'day' : 'days'} before`
-    : 'Invites no one'
+    : t('Invites no one')
 }

@@ -4,6 +4,7 @@ import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { previewFingerprintOf } from '#lib/events/series/rules-preview-fingerprint'
 import type { SeriesPlan } from '#lib/events/series/view'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 
 type Props = {
@@ -17,10 +18,10 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
   const { timeZone, dates, goesOn, newStarts, exceptions } = plan
   return (
     <PreviewBeforeSave
-      title={again ? 'This has changed. Check it, then save.' : 'Not saved yet. Check the dates first.'}
+      title={again ? t('This has changed. Check it, then save.') : t('Not saved yet. Check the dates first.')}
       seen={previewFingerprintOf(plan)}
     >
-      {dates.length === 0 ? <p>There are no more dates.</p> : null}
+      {dates.length === 0 ? <p>{t('There are no more dates.')}</p> : null}
       <ol className="grid gap-1">
         {dates.map(({ startsAt, endsAt }) => {
           const times = { startsAt: new Date(startsAt), endsAt: new Date(endsAt), timeZone, hasTime: true }
@@ -31,7 +32,7 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
           )
         })}
       </ol>
-      {goesOn ? <p>More dates follow.</p> : null}
+      {goesOn ? <p>{t('More dates follow.')}</p> : null}
       <div className="mt-2 grid gap-1 empty:hidden">
         {describeEffectsOnEvents(plan).map((sentence) => (
           <p key={sentence}>{sentence}</p>
@@ -44,7 +45,7 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
       </div>
       {newStarts.length > 0 ? (
         <>
-          <p className="mt-2">When that is for your guests:</p>
+          <p className="mt-2">{t('When that is for your guests:')}</p>
           <ul className="grid gap-1">
             {newStarts.map(({ startsAt, forGuests }) => (
               <li key={forGuests}>

@@ -6,21 +6,22 @@ import { describePattern } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import type { SeriesView } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 export function SeriesTable({ series }: { series: readonly SeriesView[] }): ReactNode {
   return (
     <Table
-      caption="Series"
+      caption={t('Series')}
       columns={[
-        { label: 'Series' },
-        { label: 'Next event', className: 'lg:w-64' },
-        { label: 'Upcoming', end: true, className: 'lg:w-28' },
+        { label: t('Series') },
+        { label: t('Next event'), className: 'lg:w-64' },
+        { label: t('Upcoming'), end: true, className: 'lg:w-28' },
       ]}
       rows={series.map((one) => ({
         key: one.id,
         cells: [
           <SeriesNameCell key="name" series={one} />,
-          one.next ? <Timestamp key="next" at={one.next} zone={one.timeZone} /> : 'No more dates',
+          one.next ? <Timestamp key="next" at={one.next} zone={one.timeZone} /> : t('No more dates'),
           one.upcoming,
         ],
       }))}

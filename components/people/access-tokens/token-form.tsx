@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 /** The state of the form that creates an access token. `token` is the new token, which is shown only once. */
 export type TokenState = FormState & { token: string | null }
@@ -24,23 +25,23 @@ export function TokenForm({
   return (
     <>
       {token ? (
-        <Notice tone="success" title="Copy your new token now." className="mb-6">
-          <p>We only show it once.</p>
-          <CopyableTextBox key={token} label="New access token" text={token} short />
+        <Notice tone="success" title={t('Copy your new token now.')} className="mb-6">
+          <p>{t('We only show it once.')}</p>
+          <CopyableTextBox key={token} label={t('New access token')} text={token} short />
         </Notice>
       ) : null}
       <form action={submit} className="grid max-w-[28rem] gap-3">
         <TextInput
           key={token}
           {...field('name')}
-          label="New token"
-          hint="What is it for? You’ll see this name in the list."
+          label={t('New token')}
+          hint={t('What is it for? You’ll see this name in the list.')}
           autoComplete="off"
           required
           errors={failure ? (failure.fields?.name ?? [failure.message]) : undefined}
         />
         <div>
-          <SubmitButton variant="secondary">Create token</SubmitButton>
+          <SubmitButton variant="secondary">{t('Create token')}</SubmitButton>
         </div>
       </form>
     </>

@@ -6,15 +6,21 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { Table } from '#components/ui/table.tsx'
 import type { TokenView } from '#lib/people/schema-access-tokens'
+import { t } from '#lib/translation/t'
 
 type Props = { tokens: readonly TokenView[]; zone: string; revoke: FormAction }
 
 export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
   return (
     <Table
-      caption="Access tokens"
-      empty={<EmptyState>No access tokens yet. Create one to let a program organize events.</EmptyState>}
-      columns={[{ label: 'Name' }, { label: 'Created' }, { label: 'Last used' }, { label: 'Revoke', hideLabel: true }]}
+      caption={t('Access tokens')}
+      empty={<EmptyState>{t('No access tokens yet. Create one to let a program organize events.')}</EmptyState>}
+      columns={[
+        { label: t('Name') },
+        { label: t('Created') },
+        { label: t('Last used') },
+        { label: t('Revoke'), hideLabel: true },
+      ]}
       rows={tokens.map(({ id, name, owner, createdAt, usedAt }) => ({
         key: id,
         cells: [
@@ -25,16 +31,16 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
             <Timestamp at={createdAt} zone={zone} />
             <span className="block text-fine text-muted wrap-anywhere">by {owner}</span>
           </span>,
-          usedAt ? <Timestamp key="used" at={usedAt} zone={zone} /> : 'Never',
+          usedAt ? <Timestamp key="used" at={usedAt} zone={zone} /> : t('Never'),
           <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
             <ConfirmButton
               variant="quiet"
               size="small"
-              question="Revoke this token?"
+              question={t('Revoke this token?')}
               text={`Programs that use “${name}” stop working right away.`}
-              yes="Revoke"
+              yes={t('Revoke')}
             >
-              Revoke
+              {t('Revoke')}
               <span className="sr-only">: {name}</span>
             </ConfirmButton>
           </SingleButtonForm>,

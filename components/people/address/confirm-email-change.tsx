@@ -3,6 +3,7 @@ import { PageHeader } from '#components/layout/page.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Link = {
   side: 'old' | 'new'
@@ -26,11 +27,11 @@ export function ConfirmEmailChange({ link, token }: { link: Link; token: string 
             <input type="hidden" name="token" value={token} />
             {link.state === 'open' ? (
               <SubmitButton name="action" value="confirm" variant={mayObject ? 'secondary' : 'primary'}>
-                {link.side === 'old' ? 'Change my email address' : 'Yes, use this address'}
+                {link.side === 'old' ? t('Change my email address') : t('Yes, use this address')}
               </SubmitButton>
             ) : null}
             <SubmitButton name="action" value="refuse" variant={mayObject ? 'primary' : 'secondary'}>
-              {mayObject ? 'Stop the change' : link.state === 'open' ? 'No' : 'Cancel the change'}
+              {mayObject ? t('Stop the change') : link.state === 'open' ? t('No') : t('Cancel the change')}
             </SubmitButton>
           </form>
         </Card>
@@ -43,7 +44,7 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
   const address = <strong className="wrap-anywhere">{newEmail}</strong>
   if (oldIsGone && state === 'open' && side === 'old')
     return {
-      title: 'Change your email address?',
+      title: t('Change your email address?'),
       lead: (
         <>
           Unless you stop it, we’ll change it to {address} after three days. Stopping also signs out the browser that
@@ -53,7 +54,7 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
     }
   if (oldIsGone && state === 'waiting' && side === 'new')
     return {
-      title: 'You’re all set',
+      title: t('You’re all set'),
       lead: (
         <>
           We’ll switch to {address} three days after you confirmed, unless your old address objects. Until then, stay
@@ -62,12 +63,12 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
       ),
     }
   if (oldIsGone && state === 'ended')
-    return { title: 'The change is stopped', lead: 'The account keeps its email address.' }
+    return { title: t('The change is stopped'), lead: t('The account keeps its email address.') }
   switch (state) {
     case 'open':
       return side === 'old'
         ? {
-            title: 'Change your email address?',
+            title: t('Change your email address?'),
             lead: (
               <>
                 We’ll change it from <strong className="wrap-anywhere">{oldEmail}</strong> to {address}, once you’ve
@@ -76,7 +77,7 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
             ),
           }
         : {
-            title: 'Is this your email address?',
+            title: t('Is this your email address?'),
             lead: (
               <>
                 Someone wants to use {address} for their account. It changes{' '}
@@ -86,20 +87,20 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
           }
     case 'waiting':
       return {
-        title: 'One more step',
+        title: t('One more step'),
         lead: `Now confirm from your ${side === 'old' ? 'new' : 'old'} address. We emailed you there, too. Nothing changes until you do.`,
       }
     case 'done':
-      return { title: 'Your email address has changed', lead: <>From now on, sign in with {address}.</> }
+      return { title: t('Your email address has changed'), lead: <>From now on, sign in with {address}.</> }
     case 'taken':
       return {
-        title: 'This email address already has an account',
+        title: t('This email address already has an account'),
         lead: <>Nothing changed. To use that account, sign in with {address}.</>,
       }
     case 'ended':
       return {
-        title: 'This link no longer works',
-        lead: 'Nothing changed. You can start over in Settings.',
+        title: t('This link no longer works'),
+        lead: t('Nothing changed. You can start over in Settings.'),
       }
   }
 }

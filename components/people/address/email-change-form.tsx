@@ -6,6 +6,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
   const { failure, submit, field, typed } = useForm(action, { scope: 'address' })
@@ -16,8 +17,8 @@ export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
         key={typed.email}
         {...field('email')}
         type="email"
-        label="New email address"
-        hint="We’ll email both addresses. The change takes effect once you’ve confirmed from both."
+        label={t('New email address')}
+        hint={t('We’ll email both addresses. The change takes effect once you’ve confirmed from both.')}
         autoComplete="off"
         required
       />
@@ -25,12 +26,12 @@ export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
         key={`gone ${typed.oldIsGone}`}
         scope="address"
         name="oldIsGone"
-        label="I can’t open my old mailbox"
-        hint="Then confirm only from the new one. The change takes three days."
+        label={t('I can’t open my old mailbox')}
+        hint={t('Then confirm only from the new one. The change takes three days.')}
         defaultChecked={typed.oldIsGone === 'on'}
       />
       <div>
-        <SubmitButton variant="secondary">Change email address</SubmitButton>
+        <SubmitButton variant="secondary">{t('Change email address')}</SubmitButton>
       </div>
     </form>
   )

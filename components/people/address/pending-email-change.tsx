@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { PendingAddressChange as Waiting } from '#lib/people/view'
+import { t } from '#lib/translation/t'
 
 type Props = { change: Waiting; cancel: () => Promise<void> }
 
@@ -17,19 +18,21 @@ export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNod
       <Notice
         title={
           <>
-            {missing.length > 0 ? `Confirm from ${missing.join(' and ')} to` : 'We’ll'} switch to{' '}
+            {missing.length > 0 ? `Confirm from ${missing.join(' and ')} to` : t('We’ll')} switch to{' '}
             <span className="wrap-anywhere">{newEmail}</span>.
           </>
         }
       >
         <p>
           {oldIsGone
-            ? 'It takes three days from your confirmation, and we’ll email you. Until then, stay signed in, and don’t use the new address here.'
-            : 'The links we emailed you work for 24 hours. Nothing changes until then.'}
+            ? t(
+                'It takes three days from your confirmation, and we’ll email you. Until then, stay signed in, and don’t use the new address here.',
+              )
+            : t('The links we emailed you work for 24 hours. Nothing changes until then.')}
         </p>
       </Notice>
       <form action={callOff}>
-        <SubmitButton variant="secondary">Cancel the change</SubmitButton>
+        <SubmitButton variant="secondary">{t('Cancel the change')}</SubmitButton>
       </form>
     </div>
   )

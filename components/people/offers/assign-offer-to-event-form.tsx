@@ -7,6 +7,7 @@ import { Select } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { OfferState } from '#lib/people/offers/view'
+import { t } from '#lib/translation/t'
 
 type Props = {
   id: string
@@ -36,16 +37,16 @@ export function AssignOfferToEventForm({ id, state, speaks, chosen, events, acti
       <Select
         key={typed.eventId}
         {...field('eventId')}
-        label="Planned for"
+        label={t('Planned for')}
         hint={
           failure
             ? `Saved now: ${events.find((event) => event.id === chosen)?.label ?? 'no event'}`
             : speaks
-              ? 'They become its speaker and get a seat, even if it’s full. We’ll email them.'
+              ? t('They become its speaker and get a seat, even if it’s full. We’ll email them.')
               : undefined
         }
       >
-        <option value="">No event yet</option>
+        <option value="">{t('No event yet')}</option>
         {events.map((event) => (
           <option key={event.id} value={event.id}>
             {event.label}
@@ -54,7 +55,7 @@ export function AssignOfferToEventForm({ id, state, speaks, chosen, events, acti
       </Select>
       <div>
         <SubmitButton variant="secondary" size="small">
-          Save event
+          {t('Save event')}
         </SubmitButton>
       </div>
     </form>

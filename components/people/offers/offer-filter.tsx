@@ -3,12 +3,20 @@ import { FilterLinks } from '#components/organize/filter-links.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Checkbox, Select, TextInput } from '#components/ui/field.tsx'
 import { formatMonth } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { OfferListQuery } from '#lib/people/offers/schema'
 import { type OfferPage, offerStateNames, offerStates } from '#lib/people/offers/view'
 import { offerFilters } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 
-const kindLabels = { all: 'All', volunteer: 'Volunteers', speaker: 'Talks', learn: 'Talks wanted', host: 'Rooms' }
+const kindLabels = perLanguage(() => ({
+  all: t('All'),
+  volunteer: t('Volunteers'),
+  speaker: t('Talks'),
+  learn: t('Talks wanted'),
+  host: t('Rooms'),
+}))
 
 type OfferFilterProps = { listQuery: OfferListQuery; counts: OfferPage['counts']; now: Date }
 
@@ -18,21 +26,21 @@ export function OfferFilter({ listQuery, counts, now }: OfferFilterProps): React
   return (
     <details className="fold mb-4" open={listQuery.state !== 'new' || listQuery.kind !== 'all'}>
       <summary className="mb-2">
-        Filter: {offerStateNames[listQuery.state]}, {kindLabels[listQuery.kind].toLowerCase()}
+        Filter: {offerStateNames()[listQuery.state]}, {kindLabels()[listQuery.kind].toLowerCase()}
       </summary>
       <FilterLinks
-        label="Where they stand"
+        label={t('Where they stand')}
         links={offerStates.map((state) => ({
-          label: offerStateNames[state],
+          label: offerStateNames()[state],
           href: paths.organizeOffers({ ...kept, state: state === 'new' ? '' : state }),
           current: state === listQuery.state,
           count: counts[state],
         }))}
       />
       <FilterLinks
-        label="What they offer"
+        label={t('What they offer')}
         links={offerFilters.map((kind) => ({
-          label: kindLabels[kind],
+          label: kindLabels()[kind],
           href: paths.organizeOffers({ state: listQuery.state === 'new' ? '' : listQuery.state, kind }),
           current: kind === listQuery.kind,
         }))}
@@ -54,7 +62,7 @@ function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: Room
           <TextInput
             scope="room"
             name="people"
-            label="People"
+            label={t('People')}
             inputMode="numeric"
             maxLength={6}
             autoComplete="off"
@@ -62,8 +70,8 @@ function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: Room
           />
         </div>
         <div className="w-48">
-          <Select scope="room" name="month" label="Free in" defaultValue={month ?? ''}>
-            <option value="">Any month</option>
+          <Select scope="room" name="month" label={t('Free in')} defaultValue={month ?? ''}>
+            <option value="">{t('Any month')}</option>
             {nextMonths(now).map(({ value, label }) => (
               <option key={value} value={value}>
                 {label}
@@ -72,10 +80,10 @@ function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: Room
           </Select>
         </div>
         <div className="py-3">
-          <Checkbox scope="room" name="stepFree" label="No steps" defaultChecked={stepFree} />
+          <Checkbox scope="room" name="stepFree" label={t('No steps')} defaultChecked={stepFree} />
         </div>
         <Button type="submit" variant="secondary">
-          Find rooms
+          {t('Find rooms')}
         </Button>
       </form>
     </search>

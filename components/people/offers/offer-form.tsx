@@ -7,6 +7,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import { type OfferField, type OfferKind, offerFormFor } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 
 type Props = {
   kind: OfferKind
@@ -41,13 +42,13 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
       {side ? <input type="hidden" name="side" value={side} /> : null}
       {fields.filter((field) => !folded.includes(field)).map(renderField)}
       {folded.length > 0 ? (
-        <CollapsibleFields title="Access, dates, and equipment" summary="Optional" open={ownDraft !== null}>
+        <CollapsibleFields title={t('Access, dates, and equipment')} summary={t('Optional')} open={ownDraft !== null}>
           {folded.map(renderField)}
         </CollapsibleFields>
       ) : null}
       <TextInput
         {...fieldProps('name')}
-        label="Your name"
+        label={t('Your name')}
         autoComplete="name"
         maxLength={60}
         required
@@ -56,8 +57,8 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
       <TextInput
         {...fieldProps('email')}
         type="email"
-        label="Email"
-        hint={own ? undefined : 'So we can answer. We’ll email you a link to confirm.'}
+        label={t('Email')}
+        hint={own ? undefined : t('So we can answer. We’ll email you a link to confirm.')}
         autoComplete="email"
         required
         defaultValue={ownDraft?.values.email ?? own?.email}
@@ -67,7 +68,7 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
         <p className="max-w-[26rem] text-fine text-muted">
           Only organizers read this.{' '}
           {kind === 'speaker' ? 'They may pass on the topic, but never your name or email address. ' : null}
-          <TextLink href={paths.privacy()}>What we keep, and for how long</TextLink>
+          <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
         </p>
       </div>
     </form>

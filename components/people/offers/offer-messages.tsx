@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import type { OfferMessage } from '#lib/people/offers/view'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Props = { messages: readonly OfferMessage[]; zone: string; children?: (message: OfferMessage) => ReactNode }
@@ -13,7 +14,7 @@ export function OfferMessages({ messages, zone, children }: Props): ReactNode {
       {messages.map((message) => (
         <li key={message.id} className="grid gap-2 border-line border-b pb-6">
           <p className="fact text-muted">
-            <bdi>{message.by ?? 'A deleted account'}</bdi>, <Timestamp at={message.at} zone={zone} />
+            <bdi>{message.by ?? t('A deleted account')}</bdi>, <Timestamp at={message.at} zone={zone} />
           </p>
           <p dir={directionOf(message.text)} className="whitespace-pre-line wrap-anywhere">
             {message.text}

@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t } from '#lib/translation/t'
 
 /** Adds a note that only organizers read. */
 export function OfferNoteForm({ who, id, action }: { who: string; id: string; action: FormAction }): ReactNode {
@@ -18,13 +19,13 @@ export function OfferNoteForm({ who, id, action }: { who: string; id: string; ac
       <input type="hidden" name="id" value={id} />
       <TextArea
         {...field('text')}
-        label="New note"
-        hint="Only organizers see it, and the person if they download their data."
+        label={t('New note')}
+        hint={t('Only organizers see it, and the person if they download their data.')}
         rows={3}
         required
       />
       <div>
-        <SubmitButton variant="secondary">Add note</SubmitButton>
+        <SubmitButton variant="secondary">{t('Add note')}</SubmitButton>
       </div>
     </form>
   )

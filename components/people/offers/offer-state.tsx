@@ -4,11 +4,12 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type OfferState, offerStateNames, offerStates } from '#lib/people/offers/view'
+import { t } from '#lib/translation/t'
 
 const tones = { new: 'now', talking: 'quiet', planned: 'yes', done: 'quiet', declined: 'quiet' } as const
 
 export function OfferBadge({ state }: { state: OfferState }): ReactNode {
-  return <Badge tone={tones[state]}>{offerStateNames[state]}</Badge>
+  return <Badge tone={tones[state]}>{offerStateNames()[state]}</Badge>
 }
 
 type OfferStateButtonsProps = { id: string; state: OfferState; action: FormAction }
@@ -17,12 +18,12 @@ export function OfferStateButtons({ id, state, action }: OfferStateButtonsProps)
   return (
     <SingleButtonForm action={action} fields={{ id, seenState: state }}>
       <fieldset className="flex flex-wrap items-center gap-2">
-        <legend className="fact mb-2 text-muted">Move to</legend>
+        <legend className="fact mb-2 text-muted">{t('Move to')}</legend>
         {offerStates
           .filter((each) => each !== state)
           .map((each) => (
             <SubmitButton key={each} name="state" value={each} variant="secondary" size="small">
-              {offerStateNames[each]}
+              {offerStateNames()[each]}
             </SubmitButton>
           ))}
       </fieldset>
@@ -46,8 +47,8 @@ export function NextOfferStateButton({
   if (!to) return null
   return (
     <SingleButtonForm action={action} fields={{ ...shown, id, state: to, shown: state, seenState: state }}>
-      <SubmitButton variant="secondary" size="small" aria-label={`Move to ${offerStateNames[to]}: ${name}`}>
-        Move to {offerStateNames[to]}
+      <SubmitButton variant="secondary" size="small" aria-label={`Move to ${offerStateNames()[to]}: ${name}`}>
+        Move to {offerStateNames()[to]}
       </SubmitButton>
     </SingleButtonForm>
   )

@@ -4,6 +4,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import type { SentForm } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
 import type { OfferKind } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 
 type Props = { kind: OfferKind; side: string | undefined; mailbox: string | null; sentTo: SentForm | null }
 
@@ -11,7 +12,7 @@ type Props = { kind: OfferKind; side: string | undefined; mailbox: string | null
 export function ConfirmOfferByEmailNotice({ kind, side, mailbox, sentTo }: Props): ReactNode {
   return (
     <CheckYourEmailNotice mailbox={mailbox} sentTo={sentTo} again={paths.getInvolvedAs(kind, { side })}>
-      Open the link we sent you and confirm. The organizers see your offer once you do.
+      {t('Open the link we sent you and confirm. The organizers see your offer once you do.')}
     </CheckYourEmailNotice>
   )
 }
@@ -19,8 +20,8 @@ export function ConfirmOfferByEmailNotice({ kind, side, mailbox, sentTo }: Props
 /** Thanks a member for their offer. It needs no confirmation, so organizers already see it. */
 export function OfferReceivedNotice(): ReactNode {
   return (
-    <Notice tone="success" title="Thank you. The organizers have it.">
-      They’ll email you an answer.
+    <Notice tone="success" title={t('Thank you. The organizers have it.')}>
+      {t('They’ll email you an answer.')}
     </Notice>
   )
 }

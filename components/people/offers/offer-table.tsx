@@ -6,6 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 import { OfferKindLabel } from './offer-details.tsx'
 
 type Props = {
@@ -20,13 +21,13 @@ export function OfferTable({ caption, offers, zone, next }: Props): ReactNode {
   return (
     <Table
       caption={caption}
-      empty={<EmptyState>Nothing here. People can offer help on the “Get involved” page.</EmptyState>}
+      empty={<EmptyState>{t('Nothing here. People can offer help on the “Get involved” page.')}</EmptyState>}
       columns={[
-        { label: 'From' },
-        { label: 'What' },
-        { label: 'Message' },
-        { label: 'When' },
-        { label: 'Next', hideLabel: true },
+        { label: t('From') },
+        { label: t('What') },
+        { label: t('Message') },
+        { label: t('When') },
+        { label: t('Next'), hideLabel: true },
       ]}
       rows={offers.map((offer) => ({
         key: offer.id,

@@ -4,11 +4,12 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 
 export function OffersPlannedForEvent({ offers }: { offers: readonly ListedOffer[] }): ReactNode {
   if (offers.length === 0) return null
   return (
-    <Section title="Offers for this event">
+    <Section title={t('Offers for this event')}>
       <ul className="grid gap-2">
         {offers.map(({ id, name, kind, answers }) => (
           <li key={id} className="wrap-anywhere">

@@ -7,23 +7,25 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
-const textsByKind = {
+const textsByKind = perLanguage(() => ({
   topic: {
-    title: 'On “Get involved”',
-    label: 'Topic',
-    hint: 'Everyone can read it on the “Get involved” page, until the talk is planned or closed. Leave names out.',
+    title: t('On “Get involved”'),
+    label: t('Topic'),
+    hint: t('Everyone can read it on the “Get involved” page, until the talk is planned or closed. Leave names out.'),
   },
   talk: {
-    title: 'As a line of text',
-    label: 'Talk',
-    hint: 'Shown on the event’s page only. Ask the speaker before you publish their name.',
+    title: t('As a line of text'),
+    label: t('Talk'),
+    hint: t('Shown on the event’s page only. Ask the speaker before you publish their name.'),
   },
-}
+}))
 
 type Props = {
   id: string
-  kind: keyof typeof textsByKind
+  kind: keyof ReturnType<typeof textsByKind>
   /** Whether the topic can be published now. If not, the form is hidden, unless it has an error to show. */
   isOpen: boolean
   topic: string
@@ -38,7 +40,7 @@ export function PublishTalkTopicForm({ id, kind, isOpen, topic, published, actio
     defaults: ({ values }) => ({ topic: published ?? topic, ...values }),
   })
   if (!isOpen && !failure) return null
-  const { title, label, hint } = textsByKind[kind]
+  const { title, label, hint } = textsByKind()[kind]
   return (
     <Section title={title}>
       <form action={submit} className="grid max-w-[36rem] gap-4">
@@ -52,7 +54,7 @@ export function PublishTalkTopicForm({ id, kind, isOpen, topic, published, actio
           </SubmitButton>
           {published === null ? null : (
             <SubmitButton name="intent" value="withdraw" variant="secondary">
-              Unpublish
+              {t('Unpublish')}
             </SubmitButton>
           )}
         </div>

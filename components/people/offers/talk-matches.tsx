@@ -6,6 +6,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
+import { t } from '#lib/translation/t'
 
 type Props = {
   matches: readonly TalkMatch[]
@@ -20,7 +21,7 @@ export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode
   return (
     <>
       <p className="mb-4 text-muted">
-        Each gets an email with the other’s topic, without their name or email address. Replies come to you.
+        {t('Each gets an email with the other’s topic, without their name or email address. Replies come to you.')}
       </p>
       <ul className="border-line border-t">
         {matches.map(({ learn, explain, introducedAt }) => (
@@ -43,7 +44,7 @@ export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode
                   size="small"
                   aria-label={`Write to both: ${learn.name}, ${explain.name}`}
                 >
-                  Write to both
+                  {t('Write to both')}
                 </SubmitButton>
               </SingleButtonForm>
             )}

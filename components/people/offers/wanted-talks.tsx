@@ -3,11 +3,12 @@ import { Section } from '#components/layout/page.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 /** Topics that people would like to hear about, without names, and a link to request one. */
 export function WantedTalks({ topics }: { topics: readonly string[] }): ReactNode {
   return (
-    <Section title="Talks people want">
+    <Section title={t('Talks people want')}>
       {topics.length > 0 ? (
         <ul className="mb-8 border-line border-t">
           {topics.map((topic) => (
@@ -19,15 +20,16 @@ export function WantedTalks({ topics }: { topics: readonly string[] }): ReactNod
                 {topic}
               </span>
               <TextLink href={paths.getInvolvedAs('speaker', { topic })}>
-                I can explain this<span className="sr-only">: {topic}</span>
+                {t('I can explain this')}
+                <span className="sr-only">: {topic}</span>
               </TextLink>
             </li>
           ))}
         </ul>
       ) : null}
-      <p className="mb-4 text-muted">Want to learn something? We’ll look for someone who can explain it.</p>
+      <p className="mb-4 text-muted">{t('Want to learn something? We’ll look for someone who can explain it.')}</p>
       <ButtonLink href={paths.getInvolvedAs('speaker', { side: 'learn' })} variant="secondary">
-        Ask for a talk
+        {t('Ask for a talk')}
       </ButtonLink>
     </Section>
   )

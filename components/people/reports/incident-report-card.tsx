@@ -12,6 +12,7 @@ import { mailtoLink } from '#components/ui/mailto.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { ReportView } from '#lib/people/conduct-reports'
+import { t } from '#lib/translation/t'
 
 type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
@@ -49,7 +50,7 @@ export function IncidentReportCard({ who, report, zone, save }: Props): ReactNod
             Reply to <a href={mailtoLink(report.contact)}>{report.contact}</a>
           </>
         ) : (
-          'Sent without an email address, so you can’t reply.'
+          t('Sent without an email address, so you can’t reply.')
         )}
       </p>
       <form action={submit} className="grid gap-4 border-line border-t pt-4">
@@ -60,21 +61,21 @@ export function IncidentReportCard({ who, report, zone, save }: Props): ReactNod
         <TextArea
           key={`note ${typed.note}`}
           {...field('note')}
-          label="Note"
+          label={t('Note')}
           optional
-          hint="Only organizers see this. Who talked to whom, and what did you decide?"
+          hint={t('Only organizers see this. Who talked to whom, and what did you decide?')}
           rows={3}
         />
         <div className="flex flex-wrap gap-3">
           <SubmitButton name="state" value={report.closedAt ? 'closed' : 'open'} variant="secondary">
-            Save note
+            {t('Save note')}
           </SubmitButton>
           <SubmitButton
             name="state"
             value={report.closedAt ? 'open' : 'closed'}
             variant={report.closedAt ? 'secondary' : 'primary'}
           >
-            {report.closedAt ? 'Save and reopen' : 'Save and close'}
+            {report.closedAt ? t('Save and reopen') : t('Save and close')}
           </SubmitButton>
         </div>
       </form>

@@ -4,6 +4,7 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type Draft = { values: Record<string, string>; failure: Failure } | null
 
@@ -20,23 +21,23 @@ export function IncidentReportForm({ draft }: { draft: Draft }): ReactNode {
       <FormErrors failure={draft?.failure} scope="report" />
       <TextArea
         {...field('what')}
-        label="What happened?"
-        hint="In your own words. You don’t need every detail."
+        label={t('What happened?')}
+        hint={t('In your own words. You don’t need every detail.')}
         rows={7}
         maxLength={4000}
         required
       />
-      <TextInput {...field('place')} label="Where and when" optional maxLength={300} />
+      <TextInput {...field('place')} label={t('Where and when')} optional maxLength={300} />
       <TextInput
         {...field('contact')}
         type="email"
-        label="Email"
+        label={t('Email')}
         optional
-        hint="Leave blank to stay anonymous. Then we can’t ask questions or tell you what we did."
+        hint={t('Leave blank to stay anonymous. Then we can’t ask questions or tell you what we did.')}
         autoComplete="email"
       />
       <div>
-        <SubmitButton>Send report</SubmitButton>
+        <SubmitButton>{t('Send report')}</SubmitButton>
       </div>
     </form>
   )

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { t } from '#lib/translation/t'
 
 export function InvitationEmailsSwitch({ subscribed, action }: { subscribed: boolean; action: FormAction }): ReactNode {
   return (
@@ -13,10 +14,10 @@ export function InvitationEmailsSwitch({ subscribed, action }: { subscribed: boo
     >
       <p>
         {subscribed
-          ? 'On. We email you when we announce a new event.'
-          : 'Off. Want an email when we announce a new event?'}
+          ? t('On. We email you when we announce a new event.')
+          : t('Off. Want an email when we announce a new event?')}
       </p>
-      <SubmitButton variant="secondary">{subscribed ? 'Turn off' : 'Invite me to future events'}</SubmitButton>
+      <SubmitButton variant="secondary">{subscribed ? t('Turn off') : t('Invite me to future events')}</SubmitButton>
     </SingleButtonForm>
   )
 }

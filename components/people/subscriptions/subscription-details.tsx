@@ -5,6 +5,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { type Subscriber, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
+import { t } from '#lib/translation/t'
 
 type Props = { subscriber: Subscriber; zone: string; remove: FormAction }
 
@@ -12,12 +13,14 @@ type Props = { subscriber: Subscriber; zone: string; remove: FormAction }
 export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactNode {
   const { id, email, source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable } = subscriber
   const proof = [
-    { label: 'Subscribed', value: <Timestamp at={confirmedAt} zone={zone} /> },
-    { label: 'Signed up on', value: <SubscriptionOrigin source={source} importedFrom={importedFrom} /> },
-    ...(confirmedFrom ? [{ label: 'IP address', value: <span className="wrap-anywhere">{confirmedFrom}</span> }] : []),
+    { label: t('Subscribed'), value: <Timestamp at={confirmedAt} zone={zone} /> },
+    { label: t('Signed up on'), value: <SubscriptionOrigin source={source} importedFrom={importedFrom} /> },
+    ...(confirmedFrom
+      ? [{ label: t('IP address'), value: <span className="wrap-anywhere">{confirmedFrom}</span> }]
+      : []),
   ]
   const end = endedAt
-    ? [{ label: undeliverable ? 'Email bounced' : 'Unsubscribed', value: <Timestamp at={endedAt} zone={zone} /> }]
+    ? [{ label: undeliverable ? t('Email bounced') : t('Unsubscribed'), value: <Timestamp at={endedAt} zone={zone} /> }]
     : []
   // A guest who opts out without ever subscribing is stored as a subscription with equal start and end times.
   const neverSubscribed = endedAt?.getTime() === confirmedAt.getTime()
@@ -27,11 +30,11 @@ export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactN
       <SingleButtonForm action={remove} fields={{ id }} className="mt-5 grid justify-items-start gap-2 wrap-anywhere">
         <ConfirmButton
           variant="secondary"
-          question="Remove this subscriber?"
+          question={t('Remove this subscriber?')}
           text={`This deletes the subscription of ${email} and the record that they agreed. They get no emails about new events unless they sign up again.`}
-          yes="Remove"
+          yes={t('Remove')}
         >
-          Remove subscriber
+          {t('Remove subscriber')}
         </ConfirmButton>
       </SingleButtonForm>
     </>
@@ -47,7 +50,7 @@ export function SubscriptionOrigin({
 }): ReactNode {
   return (
     <span>
-      {source ? subscriptionOriginLabel(source) : 'Never subscribed'}
+      {source ? subscriptionOriginLabel(source) : t('Never subscribed')}
       {importedFrom ? <span className="block text-fine text-muted wrap-anywhere">{importedFrom}</span> : null}
     </span>
   )

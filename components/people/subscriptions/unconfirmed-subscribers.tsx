@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
+import { t } from '#lib/translation/t'
 import { formatCount, formatNumber } from '#lib/wording'
 
 /**
@@ -24,7 +25,7 @@ export function UnconfirmedSubscribers({
             ))}
           </ul>
           {asked.count > asked.emails.length ? (
-            <p className="mt-2 text-fine text-muted">Search to find the others.</p>
+            <p className="mt-2 text-fine text-muted">{t('Search to find the others.')}</p>
           ) : null}
         </details>
       ) : null}

@@ -7,6 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
 import type { UnsubscribeLink } from '#lib/people/subscriptions/queries'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type UnsubscribeCardProps = { token: string; link: UnsubscribeLink; failure: Failure | undefined }
 
@@ -16,21 +17,21 @@ export function UnsubscribeCard({ token, link, failure }: UnsubscribeCardProps):
     <Card tone="act" as="section" className="grid gap-5">
       <FormErrors failure={failure} />
       {link.state === 'subscribed' ? (
-        <SubscriptionActionForm token={token} action="unsubscribe" label="Unsubscribe">
+        <SubscriptionActionForm token={token} action="unsubscribe" label={t('Unsubscribe')}>
           <p>
             We email <strong className="wrap-anywhere">{link.email}</strong> when we announce an event. Want us to stop?
           </p>
         </SubscriptionActionForm>
       ) : (
         <>
-          <Notice tone="success" title="You’re unsubscribed.">
-            We won’t email you about new events. Emails about your own RSVPs still reach you.
+          <Notice tone="success" title={t('You’re unsubscribed.')}>
+            {t('We won’t email you about new events. Emails about your own RSVPs still reach you.')}
           </Notice>
           {link.state === 'ended' && link.undo ? (
-            <SubscriptionActionForm token={token} action="undo" label="Undo" />
+            <SubscriptionActionForm token={token} action="undo" label={t('Undo')} />
           ) : (
             <ButtonLink href={paths.subscribe()} variant="secondary" wide>
-              Sign up again
+              {t('Sign up again')}
             </ButtonLink>
           )}
         </>

@@ -1,5 +1,6 @@
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { Viewer } from './connected-client.ts'
 
 /**
@@ -24,7 +25,7 @@ export class StreamLimits {
         person === null ? [`address ${addressKey}`, maxStreams.address] : [`guests ${addressKey}`, maxStreams.guests],
       )
     if (counts.some(([key, limit]) => (this.#taken.get(key) ?? 0) >= limit))
-      return fail('limited', 'too-many-streams', 'This board is open too many times. Close a few, then try again.', {
+      return fail('limited', 'too-many-streams', t('This board is open too many times. Close a few, then try again.'), {
         retryAfter: 10,
       })
     for (const [key] of counts) this.#taken.set(key, (this.#taken.get(key) ?? 0) + 1)

@@ -1,21 +1,22 @@
 import { z } from 'zod'
+import { perLanguage } from '#lib/language'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
 import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board-defaults'
 import { hasVisibleText, id, label, prose } from '#lib/text'
+import { t, tField, tLater } from '#lib/translation/t'
 import { MAX_TABLES } from './state.ts'
 
-const title = label('The title', 140)
-const details = prose('The details', 2000)
-  .refine(
-    (text) => !isTooSlowToParse(text),
-    'The details have too many brackets or marks inside each other. Remove some.',
-  )
+const title = label(tField('The title'), 140)
+const details = prose(tField('The details'), 2000)
+  .refine((text) => !isTooSlowToParse(text), {
+    error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
+  })
   .default('')
 const oneLine = (name: string) =>
   prose(name, 500, 'one').refine(hasVisibleText, `${name} is missing.`).overwrite(withCleanUrls)
 const lineText = oneLine('The note')
-const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], 'Choose a kind of note.')
+const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], { error: tLater('Choose a kind of note.') })
 
 function linkHasUrl(line: { kind: string; text: string }): boolean {
   return line.kind !== 'link' || findUrls(line.text).length > 0
@@ -23,12 +24,15 @@ function linkHasUrl(line: { kind: string; text: string }): boolean {
 function onlyActionsAreAssigned(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
-const NOT_AN_ACTION = { path: ['kind'], error: 'Only actions can have an owner and a due date.' }
-const MISSING_URL = { path: ['text'], error: missingUrlMessage }
+const NOT_AN_ACTION = perLanguage(() => ({
+  path: ['kind'],
+  error: t('Only actions can have an owner and a due date.'),
+}))
+const MISSING_URL = perLanguage(() => ({ path: ['text'], error: missingUrlMessage }))
 
-export const dueDate = z.iso.date('Write the date like 2026-11-30.')
+export const dueDate = z.iso.date({ error: tLater('Write the date like 2026-11-30.') })
 
-export const participantName = label('The name', 60)
+export const participantName = label(tField('The name'), 60)
 
 export const boardParams = z.object({ boardId: z.uuid().toLowerCase() })
 
@@ -48,12 +52,12 @@ export const participantBody = z.strictObject({
     .describe('Set this for a member who has only opened the board. Joining then doesn’t count as taking part.'),
   code: z
     .string()
-    .max(40, 'That code is too long.')
+    .max(40, { error: tLater('That code is too long.') })
     .optional()
     .describe('The admission code, if the board requires one.'),
   joinToken: z
     .string()
-    .max(200, 'That token is too long.')
+    .max(200, { error: tLater('That token is too long.') })
     .optional()
     .describe('The token of a guest’s personal link to the call, so that they count as one person. It admits no one.'),
 })
@@ -68,7 +72,7 @@ const plainCommand = <T extends string>(type: T) => z.strictObject({ id, type: z
 const topicCommand = <T extends string>(type: T) => z.strictObject({ ...topicRef, type: z.literal(type) })
 const personCommand = <T extends string>(type: T) => z.strictObject({ ...personRef, type: z.literal(type) })
 const expectedId = z
-  .uuid('This doesn’t say which timer or topic it’s for. If you pressed a button, reload the page.')
+  .uuid({ error: tLater('This doesn’t say which timer or topic it’s for. If you pressed a button, reload the page.') })
   .toLowerCase()
   .describe(
     'The timebox, topic or clock that the sender saw. A late command is refused instead of affecting the next one.',
@@ -77,17 +81,24 @@ const timeboxRef = { id, timeboxId: expectedId }
 const timeboxCommand = <T extends string>(type: T) => z.strictObject({ ...timeboxRef, type: z.literal(type) })
 const handCommand = <T extends string>(type: T) =>
   z.strictObject({ ...personRef, topicId: expectedId, type: z.literal(type) })
-const phase = z.enum(['collecting', 'voting', 'discussing', 'closed'], 'Choose a phase.')
+const phase = z.enum(['collecting', 'voting', 'discussing', 'closed'], { error: tLater('Choose a phase.') })
 const leftoverCommand = <T extends string>(type: T) =>
   z.strictObject({
     id,
     type: z.literal(type),
     topicId: id.nullable().describe('An undiscussed topic of a closed board, or null for all of them.'),
   })
-const paperCount = z.int('Enter a whole number.').min(0, 'Enter 0 or more.').max(500, 'Enter 500 or less.')
+const paperCount = z
+  .int({ error: tLater('Enter a whole number.') })
+  .min(0, { error: tLater('Enter 0 or more.') })
+  .max(500, { error: tLater('Enter 500 or less.') })
 const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MAX_TABLES, error)
 const table = oneToTwelve(`Choose a table from 1 to ${MAX_TABLES}.`)
-const hideable = { id, targetId: id, what: z.enum(['topic', 'line', 'person'], 'Choose what to hide.') }
+const hideable = {
+  id,
+  targetId: id,
+  what: z.enum(['topic', 'line', 'person'], { error: tLater('Choose what to hide.') }),
+}
 
 /**
  * The schema of all board commands; unknown keys are refused. The client makes `id`, so that the server can recognize a
@@ -110,14 +121,21 @@ export const boardCommand = z.discriminatedUnion(
     topicCommand('unmerge-topic'),
     leftoverCommand('drop-topic'),
     leftoverCommand('carry-topic'),
-    z.strictObject({ id, type: z.literal('rate'), value: z.int('Choose one of the five.').min(1).max(5) }),
+    z.strictObject({
+      id,
+      type: z.literal('rate'),
+      value: z
+        .int({ error: tLater('Choose one of the five.') })
+        .min(1)
+        .max(5),
+    }),
     z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine('The takeaway') }),
     plainCommand('remove-takeaway'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
     topicCommand('vote'),
     topicCommand('unvote'),
-    z.strictObject({ id, type: z.literal('set-done'), done: z.boolean('Say whether you’re done.') }),
+    z.strictObject({ id, type: z.literal('set-done'), done: z.boolean({ error: tLater('Say whether you’re done.') }) }),
     plainCommand('fresh-ballots'),
     z.strictObject({ id, type: z.literal('set-paper-voters'), count: paperCount }),
     z.strictObject({ ...topicRef, type: z.literal('set-paper-votes'), votes: paperCount }),
@@ -145,7 +163,7 @@ export const boardCommand = z.discriminatedUnion(
       id,
       type: z.literal('name-table'),
       table,
-      name: label('The name', 30).nullable().describe('Everyone can read it. Null removes the name.'),
+      name: label(tField('The name'), 30).nullable().describe('Everyone can read it. Null removes the name.'),
     }),
     z.strictObject({ id, type: z.literal('sit'), table }),
     z.strictObject({
@@ -159,10 +177,10 @@ export const boardCommand = z.discriminatedUnion(
       ...timeboxRef,
       type: z.literal('extend-timebox'),
       seconds: z
-        .int('Enter whole seconds.')
-        .min(-600, 'Take off 10 minutes or less at a time.')
-        .max(600, 'Add 10 minutes or less at a time.')
-        .refine((seconds) => seconds !== 0, 'Add or take off at least 1 second.'),
+        .int({ error: tLater('Enter whole seconds.') })
+        .min(-600, { error: tLater('Take off 10 minutes or less at a time.') })
+        .max(600, { error: tLater('Add 10 minutes or less at a time.') })
+        .refine((seconds) => seconds !== 0, { error: tLater('Add or take off at least 1 second.') }),
     }),
     timeboxCommand('end-timebox'),
     timeboxCommand('continue-topic'),
@@ -171,7 +189,7 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({
       ...timeboxRef,
       type: z.literal('thumb'),
-      value: z.enum(['up', 'sideways', 'down'], 'Vote with your thumb up, sideways, or down.'),
+      value: z.enum(['up', 'sideways', 'down'], { error: tLater('Vote with your thumb up, sideways, or down.') }),
     }),
     handCommand('raise-hand'),
     handCommand('lower-hand'),
@@ -179,12 +197,12 @@ export const boardCommand = z.discriminatedUnion(
 
     z
       .strictObject({ ...topicRef, type: z.literal('add-line'), kind: lineKind, text: lineText, ...assigned })
-      .refine(linkHasUrl, MISSING_URL)
-      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
+      .refine(linkHasUrl, { error: MISSING_URL })
+      .refine(onlyActionsAreAssigned, { error: NOT_AN_ACTION }),
     z
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
-      .refine(linkHasUrl, MISSING_URL)
-      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
+      .refine(linkHasUrl, { error: MISSING_URL })
+      .refine(onlyActionsAreAssigned, { error: NOT_AN_ACTION }),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
     z.strictObject({

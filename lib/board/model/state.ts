@@ -1,4 +1,5 @@
 import type { BoardDefaults } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 
 /** A UUID that the client made; unique on its board. */
 export type Id = string
@@ -118,7 +119,7 @@ export type Line = {
 }
 
 /** The title shown instead of a topic's for a takeaway of the closing round. */
-export const closingRoundTitle = 'Closing round'
+export const closingRoundTitle = () => t('Closing round')
 
 export type Participant = {
   id: Id

@@ -25,7 +25,7 @@ export async function readLinesWithUrls(tx: Tx, limit: number): Promise<LineWith
   return lines.map(({ kind, text, topic, board }) => ({
     kind,
     text,
-    topic: topic?.title ?? closingRoundTitle,
+    topic: topic?.title ?? closingRoundTitle(),
     event: board.event,
   }))
 }

@@ -1,18 +1,22 @@
 import type { Board, Id, Line, Topic } from '#lib/board/model/state'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { OwnHidden } from './schemas.ts'
 
-export const HIDDEN_TEXT = 'Hidden by a moderator'
-export const HIDDEN_NAME = 'Someone'
+export const HIDDEN_TEXT = () => t('Hidden by a moderator')
+export const HIDDEN_NAME = () => t('Someone')
 
 type TextField = 'title' | 'details' | 'text' | 'name'
-const PLACEHOLDERS = { title: HIDDEN_TEXT, details: '', text: HIDDEN_TEXT, name: HIDDEN_NAME } as const
+const PLACEHOLDERS = perLanguage(
+  () => ({ title: HIDDEN_TEXT(), details: '', text: HIDDEN_TEXT(), name: HIDDEN_NAME() }) as const,
+)
 
 /** Replaces the texts of a hidden item with placeholders. Moderators still get the texts, marked as hidden. */
 export function maskIfHidden<T extends object>(item: T, hidden: boolean, moderator: boolean): T & { hidden?: true } {
   if (!hidden) return item
   if (moderator) return { ...item, hidden: true }
   const shown: Record<string, unknown> = { ...item, hidden: true }
-  for (const key of Object.keys(PLACEHOLDERS) as TextField[]) if (key in item) shown[key] = PLACEHOLDERS[key]
+  for (const key of Object.keys(PLACEHOLDERS()) as TextField[]) if (key in item) shown[key] = PLACEHOLDERS()[key]
   return shown as T & { hidden: true }
 }
 

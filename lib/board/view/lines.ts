@@ -14,7 +14,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
     if (!findLine(board, id) || !topic) continue
     const secret = kind !== 'moderator' && isHiddenUntilVoting(board, topic)
     const under = topic.mergedInto ?? topic.id
-    const line: LineView = { id, topicId: under, kind: lineKind, text: secret ? SECRET_TEXT : text }
+    const line: LineView = { id, topicId: under, kind: lineKind, text: secret ? SECRET_TEXT() : text }
     if (named) line.authorId = authorId
     if (ownerId && named) line.ownerId = ownerId
     if (due) line.due = due

@@ -13,6 +13,8 @@ import {
 } from '#lib/board/model/state'
 import { tableNumberOf, tableNumbers, tableStateOf, thumbVoteAtTable } from '#lib/board/model/tables'
 import { openTopicIdsOf } from '#lib/board/model/topic-order'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 type WithoutId<C> = C extends unknown ? Omit<C, 'id'> : never
 
@@ -20,10 +22,23 @@ export type SimulatedCommand = WithoutId<BoardCommand>
 
 export const practiceModeratorId: Id = practiceIdOf(0)
 
-const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
+const names = perLanguage(() => [
+  t('Ada'),
+  t('Ben'),
+  t('Chidi'),
+  t('Dora'),
+  t('Emre'),
+  t('Fatima'),
+  t('Goran'),
+  t('Hanna'),
+  t('Iris'),
+  t('Jun'),
+  t('Kofi'),
+  t('Lena'),
+])
 
 /** The simulated participants, in the order in which they joined. */
-export const simulatedIds: readonly Id[] = names.map((_, at) => practiceIdOf(at + 1))
+export const simulatedIds: readonly Id[] = names().map((_, at) => practiceIdOf(at + 1))
 
 /** The timeboxes in seconds. The first is short, so that a visitor sees a thumb vote within half a minute. */
 const ladder = [20, 60, 60]
@@ -34,77 +49,80 @@ const maxLines = 3
 type Note = readonly [LineKind, string]
 
 /** The topics that the board starts with, and what people write under them. */
-const firstTopics: readonly { title: string; details: string; notes: readonly Note[] }[] = [
+const firstTopics = perLanguage((): readonly { title: string; details: string; notes: readonly Note[] }[] => [
   {
-    title: 'Our backups have never been restored',
-    details: 'Who has tried it, and what did it cost?',
+    title: t('Our backups have never been restored'),
+    details: t('Who has tried it, and what did it cost?'),
     notes: [
-      ['note', 'Two of us restore every month, the others never did.'],
-      ['takeaway', 'A backup counts once someone has restored it.'],
-      ['action', 'Share the checklist for a restore drill.'],
+      ['note', t('Two of us restore every month, the others never did.')],
+      ['takeaway', t('A backup counts once someone has restored it.')],
+      ['action', t('Share the checklist for a restore drill.')],
     ],
   },
   {
-    title: 'Retries that made it worse',
-    details: 'Ours brought the whole night down. How do you limit yours?',
+    title: t('Retries that made it worse'),
+    details: t('Ours brought the whole night down. How do you limit yours?'),
     notes: [
-      ['note', 'A budget for retries helped more than a longer wait between them.'],
-      ['takeaway', 'Retry in one layer only.'],
+      ['note', t('A budget for retries helped more than a longer wait between them.')],
+      ['takeaway', t('Retry in one layer only.')],
     ],
   },
   {
-    title: 'How small can an on-call rotation be?',
+    title: t('How small can an on-call rotation be?'),
     details: '',
     notes: [
-      ['note', 'With fewer than five people, no one gets a real break.'],
-      ['takeaway', 'The people who get woken up decide what wakes them.'],
+      ['note', t('With fewer than five people, no one gets a real break.')],
+      ['takeaway', t('The people who get woken up decide what wakes them.')],
     ],
   },
   {
-    title: 'Living with clocks that disagree',
-    details: 'Two machines, four seconds apart, one audit.',
+    title: t('Living with clocks that disagree'),
+    details: t('Two machines, four seconds apart, one audit.'),
     notes: [
-      ['note', 'We only noticed when a reply came before its request.'],
-      ['takeaway', 'Order by a counter, and keep timestamps for people.'],
+      ['note', t('We only noticed when a reply came before its request.')],
+      ['takeaway', t('Order by a counter, and keep timestamps for people.')],
     ],
   },
   {
-    title: 'What a new colleague should read first',
+    title: t('What a new colleague should read first'),
     details: '',
     notes: [
-      ['takeaway', 'Three incident reports teach more than the wiki.'],
-      ['action', 'Collect what everyone read first.'],
+      ['takeaway', t('Three incident reports teach more than the wiki.')],
+      ['action', t('Collect what everyone read first.')],
     ],
   },
-]
+])
 
 /** The topics that people propose while the visitor watches. */
-const laterTopics = [
-  ['When is a queue the wrong answer?', ''],
-  ['The incident that taught you most', ''],
-  ['Tests that cut the network', 'Worth the trouble outside of database vendors?'],
-  ['Is eventual consistency an excuse?', ''],
-  ['Measuring what users feel', ''],
-  ['Saying no to one more service', ''],
-  ['Paper notes in a remote team', ''],
-] as const
+const laterTopics = perLanguage(
+  () =>
+    [
+      [t('When is a queue the wrong answer?'), ''],
+      [t('The incident that taught you most'), ''],
+      [t('Tests that cut the network'), t('Worth the trouble outside of database vendors?')],
+      [t('Is eventual consistency an excuse?'), ''],
+      [t('Measuring what users feel'), ''],
+      [t('Saying no to one more service'), ''],
+      [t('Paper notes in a remote team'), ''],
+    ] as const,
+)
 
 /** Notes that fit under any topic. */
-const generalNotes: readonly Note[] = [
-  ['note', 'Half of us have run into this.'],
-  ['takeaway', 'Start with the question that a user would ask.'],
-  ['note', 'It depends on the size of the team.'],
-  ['decision', 'We look at this again next month.'],
-  ['takeaway', 'Try the small version first.'],
-]
+const generalNotes = perLanguage((): readonly Note[] => [
+  ['note', t('Half of us have run into this.')],
+  ['takeaway', t('Start with the question that a user would ask.')],
+  ['note', t('It depends on the size of the team.')],
+  ['decision', t('We look at this again next month.')],
+  ['takeaway', t('Try the small version first.')],
+])
 
-const takeaways = [
-  'I’ll restore one of our backups this week.',
-  'We aren’t the only team with this problem.',
-  'Ask who gets woken up before adding an alert.',
-  'Five minutes are enough for more than I thought.',
-  'A retry is more load at the worst moment.',
-]
+const takeaways = perLanguage(() => [
+  t('I’ll restore one of our backups this week.'),
+  t('We aren’t the only team with this problem.'),
+  t('Ask who gets woken up before adding an alert.'),
+  t('Five minutes are enough for more than I thought.'),
+  t('A retry is more load at the worst moment.'),
+])
 
 /** A UUID that is the same on every practice board (version 8 of RFC 9562). */
 function practiceIdOf(number: number): Id {
@@ -116,7 +134,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
   const board = newBoard({ ...settings, ladder, admission: 'guests' }, now)
   const everybody = [
     [practiceModeratorId, name] as const,
-    ...simulatedIds.map((id, at) => [id, names[at] ?? ''] as const),
+    ...simulatedIds.map((id, at) => [id, names()[at] ?? ''] as const),
   ]
   const joined = everybody.map(([id, given]) => {
     const personId = isGuest(id) ? null : id
@@ -137,7 +155,7 @@ function withFirstTopics(empty: Board, now: Instant): Board {
     const decided = decide(board, { id, ...command } as BoardCommand, { id: by, moderator: false }, now)
     if (decided.ok) board = applyEvents(board, decided.value, now)
   }
-  for (const [at, { title, details }] of firstTopics.entries())
+  for (const [at, { title, details }] of firstTopics().entries())
     run(simulatedIds[at] ?? '', { type: 'propose', title, details })
   for (const [at, id] of simulatedIds.toReversed().entries()) {
     const vote = simulateVoting(board, id, () => at / simulatedIds.length)
@@ -165,7 +183,7 @@ function pickRandom<T>(from: readonly T[], random: () => number): T | undefined 
 }
 
 function simulateTakeawayOrRating(board: Board, id: Id, random: () => number): SimulatedCommand | null {
-  const text = takeaways[simulatedIds.indexOf(id)]
+  const text = takeaways()[simulatedIds.indexOf(id)]
   if (text && !findClosingTakeaway(board, id)) return { type: 'set-takeaway', text }
   return board.participants.get(id)?.rating === null ? { type: 'rate', value: 3 + Math.floor(random() * 3) } : null
 }
@@ -174,7 +192,7 @@ function simulateTopicProposal(board: Board, id: Id, random: () => number): Simu
   if (!board.proposing || board.topics.size >= maxTopics) return null
   const known = new Set([...board.topics.values()].map(({ title }) => title))
   const topic = pickRandom(
-    laterTopics.filter(([title]) => !known.has(title)),
+    laterTopics().filter(([title]) => !known.has(title)),
     random,
   )
   const mine = [...board.topics.values()].some(({ authorId }) => authorId === id)
@@ -239,7 +257,7 @@ function simulateDiscussion(board: Board, id: Id, random: () => number): Simulat
 
 function simulateAddingLine(board: Board, topicId: Id, random: () => number): SimulatedCommand | null {
   const known = new Set([...board.lines.values()].map(({ text }) => text))
-  const notes = firstTopics.find(({ title }) => title === board.topics.get(topicId)?.title)?.notes ?? generalNotes
+  const notes = firstTopics().find(({ title }) => title === board.topics.get(topicId)?.title)?.notes ?? generalNotes()
   const line = pickRandom(
     notes.filter(([, text]) => !known.has(text)),
     random,

@@ -1,8 +1,9 @@
 import { type Board, type Id, isHiddenUntilVoting, type Topic } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import type { OwnSecret } from './schemas.ts'
 
 /** The placeholder for texts that only their author and moderators may read until voting starts. */
-export const SECRET_TEXT = 'Hidden until voting starts'
+export const SECRET_TEXT = () => t('Hidden until voting starts')
 
 export function ownSecretTopicsOf(
   board: Pick<Board, 'stage' | 'settings' | 'topics'>,

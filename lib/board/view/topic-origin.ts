@@ -39,7 +39,7 @@ export function topicOriginOf(steps: readonly TopicHistoryStep[], kind: ViewKind
   if (kind === 'public' || !seesNames(first, kindThere) || gone || !name) return origin
   return {
     ...origin,
-    by: nameHidden ? HIDDEN_NAME : name,
+    by: nameHidden ? HIDDEN_NAME() : name,
     ...(guest && { guest: true as const }),
   }
 }

@@ -81,7 +81,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged,
 }
 
 function visibleTitleAndDetailsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
-  return secret ? { title: SECRET_TEXT, details: '' } : { title, details }
+  return secret ? { title: SECRET_TEXT(), details: '' } : { title, details }
 }
 
 /** How many votes the topic had before the votes were reset. Hidden votes count only if `votesShown` is true. */

@@ -20,6 +20,7 @@ import type { AcceptedCommand, Answer, Identity, StoredBoard } from '#lib/board/
 import type { CommandLogEntry } from '#lib/board/store/write'
 import { newId } from '#lib/ids'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { refuseIfCanceledOrDraft, refuseNotJoined, refuseSignedOut } from './access-refusals.ts'
 import {
   addsAnonymousTopic,
@@ -263,7 +264,7 @@ export class CommandBatch {
     const known = this.#known.get(id)
     if (!known) return null
     if (known.bodyHash === hash && mine.includes(known.participantId)) return ok(known.answer)
-    return fail('conflict', 'id-reused', 'This id already stands for something else. Reload the page and try again.')
+    return fail('conflict', 'id-reused', t('This id already stands for something else. Reload the page and try again.'))
   }
 
   /**

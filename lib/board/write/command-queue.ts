@@ -3,6 +3,7 @@ import { type Answer, readEventStatus } from '#lib/board/store/read'
 import { boardDb, db, transaction } from '#lib/db/client'
 import { Batcher } from '#lib/db/transaction-batcher'
 import { fail, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { refuseNoSuchBoard } from './access-refusals.ts'
 import { type BoardRequest, requestIdOf } from './board-change-request.ts'
 import { publishBoardChange } from './change-listeners.ts'
@@ -46,7 +47,7 @@ class BoardQueue {
   push(request: BoardRequest): Promise<Result<Answer>> {
     if (this.#batches.waiting >= maxWaiting)
       return Promise.resolve(
-        fail('overloaded', 'board-overloaded', 'This board has more to do than it can. Please try again.', {
+        fail('overloaded', 'board-overloaded', t('This board has more to do than it can. Please try again.'), {
           retryAfter: 1,
         }),
       )

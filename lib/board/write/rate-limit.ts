@@ -2,6 +2,7 @@ import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible'
 import type { Id } from '#lib/board/model/state'
 import { rateLimitKeyOf } from '#lib/http/server/client-address'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { BoardRequest } from './board-change-request.ts'
 
 /** The most commands from one participant in 5 seconds, far more than a person can click. */
@@ -34,12 +35,16 @@ export class CommandRateLimiter {
     const atOnce = await consumeRateLimitOrRefuse(
       this.#burst,
       `${key} ${isRetry ? 'again' : 'new'}`,
-      'That was a lot at once. Please wait a moment.',
+      t('That was a lot at once. Please wait a moment.'),
     )
     if (!atOnce.ok || isRetry) return atOnce
-    const spread = await consumeRateLimitOrRefuse(this.#hour, key, 'That was a lot in one hour. Please wait a while.')
+    const spread = await consumeRateLimitOrRefuse(
+      this.#hour,
+      key,
+      t('That was a lot in one hour. Please wait a while.'),
+    )
     if (!spread.ok || sessionId !== null) return spread
-    const message = 'Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.'
+    const message = t('Guests have sent a lot to this board. Sign in to go on, or wait a few minutes.')
     const from = request.type === 'command' ? request.from : undefined
     const near =
       from === undefined

@@ -9,6 +9,7 @@ import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { checkInvitationLeadTime, checkMayAnnounceEvent } from './rules.ts'
 import type { AnnouncementAction } from './schema.ts'
 import * as store from './store.ts'
@@ -19,7 +20,7 @@ export async function announceEvent(
   id: string,
   input: AnnouncementAction = { action: 'send' },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('manage events')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const note = renderMarkdown(input.note ?? '')
   if (!note.ok) return wrongField('note', note.failure.message)
   return transaction(async (tx) => {
@@ -33,7 +34,7 @@ export async function announceEvent(
     const possible = checkMayAnnounceEvent(event, now)
     if (!possible.ok) return possible
     if (action === 'hold' || action === 'resume') {
-      if (sent) return fail('conflict', 'already-sent', 'The invitation has already gone out.')
+      if (sent) return fail('conflict', 'already-sent', t('The invitation has already gone out.'))
       await store.saveAnnouncementSettings(tx, id, { inviteHeld: action === 'hold' })
       await recordAuditEntry(tx, actor, { act: 'invitation-saved', subject: 'event', subjectId: id })
       return ok(null)
@@ -51,7 +52,7 @@ export async function announceEvent(
     if (!(await startAnnouncement(tx, id)))
       return sent
         ? ok(null)
-        : fail('conflict', 'no-recipients', 'There’s no one to email yet. You can come back later.')
+        : fail('conflict', 'no-recipients', t('There’s no one to email yet. You can come back later.'))
     await store.saveAnnouncementSettings(tx, id, invitation)
     await recordAuditEntry(tx, actor, { act: 'event-announced', subject: 'event', subjectId: id })
     return ok(null)

@@ -14,6 +14,7 @@ import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockOrCreatePeopleByEmail, savePersonNameAndTimeZone } from '#lib/people/store'
 import { ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { InvitationInput } from './schema.ts'
 import type { Recipient } from './store.ts'
 import type { InvitationView, RememberedSeat } from './view.ts'
@@ -183,7 +184,7 @@ async function acceptInvitations(
   const isNew = ({ person }: (typeof people)[number]) => !known.some(({ personId }) => personId === person.id)
   const guests: Guest[] = []
   for (const { person, email, name, input } of people.filter(isNew)) {
-    if (!person.name && !name) return wrongField('name', 'Your name is missing.')
+    if (!person.name && !name) return wrongField('name', t('Your name is missing.'))
     if (!person.name) await savePersonNameAndTimeZone(tx, person.id, { name })
     guests.push({ ...input, personId: person.id, email, rsvpId: newId() })
   }

@@ -15,12 +15,13 @@ import { paths } from '#lib/paths'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { invitationToken } from './invitation.ts'
 import { readPreviewedTopicMailBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
 import { type Recipient, shouldReceiveAnnouncement } from './store.ts'
 
-const rsvpButtonLabel = (event: Event) => (event.approves ? 'Ask for a seat' : 'Save my seat')
+const rsvpButtonLabel = (event: Event) => (event.approves ? t('Ask for a seat') : t('Save my seat'))
 
 /** The invitation's RSVP button. Without a recipient, its link is a placeholder for the preview. */
 export function rsvpButton(event: Event, recipient: Recipient | null): { link: MailLink } {
@@ -69,11 +70,11 @@ async function renderInvitation(
       ...(event.summary
         ? [{ markdown: withEventIdInWikiLinks(event.summaryTree as unknown as Root, event.id), siteUrl }]
         : []),
-      ...(profiles.length > 0 ? [{ heading: 'With', profiles }] : []),
+      ...(profiles.length > 0 ? [{ heading: t('With'), profiles }] : []),
       ...teaser,
       {
-        text: 'Know someone who’d like it?',
-        links: [{ label: 'Share the event’s page', url: siteUrl + paths.event(event.slug) }],
+        text: t('Know someone who’d like it?'),
+        links: [{ label: t('Share the event’s page'), url: siteUrl + paths.event(event.slug) }],
       },
       last,
     ],
@@ -89,7 +90,7 @@ export async function announcementMail(
 ): Promise<RenderedMail> {
   const { why, block, headers } = subscriberFooter(recipient ? makeUnsubscribeToken(recipient.id) : 'preview')
   const mail = await renderInvitation(event, teaser, {
-    subject: 'You’re invited',
+    subject: t('You’re invited'),
     button: rsvpButton(event, recipient),
     last: block,
     why: recipient ? await getSubscriberEmailFooter(recipient.id) : why,
@@ -102,8 +103,8 @@ function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<Render
   return renderInvitation(event, teaser, {
     subject: '[Test] You’re invited',
     button: { link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } },
-    last: { small: 'This is a test. Each subscriber gets a personal button, and a link to unsubscribe.' },
-    why: organizerFooter,
+    last: { small: t('This is a test. Each subscriber gets a personal button, and a link to unsubscribe.') },
+    why: organizerFooter(),
   })
 }
 

@@ -8,6 +8,7 @@ import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { announcementMail } from './mail.ts'
 import { previewAnnouncementTopics, readPreviewedTopicMailBlocks } from './previewed-topics.ts'
 import { checkMayAnnounceEvent } from './rules.ts'
@@ -45,7 +46,7 @@ export async function getAnnouncement(
   id: string,
   teaser: TopicTeaser,
 ): Promise<Result<{ event: Event; announcement: AnnouncementState; mail: RenderedMail; topics: string }>> {
-  if (!mayEditEvents(actor)) return organizersOnly('email subscribers')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can email subscribers.'))
   const event = isId(id) ? await findEvent(id) : null
   const announcement = event && (await getAnnouncementState(actor, event))
   if (!event || !announcement) return noSuchEvent()

@@ -1,14 +1,15 @@
 import { checkRsvpDeadline } from '#lib/events/rules'
 import { fail, ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type EventState = { status: 'draft' | 'published' | 'cancelled'; overAt: Date }
 
 /** An event can be announced while it is published and not over. */
 export function checkMayAnnounceEvent(event: EventState, now: Date): Result<null> {
   if (event.status === 'draft')
-    return fail('conflict', 'not-published', 'Publish the event first, then email subscribers.')
-  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
-  if (event.overAt <= now) return fail('conflict', 'event-over', 'This event is over.')
+    return fail('conflict', 'not-published', t('Publish the event first, then email subscribers.'))
+  if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
+  if (event.overAt <= now) return fail('conflict', 'event-over', t('This event is over.'))
   return ok(null)
 }
 
@@ -19,8 +20,8 @@ export function checkInvitationLeadTime(
   now: Date,
 ): Result<null> {
   const at = new Date(event.startsAt.getTime() - days * 86_400_000)
-  if (at <= now) return wrongField('inviteDays', 'That’s in the past. Enter fewer days, or send it now.')
+  if (at <= now) return wrongField('inviteDays', t('That’s in the past. Enter fewer days, or send it now.'))
   return checkRsvpDeadline(event, at).ok
     ? ok(null)
-    : wrongField('inviteDays', 'RSVPs are closed by then. Enter more days.')
+    : wrongField('inviteDays', t('RSVPs are closed by then. Enter more days.'))
 }

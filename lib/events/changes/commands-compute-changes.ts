@@ -16,6 +16,7 @@ import { applySeriesSettings } from '#lib/events/series/rules-inherited-settings
 import { lockSeriesOfEvent } from '#lib/events/series/store'
 import { lockSeats } from '#lib/events/store'
 import { editConflict, fail, ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { Change } from './rules.ts'
 import { readDependentRecordKinds } from './store-dependent-records.ts'
 
@@ -60,8 +61,8 @@ function editRequestToChange(
 ): Result<Change> {
   const row = eventRowFromInput(input)
   if (!row.ok) return row
-  if (event.revision !== revision) return editConflict('saved this event')
-  if (event.startTime && !input.startTime) return wrongField('startTime', 'The time is missing.')
+  if (event.revision !== revision) return editConflict(t('Someone else just saved this event.'))
+  if (event.startTime && !input.startTime) return wrongField('startTime', t('The time is missing.'))
   // An existing event may have a time that validation now rejects, so the time is checked only if the edit changes it.
   const isMoved = (['date', 'startTime', 'endTime', 'timeZone'] as const).some(
     (field) => event[field] !== row.value[field],
@@ -81,18 +82,22 @@ function statusRequestToChange(
 ): Result<Change | null> {
   switch (request.action) {
     case 'publish':
-      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
+      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
       if (event.skippedFrom)
-        return fail('conflict', 'event-skipped', 'This date is skipped. Restore it on the page of its series.')
+        return fail('conflict', 'event-skipped', t('This date is skipped. Restore it on the page of its series.'))
       return ok(event.status === 'draft' ? { event, status: 'published' } : null)
     case 'unpublish':
-      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', 'This event was canceled.')
+      if (event.status === 'cancelled') return fail('conflict', 'event-cancelled', t('This event was canceled.'))
       return ok(event.status === 'draft' ? null : { event, removal: 'unpublish' })
     case 'cancel': {
       if (event.status === 'cancelled')
         return event.cancelReason === request.reason
           ? ok(null)
-          : fail('conflict', 'event-cancelled', 'This event is already canceled, and we’ve already emailed the reason.')
+          : fail(
+              'conflict',
+              'event-cancelled',
+              t('This event is already canceled, and we’ve already emailed the reason.'),
+            )
       const possible = checkMayCancelOrRestore(event, now)
       return possible.ok ? ok({ event, status: 'cancelled', cancelReason: request.reason }) : possible
     }

@@ -5,19 +5,24 @@ import { rsvpButton } from '#lib/events/announcements/mail'
 import { reviewRsvpRequestButton } from '#lib/events/guests/mail'
 import { eventCard, eventMailSubjectOf, isOver, subscriberFooter, upcomingEventsButton } from '#lib/events/mail-parts'
 import { findEvent } from '#lib/events/store'
+import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, type MailLink, renderMail } from '#lib/mail/render-html-and-text'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { summarizeChanges } from './rules-change-mail-texts.ts'
 import { listUnansweredInvitees } from './store-dependent-records.ts'
 
-const openings = {
-  changed: ['Changed', 'We invited you to this event.'],
-  cancelled: ['Canceled', 'The event that we invited you to is canceled.'],
-  restored: ['Back on', 'The event that we invited you to is back on.'],
-} as const
+const openings = perLanguage(
+  () =>
+    ({
+      changed: [t('Changed'), t('We invited you to this event.')],
+      cancelled: [t('Canceled'), t('The event that we invited you to is canceled.')],
+      restored: [t('Back on'), t('The event that we invited you to is back on.')],
+    }) as const,
+)
 
 /** The parts of an email that depend on how its recipient was invited. `last` has a subscriber's unsubscribe link. */
 type InviteeParts = { button: { link: MailLink }; last: MailBlock[]; why: string; headers?: Record<string, string> }
@@ -42,7 +47,7 @@ export const invitedMails: Pick<MailTemplates, 'invitation-changed'> = {
     const site = await getSite(visitor)
     const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     if (news === 'changed' && !changes) return null
-    const [subject, opening] = openings[news]
+    const [subject, opening] = openings()[news]
     const first = changes ? `${opening} ${changes.headline}` : opening
     const mail = renderMail(
       eventMailSubjectOf(subject, event),

@@ -20,6 +20,7 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import { meetingUrlOf } from '#lib/events/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { findEvent } from '#lib/events/store'
+import { perLanguage } from '#lib/language'
 import type {
   EventBefore,
   MailPart,
@@ -30,10 +31,11 @@ import type {
 import { isolateBidi, type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { readInviteeButtonAndFooter } from './mail-to-invitees.ts'
 import { summarizeChanges } from './rules-change-mail-texts.ts'
 
-const roleFooterReason = 'You got this email because of your role at this event.'
+const roleFooterReason = () => t('You got this email because of your role at this event.')
 
 const deletedEventText = (title: string) => `${isolateBidi(title)} won’t take place. Thank you for offering to help.`
 
@@ -45,15 +47,18 @@ function oldValuesAndOrganizerNotesOf(parts: readonly MailPart[]): { edits: Even
 }
 
 /** The subject and first sentence for each kind of email. If several are merged, the first in this list wins. */
-const openings = [
-  ['rsvp-confirmed', 'Your seat is saved', 'Your seat is saved.'],
-  ['rsvp-seated', 'You got a seat', 'You have a seat now.'],
-  [
-    'event-restored',
-    'Back on',
-    'This event is back on, and you still have your seat. Can’t make it anymore? Cancel your RSVP below.',
-  ],
-] as const
+const openings = perLanguage(
+  () =>
+    [
+      ['rsvp-confirmed', t('Your seat is saved'), t('Your seat is saved.')],
+      ['rsvp-seated', t('You got a seat'), t('You have a seat now.')],
+      [
+        'event-restored',
+        t('Back on'),
+        t('This event is back on, and you still have your seat. Can’t make it anymore? Cancel your RSVP below.'),
+      ],
+    ] as const,
+)
 
 /** The email with a guest's updated calendar invitation. It also reports the changes of unsent emails it replaces. */
 async function updatedInvitationMail(
@@ -64,16 +69,17 @@ async function updatedInvitationMail(
   const rsvp = await loadRsvpForMail(rsvpId, to)
   if (rsvp?.status === 'cancelled')
     return roleHolderUpdateMail(rsvp, own.kind === 'event-changed' ? 'changed' : 'restored', own.payload)
-  const kinds = ['event-changed' as const, ...openings.map(([kind]) => kind)]
+  const kinds = ['event-changed' as const, ...openings().map(([kind]) => kind)]
   const parts = [...(await readUnsentMails(db(), { kinds, to, rsvpId })), own]
-  const [, subject = 'Changed', opening] = openings.find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
+  const [, subject = t('Changed'), opening] =
+    openings().find(([kind]) => parts.some((part) => part.kind === kind)) ?? []
   const { edits, notes } = oldValuesAndOrganizerNotesOf(parts)
   const any = (flag: 'link' | 'details' | 'choice') => edits.some((edit) => edit[flag])
   const before = edits[0] && { ...edits[0], link: any('link'), details: any('details'), choice: any('choice') }
   return calendarInvitationMail(rsvpId, to, sequence, subject, (event, site) => {
     const changes = before && summarizeChanges(before, event, true, site.hourCycle)
     const news = [...(opening ? [opening] : []), ...(changes ? [changes.headline, ...changes.details] : [])]
-    return [{ news: news.length > 0 ? news : ['This event has changed. Here’s what’s new.'] }, ...notes]
+    return [{ news: news.length > 0 ? news : [t('This event has changed. Here’s what’s new.')] }, ...notes]
   })
 }
 
@@ -103,14 +109,14 @@ export const changeMails: Pick<
     const { event } = rsvp
     const site = await getSite(visitor)
     const mail = renderMail(
-      eventMailSubjectOf('Canceled', event),
+      eventMailSubjectOf(t('Canceled'), event),
       site,
       [
-        { news: ['This event is canceled.'] },
+        { news: [t('This event is canceled.')] },
         ...paragraphs(event.cancelReason),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
         upcomingEventsButton(),
-        { small: 'You don’t need to do anything. If it’s back on, we’ll email you.' },
+        { small: t('You don’t need to do anything. If it’s back on, we’ll email you.') },
       ],
       rsvpFooterReason(rsvp),
     )
@@ -118,10 +124,10 @@ export const changeMails: Pick<
   },
   'event-deleted': async ({ title }) =>
     renderMail(
-      eventMailSubjectOf('Canceled', { title }),
+      eventMailSubjectOf(t('Canceled'), { title }),
       await getSite(visitor),
       [{ news: [deletedEventText(title)] }, upcomingEventsButton()],
-      roleFooterReason,
+      roleFooterReason(),
     ),
   'role-news': async ({ eventId, news, before, note }, to) => {
     const found = await findRoleHolderWithoutSeat(eventId, to)
@@ -130,7 +136,9 @@ export const changeMails: Pick<
     const site = await getSite(visitor)
     if (news === 'cancelled') {
       const [subject, text] =
-        event.status === 'draft' ? ['On hold', 'This event is on hold.'] : ['Canceled', 'This event is canceled.']
+        event.status === 'draft'
+          ? [t('On hold'), t('This event is on hold.')]
+          : [t('Canceled'), t('This event is canceled.')]
       const blocks = [
         { news: [text] },
         ...paragraphs(event.cancelReason),
@@ -140,20 +148,20 @@ export const changeMails: Pick<
       return renderMail(
         eventMailSubjectOf(subject, event),
         site,
-        [...blocks, { small: 'If it’s back on, we’ll email you.' }],
-        roleFooterReason,
+        [...blocks, { small: t('If it’s back on, we’ll email you.') }],
+        roleFooterReason(),
       )
     }
     const moderates = roles.includes('moderator') && !invited
     const changes = before && summarizeChanges(before, event, moderates, site.hourCycle)
     if (news === 'changed' && !changes) return null
     return renderMail(
-      eventMailSubjectOf(news === 'changed' ? 'Changed' : 'Back on', event),
+      eventMailSubjectOf(news === 'changed' ? t('Changed') : t('Back on'), event),
       site,
       [
         {
           news: [
-            ...(news === 'restored' ? ['This event is back on.'] : []),
+            ...(news === 'restored' ? [t('This event is back on.')] : []),
             ...(changes ? [changes.headline, ...changes.details] : []),
           ],
         },
@@ -161,20 +169,22 @@ export const changeMails: Pick<
         { text: `You’re ${rolesPhrase(roles)} at this event.` },
         await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...(moderates ? await directionsBlocks(event) : []),
-        { link: { label: 'Event details', url: eventUrl(event) } },
-        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
+        { link: { label: t('Event details'), url: eventUrl(event) } },
+        { small: t('Can’t do it? Reply to this email, so we can ask someone else.'), asksForReply: true },
       ],
-      roleFooterReason,
+      roleFooterReason(),
     )
   },
 }
 
-const rsvpStateTexts: Partial<Record<string, string>> = {
-  going: 'You have a seat.',
-  waitlisted: 'You’re on the waitlist.',
-  offered: 'A seat opened up for you. Accept it soon, or it goes to the next person.',
-  'to-approve': 'Your RSVP is waiting for approval.',
-}
+const rsvpStateTexts = perLanguage(
+  (): Partial<Record<string, string>> => ({
+    going: t('You have a seat.'),
+    waitlisted: t('You’re on the waitlist.'),
+    offered: t('A seat opened up for you. Accept it soon, or it goes to the next person.'),
+    'to-approve': t('Your RSVP is waiting for approval.'),
+  }),
+)
 
 /** Loads the event that one part of a merged email is about, with the recipient's RSVP, invitation or role. */
 async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
@@ -184,12 +194,12 @@ async function readMergedMailEntry({ kind, payload }: MailPart, to: string) {
   const invitee = kind === 'invitation-changed' ? await readInviteeButtonAndFooter(event, to) : null
   const standing = rsvp
     ? {
-        text: rsvpStateTexts[guestState(rsvp, rsvp.person)] ?? 'Your RSVP has ended.',
-        links: [{ label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) }],
+        text: rsvpStateTexts()[guestState(rsvp, rsvp.person)] ?? t('Your RSVP has ended.'),
+        links: [{ label: t('See or change your RSVP'), url: manageRsvpUrl(rsvp) }],
       }
     : invitee
-      ? { text: 'You’re invited.', links: [invitee.button.link] }
-      : { text: 'You have a role.', links: [{ label: 'Event details', url: eventUrl(event) }] }
+      ? { text: t('You’re invited.'), links: [invitee.button.link] }
+      : { text: t('You have a role.'), links: [{ label: t('Event details'), url: eventUrl(event) }] }
   return { event, reader: invitee, zone: rsvp && guestTimeZoneOf(rsvp), standing, hasSeat: rsvp?.status === 'going' }
 }
 
@@ -214,10 +224,10 @@ export async function mergedSeriesMail(
   const isCancelled = first.event.status === 'cancelled'
   const isNew = first.part.kind === 'moderator-chosen' || first.part.kind === 'event-role-assigned'
   const [subject, opening] = isCancelled
-    ? ['Canceled', 'are canceled']
+    ? [t('Canceled'), 'are canceled']
     : isNew
-      ? ['Published', 'are published now']
-      : ['Changed', 'changed']
+      ? [t('Published'), 'are published now']
+      : [t('Changed'), 'changed']
   const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
     const [before] = oldValuesAndOrganizerNotesOf([part]).edits
     const headline = before && summarizeChanges(before, event, hasSeat, site.hourCycle)?.headline
@@ -238,13 +248,13 @@ export async function mergedSeriesMail(
       ...(await Promise.all(blocks)).flat(),
       ...paragraphs(deleted && deletedEventText(deleted.title)),
       ...(moreCalendars.length > 0
-        ? [{ small: 'If your calendar doesn’t update all of them, open the attached files.' }]
+        ? [{ small: t('If your calendar doesn’t update all of them, open the attached files.') }]
         : []),
       ...(invitee?.last ?? []),
     ],
     invitee && current.every((entry) => entry.reader)
       ? invitee.why
-      : 'You got this email because of your RSVPs or roles at these events.',
+      : t('You got this email because of your RSVPs or roles at these events.'),
   )
   return {
     ...mail,

@@ -5,6 +5,7 @@ import { describeStartsInGuestZones } from '#lib/events/guests/queries-time-zone
 import { mayEditEvents } from '#lib/events/policy'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { computeChangeConsequences } from './commands.ts'
 import { type ChangeRequest, lockAndComputeEventChanges } from './commands-compute-changes.ts'
 import { type Change, type Consequences, eventAsGuestsLastSawIt } from './rules.ts'
@@ -34,12 +35,12 @@ export async function previewEditOrStatusChange(
   id: string,
   request: ChangeRequest,
 ): Promise<Result<Confirmation>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const changes = await transaction((tx) => lockAndComputeEventChanges(tx, id, request))
   if (!changes.ok) return changes
   const { confirmation, newStarts } = await previewChanges(actor, changes.value)
   const renumbered =
-    changes.value.length > 1 ? ['Events of the series get new numbers, in the order of their dates.'] : []
+    changes.value.length > 1 ? [t('Events of the series get new numbers, in the order of their dates.')] : []
   return ok({
     ...confirmation,
     effects: [...newStarts.map(({ forGuests }) => forGuests), ...renumbered, ...confirmation.effects],
@@ -47,7 +48,7 @@ export async function previewEditOrStatusChange(
 }
 
 export async function previewDeleteOrUnpublish(actor: Actor, event: Event): Promise<Result<Confirmation>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const removal = event.status === 'draft' ? 'delete-draft' : 'unpublish'
   const plan = await computeChangeConsequences(db(), actor, { event, removal }, new Date())
   if (plan.refusal) return { ok: false, failure: plan.refusal }

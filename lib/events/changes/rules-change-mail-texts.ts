@@ -4,6 +4,7 @@ import type { EventMode } from '#lib/events/schema'
 import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/payload-and-template-types'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 
 /** The fields of an event that appear in emails and calendars. */
@@ -88,12 +89,12 @@ function modeChangeText(before: string, current: CurrentEvent): string {
 }
 
 function linkChangeText(before: EventBefore, current: CurrentEvent): string {
-  if (meetingUrlOf(current) === null) return 'There’s no link to join anymore.'
-  return before.hadLink === false ? 'There’s a link to join now.' : 'The link to join is a new one.'
+  if (meetingUrlOf(current) === null) return t('There’s no link to join anymore.')
+  return before.hadLink === false ? t('There’s a link to join now.') : t('The link to join is a new one.')
 }
 
 function placeChangeText(before: EventBefore, current: CurrentEvent): string {
-  const place = current.place ? `New place: ${isolateBidi(current.place)}` : 'There’s no place to go to anymore.'
+  const place = current.place ? `New place: ${isolateBidi(current.place)}` : t('There’s no place to go to anymore.')
   return before.place ? newAndOld(place, isolateBidi(before.place)) : place
 }
 
@@ -125,7 +126,7 @@ function changeTextsOf(
   if (maySeeJoinLink && before.link && (current.mode !== 'in-person' || !current.separateSeats))
     news.push({ name: 'link to join', detail: linkChangeText(before, current) })
   if (maySeeJoinLink && before.details && joinDetailsOf(current))
-    news.push({ name: 'details for joining online', detail: 'There are new details for joining online.' })
+    news.push({ name: 'details for joining online', detail: t('There are new details for joining online.') })
   return news
 }
 

@@ -1,5 +1,7 @@
 import { formatSettingNames, type OwnSetting, overriddenSettingsOf } from '#lib/events/series/rules-inherited-settings'
+import { perLanguage } from '#lib/language'
 import { type Failure, fail } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { ChangeContext, Dependency, EventVersion } from './rules-input-types.ts'
 
 /** The ways in which an event leaves the site. The first two make it a draft, and the others delete it. */
@@ -18,22 +20,24 @@ const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
   'edit-series': ['writing', 'invitations', 'people', 'text', 'settings'],
 }
 
-const cancelInstead = 'Cancel the event instead, so they hear about it.'
+const cancelInstead = () => t('Cancel the event instead, so they hear about it.')
 
-const blockerMessages: Record<Blocker, { published: string; draft?: string }> = {
-  guests: { published: 'People have already RSVP’d. Cancel the event instead, so they get an email.' },
-  invitations: {
-    published: `People were invited, and their button needs this event. ${cancelInstead}`,
-    draft: 'People were invited, and their button needs this event. Publish it again, and cancel it if it’s off.',
-  },
-  writing: {
-    published: `People have already added topics or notes. ${cancelInstead}`,
-    draft: 'This draft has topics or notes, so we keep it. Only organizers can see it.',
-  },
-  people: { published: `People have already RSVP’d or added something. ${cancelInstead}` },
-  text: { published: 'This event has text of its own.' },
-  settings: { published: 'This event has settings of its own.' },
-}
+const blockerMessages = perLanguage(
+  (): Record<Blocker, { published: string; draft?: string }> => ({
+    guests: { published: t('People have already RSVP’d. Cancel the event instead, so they get an email.') },
+    invitations: {
+      published: `People were invited, and their button needs this event. ${cancelInstead()}`,
+      draft: t('People were invited, and their button needs this event. Publish it again, and cancel it if it’s off.'),
+    },
+    writing: {
+      published: `People have already added topics or notes. ${cancelInstead()}`,
+      draft: t('This draft has topics or notes, so we keep it. Only organizers can see it.'),
+    },
+    people: { published: `People have already RSVP’d or added something. ${cancelInstead()}` },
+    text: { published: t('This event has text of its own.') },
+    settings: { published: t('This event has settings of its own.') },
+  }),
+)
 
 export const isDeletion = (removal: Removal | undefined): boolean =>
   removal !== undefined && removal !== 'unpublish' && removal !== 'skip'
@@ -67,6 +71,6 @@ export function deleteOrUnpublishRefusalOf(
   }
   const blocker = blockersByRemoval[removal].find((one) => isPresent[one])
   if (!blocker) return null
-  const { published, draft = published } = blockerMessages[blocker]
+  const { published, draft = published } = blockerMessages()[blocker]
   return fail('conflict', 'people-come', event.status === 'draft' ? draft : published).failure
 }

@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { optional, optionalBoolean, prose } from '#lib/text'
+import { tField } from '#lib/translation/t'
 
 export const emailChoices = {
   emailGuests: optionalBoolean.describe(
@@ -13,7 +14,9 @@ export const emailChoices = {
 /** What an organizer decides when they confirm a change. */
 export const choiceFields = {
   ...emailChoices,
-  note: optional(prose('The note', 1000)).describe('A note for the emails. People who were only invited don’t get it.'),
+  note: optional(prose(tField('The note'), 1000)).describe(
+    'A note for the emails. People who were only invited don’t get it.',
+  ),
   samePlace: optionalBoolean.describe(
     'Whether a new `place` only renames the old one, which keeps its directions, door code and photo. Defaults to false.',
   ),

@@ -1,6 +1,8 @@
 import type { HourCycle } from '#lib/date-format'
 import { peopleCountText } from '#lib/events/seats/view'
+import { perLanguage } from '#lib/language'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
+import { t } from '#lib/translation/t'
 import { formatCount, joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-change-mail-texts.ts'
@@ -18,17 +20,19 @@ export type Confirmation = {
   place: { from: string; to: string } | null
 }
 
-const groupLabels: Record<Exclude<Notice['group'], 'invited'>, string> = {
-  going: 'going',
-  waiting: 'on the waitlist',
-  unapproved: 'waiting for approval',
-  role: 'with a role',
-}
+const groupLabels = perLanguage(
+  (): Record<Exclude<Notice['group'], 'invited'>, string> => ({
+    going: 'going',
+    waiting: 'on the waitlist',
+    unapproved: 'waiting for approval',
+    role: 'with a role',
+  }),
+)
 
 /** Summarizes who gets an email. Each person counts once, in the first group that they belong to. */
 function recipientsSummaryOf(notices: readonly Notice[]): string | null {
   const seen = new Set<string>()
-  const groups = Object.entries(groupLabels).flatMap(([group, words]) => {
+  const groups = Object.entries(groupLabels()).flatMap(([group, words]) => {
     const earlier = seen.size
     for (const notice of notices) if (notice.group === group) seen.add(notice.mail.to)
     const count = seen.size - earlier
@@ -55,15 +59,15 @@ function describeSeatChanges(plans: readonly Consequences[]): string[] {
   return [
     ...describeCount(
       'unseated',
-      'RSVP no longer fits and moves to the waitlist.',
-      'RSVPs no longer fit and move to the waitlist.',
+      t('RSVP no longer fits and moves to the waitlist.'),
+      t('RSVPs no longer fit and move to the waitlist.'),
     ),
     ...describeCount(
       'excess',
       'more person is going than there are seats. They keep their seat.',
       'more people are going than there are seats. They keep their seats.',
     ),
-    ...describeCount('approved', 'RSVP is approved.', 'RSVPs are approved.'),
+    ...describeCount('approved', t('RSVP is approved.'), t('RSVPs are approved.')),
     ...describeCount(
       'promoted',
       'waiting RSVP gets a seat, or an offer on the last day.',
@@ -85,11 +89,11 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
     summarizeChanges(valuesBeforeEdit(eventAsGuestsLastSawIt(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
     ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${joinWithAnd(deletion.ownText)}.`] : []),
-    ...(clearsAttendance ? ['Check-ins, ratings and the count of who came start again for the new date.'] : []),
-    ...(reminders.length > 0 ? ['Guests are reminded again before the new date.'] : []),
+    ...(clearsAttendance ? [t('Check-ins, ratings and the count of who came start again for the new date.')] : []),
+    ...(reminders.length > 0 ? [t('Guests are reminded again before the new date.')] : []),
     ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolateBidi(subject)}” becomes a draft.`),
-    ...(thanksAt ? ['The thank-you with the notes goes out after the new end.'] : []),
-    ...(webhook ? ['Your webhooks get a message.'] : []),
+    ...(thanksAt ? [t('The thank-you with the notes goes out after the new end.')] : []),
+    ...(webhook ? [t('Your webhooks get a message.')] : []),
   ])
   const place = plans.find((plan) => plan.place)?.place
   return {

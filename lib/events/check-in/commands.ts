@@ -9,6 +9,7 @@ import { fillFreeSeatsFromWaitlist, type LockedSeats } from '#lib/events/seats/c
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { lockOrCreatePersonByEmail, lockPerson, savePersonNameAndTimeZone } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { checkMayCheckIn } from './queries.ts'
 import { checkInRefusedError, checkWalkInsOpen, haveCommonNamePart, mayCheckIn } from './rules.ts'
 import { setCheckIn } from './store.ts'
@@ -47,7 +48,7 @@ async function markCheckedIn(
   person: Person | null,
 ): Promise<Result<boolean>> {
   const rsvp = person && (await findRsvp(tx, event.id, person.id))
-  if (!rsvp) return fail('not-found', 'no-such-guest', 'That person has no RSVP for this event.')
+  if (!rsvp) return fail('not-found', 'no-such-guest', t('That person has no RSVP for this event.'))
   const state = guestState(rsvp, person)
   // A guest who canceled before being approved still needs approval, or canceling would be a way around it.
   const effectiveState = state === 'cancelled' && rsvp.awaitsApproval ? 'to-approve' : state

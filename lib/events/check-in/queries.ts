@@ -5,6 +5,7 @@ import { maySeeEvent } from '#lib/events/policy'
 import { isAcceptedHost } from '#lib/events/roles/store'
 import { findEvent } from '#lib/events/store'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { listCheckInGuests } from './store.ts'
 import { listWalkIns } from './store-walk-ins.ts'
 import type { CheckInGuest } from './view.ts'
@@ -21,7 +22,7 @@ export async function checkMayCheckIn(actor: Actor, eventId: string): Promise<Re
   return fail(
     'forbidden',
     'organizers-only',
-    'Only organizers, moderators and hosts of this event can check guests in.',
+    t('Only organizers, moderators and hosts of this event can check guests in.'),
   )
 }
 

@@ -3,6 +3,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { waitlistClosesMs } from '#lib/events/seats/rules'
 import { fail, ok, type Result } from '#lib/result'
 import { normalizeSearchText, wordsOf } from '#lib/search/rules-words'
+import { t } from '#lib/translation/t'
 
 /**
  * The time from which check-in grants a seat even if the event is full: when the waitlist closes, so that no one who
@@ -15,8 +16,10 @@ export function walkInsOpenAt({ status, startsAt }: { status: string; startsAt: 
 export function checkWalkInsOpen(event: { status: string; startsAt: Date }, now: Date): Result<null> {
   if (event.status === 'draft') return noSuchEvent()
   const opensAt = walkInsOpenAt(event)
-  if (!opensAt) return fail('conflict', 'event-cancelled', 'This event was canceled.')
-  return now >= opensAt ? ok(null) : fail('conflict', 'too-early', 'You can add people from 2 hours before the start.')
+  if (!opensAt) return fail('conflict', 'event-cancelled', t('This event was canceled.'))
+  return now >= opensAt
+    ? ok(null)
+    : fail('conflict', 'too-early', t('You can add people from 2 hours before the start.'))
 }
 
 /** Whether a guest in this state may be checked in. Unapproved, declined and removed guests need an organizer. */
@@ -30,8 +33,8 @@ export function mayCheckIn(state: RsvpState, isOrganizer: boolean): boolean {
  */
 export function checkInRefusedError(isOrganizer: boolean): ReturnType<typeof fail> {
   const message = isOrganizer
-    ? 'That person is blocked. Unblock them first.'
-    : 'Ask an organizer to check this person in.'
+    ? t('That person is blocked. Unblock them first.')
+    : t('Ask an organizer to check this person in.')
   return fail('forbidden', 'removed', message)
 }
 

@@ -1,5 +1,6 @@
 import type { RsvpState, RsvpStatus } from '#lib/events/guests/rules'
 import { guestStateLabels } from '#lib/events/guests/view'
+import { t } from '#lib/translation/t'
 import { containsAllSearchWords, mayCheckIn } from './rules.ts'
 
 export type CheckInGuest = {
@@ -87,9 +88,9 @@ export function checkInSummary(guests: readonly CheckInGuest[]): string {
 /** What a host needs to know about a guest at a glance: "Here · +1", "Joins online", "On the waitlist". */
 export function checkInStatusText({ came, online, seatOnline, state, plusOnes }: CheckInGuest): string {
   const parts = [
-    came ? (online ? 'Here online' : 'Here') : null,
-    state === 'going' ? null : guestStateLabels[state],
-    state === 'going' && seatOnline && !came ? 'Joins online' : null,
+    came ? (online ? t('Here online') : t('Here')) : null,
+    state === 'going' ? null : guestStateLabels()[state],
+    state === 'going' && seatOnline && !came ? t('Joins online') : null,
     plusOnes > 0 ? `+${plusOnes}` : null,
   ]
   return parts.filter(Boolean).join(' · ')
@@ -101,7 +102,7 @@ export function searchCheckInList(guests: readonly CheckInGuest[], typed: string
 
 /** The label of a guest's check-in button; null if the viewer may not check them in. */
 export function checkInButtonLabel({ came, state }: CheckInGuest, isOrganizer: boolean): string | null {
-  if (came) return 'Undo'
-  if (mayCheckIn(state, false)) return 'Check in'
-  return mayCheckIn(state, isOrganizer) ? 'Let in' : null
+  if (came) return t('Undo')
+  if (mayCheckIn(state, false)) return t('Check in')
+  return mayCheckIn(state, isOrganizer) ? t('Let in') : null
 }

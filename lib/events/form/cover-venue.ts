@@ -13,6 +13,7 @@ import { paths } from '#lib/paths'
 import { editConflict, ok, type Result, wrongField } from '#lib/result'
 import { coverVersion, type PictureView } from '#lib/site/pictures/rules'
 import { isPictureStored } from '#lib/site/pictures/store'
+import { t } from '#lib/translation/t'
 import type { CoverAndVenue } from './schema.ts'
 
 export type SavedCoverAndVenue = {
@@ -65,7 +66,7 @@ export async function saveCoverAndVenue(
   for (const name of ['cover', 'photo'] as const) {
     const id = extras[`${name}Id`]
     if (id && !extras[`${name}Removed`] && !(await isPictureStored(tx, id)))
-      return wrongField(name, 'We no longer have that upload. Choose the picture again.')
+      return wrongField(name, t('We no longer have that upload. Choose the picture again.'))
   }
   const { coverSeed } = extras
   if (coverSeed && owner.of === 'event') await updateCoverSeed(tx, owner.id, () => coverSeed)
@@ -77,7 +78,7 @@ async function changeCover(tx: Tx, owner: CoverOwner, extras: CoverAndVenue): Pr
   if (!extras.coverId && !extras.coverRemoved && extras.coverAlt === extras.coverAltWas) return ok(null)
   const before = await findCover(tx, owner)
   const saved = before.coverId ? { url: paths.storedPicture(before.coverId), alt: before.coverAlt } : null
-  if (extras.coverSeen !== coverVersion(saved)) return editConflict('changed the cover')
+  if (extras.coverSeen !== coverVersion(saved)) return editConflict(t('Someone else just changed the cover.'))
   const coverId = extras.coverRemoved ? null : (extras.coverId ?? before.coverId)
   if (coverId || saved) await writeCover(tx, owner, { coverId, coverAlt: coverId ? (extras.coverAlt ?? '') : '' })
   return ok(null)
@@ -96,5 +97,5 @@ async function changeVenue(tx: Tx, place: string, extras: CoverAndVenue): Promis
   const revision = place === extras.placeSeen ? extras.placeRevision : undefined
   return (await saveVenueRow(tx, place, changed, await readDatabaseTime(tx), revision))
     ? ok(null)
-    : editConflict('changed this place')
+    : editConflict(t('Someone else just changed this place.'))
 }

@@ -1,14 +1,16 @@
 import { formatQuestion, parseQuestions, questionSlots } from '#lib/events/rules-rsvp-questions'
+import { perLanguage } from '#lib/language'
 import { ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type Values = Readonly<Record<string, string>>
 
-const yesOrNo = ['Yes', 'No']
+const yesOrNo = perLanguage(() => [t('Yes'), t('No')])
 
 export function questionsToFormRows(questions: string): Values {
   return Object.fromEntries(
     parseQuestions(questions).flatMap(({ text, choices, required }, at) => {
-      const type = choices.length === 0 ? 'text' : choices.join('|') === yesOrNo.join('|') ? 'yes-no' : 'choice'
+      const type = choices.length === 0 ? 'text' : choices.join('|') === yesOrNo().join('|') ? 'yes-no' : 'choice'
       const row = {
         Text: text,
         Type: type,
@@ -28,9 +30,9 @@ export function questionsFromRows(values: Values): Result<string> {
     if (!text) continue
     const type = values[`questionType${slot}`]
     const typed = (values[`questionChoices${slot}`] ?? '').split('\n').map((line) => line.trim())
-    const choices = type === 'choice' ? [...new Set(typed.filter(Boolean))] : type === 'yes-no' ? yesOrNo : []
+    const choices = type === 'choice' ? [...new Set(typed.filter(Boolean))] : type === 'yes-no' ? yesOrNo() : []
     if (type === 'choice' && choices.length < 2)
-      return wrongField(`questionChoices${slot}`, 'Enter at least two choices, one per line.')
+      return wrongField(`questionChoices${slot}`, t('Enter at least two choices, one per line.'))
     const line = formatQuestion({
       text,
       choices,
@@ -44,7 +46,7 @@ export function questionsFromRows(values: Values): Result<string> {
     )
       return wrongField(
         `questionText${slot}`,
-        'Write this question and its choices without “|”, “::”, and “[required]”.',
+        t('Write this question and its choices without “|”, “::”, and “[required]”.'),
       )
     lines.push(line)
   }

@@ -2,6 +2,7 @@ import { serializeWithRows, type WithRow, withRowNumbers } from '#lib/events/wit
 import { withRowInput } from '#lib/events/with/schema'
 import { paths } from '#lib/paths'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Validates and serializes the form's "With" rows. Blank and removed rows are left out. */
 export function withRowsFromForm(values: Readonly<Record<string, string>>): Result<string> {
@@ -23,6 +24,6 @@ export function withRowsFromForm(values: Readonly<Record<string, string>>): Resu
     else for (const { path, message } of parsed.error.issues) fields[`with${slot}-${path.join()}`] ??= [message]
   }
   return Object.keys(fields).length > 0
-    ? fail('invalid', 'invalid', 'Check the marked fields.', { fields })
+    ? fail('invalid', 'invalid', t('Check the marked fields.'), { fields })
     : ok(serializeWithRows({ with: rows }))
 }

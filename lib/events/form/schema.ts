@@ -3,8 +3,9 @@ import { venueBody } from '#lib/events/api-venue'
 import { altText } from '#lib/events/pictures/schema'
 import { largestSeed } from '#lib/events/pictures/view'
 import { id, optional, optionalBoolean, revisionNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
-const badSeed = 'Shuffle the cover again.'
+const badSeed = () => t('Shuffle the cover again.')
 const { directions, doorCode } = venueBody.shape
 const texts = { coverAlt: optional(altText), photoAlt: optional(altText), directions, doorCode }
 
@@ -14,7 +15,13 @@ export const coverAndVenueBody = z.object({
   coverId: optional(id),
   photoId: optional(id),
   /** The seed of the generated cover, if it was shuffled. */
-  coverSeed: optional(z.coerce.number(badSeed).int(badSeed).min(1, badSeed).max(largestSeed, badSeed)),
+  coverSeed: optional(
+    z.coerce
+      .number({ error: badSeed })
+      .int({ error: badSeed })
+      .min(1, { error: badSeed })
+      .max(largestSeed, { error: badSeed }),
+  ),
   coverRemoved: optionalBoolean,
   photoRemoved: optionalBoolean,
   /**

@@ -13,6 +13,7 @@ import type { Result } from '#lib/result'
 import { type Failure, ok, organizersOnly } from '#lib/result'
 import { readUploadedPicture, resizePictureForStorage } from '#lib/site/pictures/queries'
 import { createPicture } from '#lib/site/pictures/store'
+import { t } from '#lib/translation/t'
 import { questionsFromRows } from './rules-rsvp-questions.ts'
 import { withRowsFromForm } from './rules-with-rows.ts'
 import type { CoverAndVenue } from './schema.ts'
@@ -34,7 +35,9 @@ export async function readEventForm(
     const bytes = await readUploadedPicture(form, name)
     if (bytes.length === 0) continue
     const stored = await runActionWithFile(async (actor) => {
-      const picture = mayEditEvents(actor) ? await resizePictureForStorage(bytes) : organizersOnly('manage events')
+      const picture = mayEditEvents(actor)
+        ? await resizePictureForStorage(bytes)
+        : organizersOnly(t('Only organizers can manage events.'))
       return picture.ok ? ok(await createPicture(db(), { ...picture.value, fromEditor: true })) : picture
     })
     if (stored.ok) Object.assign(values, { [`${name}Id`]: stored.value, [`${name}Removed`]: 'no' })

@@ -13,6 +13,7 @@ import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { personBlockedError } from '#lib/people/rules'
 import { lockOrCreatePersonByEmail, lockPerson } from '#lib/people/store'
 import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { guestState, isActiveRsvp, isOnWaitlist, type RsvpState, type RsvpStatus } from './rules.ts'
 
 export type ChangedGuest = { personId: string; status: RsvpStatus; state: RsvpState }
@@ -33,7 +34,7 @@ async function withLockedGuest(
   personId: string,
   work: (tx: Tx, guest: LockedGuest) => Promise<Result<null>>,
 ): Promise<Result<ChangedGuest>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     const seats = await store.lockSeats(tx, eventId)
@@ -56,7 +57,7 @@ export async function addGuest(
   guest: { name: string; email: string } & SeatChoices,
   { checksName = false } = {},
 ): Promise<Result<ChangedGuest>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   // Any failure rolls back the transaction, so that no newly created Person row remains.
   return runTransactionOrRollBack(async (tx) => {
     const { person } = await lockOrCreatePersonByEmail(tx, guest.email, guest.name)
@@ -126,7 +127,11 @@ export async function seatGuest(actor: Actor, eventId: string, personId: string)
     if (!open.ok) return open
     await fillFreeSeatsFromWaitlist(tx, eventId, [rsvp.id])
     if ((await readChangedGuest(tx, eventId, person)).state !== 'going')
-      return fail('conflict', 'event-full', 'There aren’t enough free seats. Add seats under Edit, or remove a guest.')
+      return fail(
+        'conflict',
+        'event-full',
+        t('There aren’t enough free seats. Add seats under Edit, or remove a guest.'),
+      )
     await recordAuditEntry(tx, actor, {
       act: 'guest-seated',
       subject: 'event',
@@ -159,7 +164,7 @@ export async function declineGuest(
 ): Promise<Result<ChangedGuest>> {
   return withLockedGuest(actor, eventId, personId, async (tx, guest) =>
     guest.state === 'going' || isOnWaitlist(guest.state)
-      ? editConflict('approved this RSVP', 'Reload the page to remove the guest.')
+      ? editConflict(t('Someone else just approved this RSVP.'), t('Reload the page to remove the guest.'))
       : cancelRsvpByOrganizer(tx, actor, guest, reason),
   )
 }

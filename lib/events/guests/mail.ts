@@ -9,12 +9,15 @@ import { type MailLink, renderMail } from '#lib/mail/render-html-and-text'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 export function reviewRsvpRequestButton(
   event: Event,
   { id, email }: { id: string; email: string },
 ): { link: MailLink } {
-  return { link: { label: 'Review and confirm', url: manageRsvpUrl({ id, event, person: { email }, generation: 0 }) } }
+  return {
+    link: { label: t('Review and confirm'), url: manageRsvpUrl({ id, event, person: { email }, generation: 0 }) },
+  }
 }
 
 /** Asks someone on an imported list to RSVP, with the organizer's own message. */
@@ -24,13 +27,13 @@ export const guestMails: Pick<MailTemplates, 'guest-asked'> = {
     if (event?.status !== 'published' || isOver(event) || (await hasUnsubscribed(db(), to))) return null
     const site = await getSite(visitor)
     return renderMail(
-      eventMailSubjectOf('You’re invited', event),
+      eventMailSubjectOf(t('You’re invited'), event),
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),
         await eventCard(event, site, false),
         reviewRsvpRequestButton(event, { id: requestId, email: to }),
-        { small: 'This link works for 7 days. Not interested? Ignore this email, and nothing happens.' },
+        { small: t('This link works for 7 days. Not interested? Ignore this email, and nothing happens.') },
       ],
       importedListFooter(source),
     )

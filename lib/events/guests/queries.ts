@@ -7,6 +7,7 @@ import { findEvent } from '#lib/events/store'
 import { listModerators } from '#lib/events/store-read'
 import { isId } from '#lib/ids'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { isActiveRsvp } from './rules.ts'
 import * as store from './store.ts'
 import { listLatestGuestNames, listPublicGuestNames } from './store-names.ts'
@@ -60,7 +61,7 @@ export async function checkMaySeeGuests(
   const moderators = await listModerators(id)
   const moderatorIds = moderators.map((person) => person.id)
   if (maySeeGuests(actor, { status: event.status, moderatorIds })) return ok({ ...event, moderators })
-  return fail('forbidden', 'organizers-only', 'Only organizers and this event’s moderators can see this.')
+  return fail('forbidden', 'organizers-only', t('Only organizers and this event’s moderators can see this.'))
 }
 
 /** How many names a page lists at most. The other guests are only counted. */

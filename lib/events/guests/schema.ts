@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { seatChoiceFields } from '#lib/events/schema'
 import { emailAddress, hasVisibleText, id, label, optional, pageNumber, prose, searchText } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { guestListFilters, guestSorts, maxToApprove } from './view.ts'
 
 /** The query string of a guest list. Invalid values are ignored. */
@@ -15,10 +16,17 @@ export const guestListQuery = z
 
 /** The organizer's optional reason for removing a guest, which is emailed to that guest. */
 export const removalReason = optional(
-  prose('The reason', 1000).refine(hasVisibleText, 'Give a reason in words, or leave it blank.'),
+  prose(tField('The reason'), 1000).refine(hasVisibleText, {
+    error: tLater('Give a reason in words, or leave it blank.'),
+  }),
 )
 
-export const guestAddition = z.object({ id, name: label('The name', 60), email: emailAddress, ...seatChoiceFields })
+export const guestAddition = z.object({
+  id,
+  name: label(tField('The name'), 60),
+  email: emailAddress,
+  ...seatChoiceFields,
+})
 export const guestRemoval = z.object({ id, personId: id, reason: removalReason })
 
 /** The form that approves guests. `personId` holds their ids, separated by spaces. */

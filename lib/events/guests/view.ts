@@ -1,17 +1,21 @@
 import type { Answer } from '#lib/events/rules-rsvp-questions'
 import type { SeatMode } from '#lib/events/schema'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { RsvpState, RsvpStatus } from './rules.ts'
 
-export const guestStateLabels: Readonly<Record<RsvpState, string>> = {
-  going: 'Going',
-  offered: 'Seat offered',
-  waitlisted: 'On the waitlist',
-  'to-approve': 'To approve',
-  cancelled: 'Canceled',
-  declined: 'Declined',
-  removed: 'Removed',
-  blocked: 'Blocked',
-}
+export const guestStateLabels = perLanguage(
+  (): Readonly<Record<RsvpState, string>> => ({
+    going: t('Going'),
+    offered: t('Seat offered'),
+    waitlisted: t('On the waitlist'),
+    'to-approve': t('To approve'),
+    cancelled: t('Canceled'),
+    declined: t('Declined'),
+    removed: t('Removed'),
+    blocked: t('Blocked'),
+  }),
+)
 
 export const guestListFilters = [
   'all',
@@ -65,7 +69,7 @@ export type ManagedGuest = {
 
 /** What to call a guest in a list. Someone whom an organizer invited to moderate may have no name. */
 export function guestDisplayName({ name, email }: { name: string; email: string | null }): string {
-  return name || email || 'No name yet'
+  return name || email || t('No name yet')
 }
 
 export type GuestsPage = {

@@ -11,18 +11,19 @@ import { enqueueMail, enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { renderMarkdown } from '#lib/markdown/render'
 import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { checkMessageSendable, encodeAudience, messageNotFoundError, messageStateOf } from './rules.ts'
 import type { MessageAction, MessageInput } from './schema.ts'
 import * as store from './store.ts'
 
 const alreadySending = () =>
-  fail('conflict', 'message-sent', 'This message is already on its way, so it can’t be changed. Write a new one.')
+  fail('conflict', 'message-sent', t('This message is already on its way, so it can’t be changed. Write a new one.'))
 
 const alreadyScheduled = () =>
   fail(
     'conflict',
     'message-sent',
-    'This message is already scheduled, so your changes weren’t saved. Stop it first, then change it.',
+    t('This message is already scheduled, so your changes weren’t saved. Stop it first, then change it.'),
   )
 
 /** Whether a request repeats an earlier Send, with the same subject, audience and time. */
@@ -50,7 +51,7 @@ export async function saveOrSendPreviewedMessage(
   actor: Actor,
   input: MessageInput,
 ): Promise<Result<{ needsPreview: boolean }>> {
-  if (!isOrganizer(actor)) return organizersOnly('manage events')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const [saved, text] = [await store.findMessage(input.id), renderMarkdown(input.markdown)]
   const isPreviewed =
     text.ok &&
@@ -64,7 +65,7 @@ export async function saveOrSendPreviewedMessage(
 
 /** Saves a message. Depending on `intent`, also sends it, or a test to the organizer. Sending twice sends once. */
 export async function saveOrSendMessage(actor: Actor, input: MessageInput): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('manage events')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const { id, eventId, revision, subject, intent } = input
   const text = renderMarkdown(input.markdown)
   if (!text.ok) return wrongField('markdown', text.failure.message)
@@ -81,7 +82,8 @@ export async function saveOrSendMessage(actor: Actor, input: MessageInput): Prom
       const isRepeat = known.markdown === text.value.markdown && isRepeatedSendRequest(known, input, timeZone)
       return isRepeat ? ok(null) : messageStateOf(known, now) === 'scheduled' ? alreadyScheduled() : alreadySending()
     }
-    if (known && known.revision !== revision) return editConflict('saved this message', 'Saving again replaces theirs.')
+    if (known && known.revision !== revision)
+      return editConflict(t('Someone else just saved this message.'), t('Saving again replaces theirs.'))
     const audience = encodeAudience(input)
     const possible =
       intent === 'send'
@@ -114,17 +116,17 @@ function recordMessageInAuditLog(
 
 function timeToSend({ date, time }: MessageInput, timeZone: string, now: Date): Result<Date> {
   if (!date && !time) return ok(now)
-  if (!date || !time) return wrongField(date ? 'time' : 'date', 'Enter both a date and a time, or leave both blank.')
+  if (!date || !time) return wrongField(date ? 'time' : 'date', t('Enter both a date and a time, or leave both blank.'))
   const localTime = { date, startTime: time, timeZone }
   const refusal = checkDaylightSavingTimes(localTime)
   if (refusal) return wrongField('time', refusal.failure.message)
   const at = startAndEndInstantsOf(localTime)?.startsAt
-  return at && at > now ? ok(at) : wrongField('date', 'That’s in the past. Leave both blank to send it now.')
+  return at && at > now ? ok(at) : wrongField('date', t('That’s in the past. Leave both blank to send it now.'))
 }
 
 /** Makes a scheduled message a draft again. Refuses if the message belongs to another event. Idempotent. */
 export async function cancelScheduledMessage(actor: Actor, id: string, eventId: string | null): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const message = await store.lockMessage(tx, id)
     if (!message || message.eventId !== eventId) return messageNotFoundError()

@@ -24,6 +24,7 @@ import { findPersonByEmail } from '#lib/people/store'
 import { getSubscriberEmailFooter, makeUnsubscribeToken } from '#lib/people/subscriptions/queries'
 import { hasUnsubscribed } from '#lib/people/subscriptions/store'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { findMessage, isStillSubscribed } from './store.ts'
 
 type RecipientParts = {
@@ -47,15 +48,15 @@ async function readPersonalizedMailParts(
   { rsvpId, subscriptionId, tagged, test, published }: MessagePayload,
   to: string,
 ): Promise<RecipientParts | null> {
-  if (test) return { why: organizerFooter, blocks: [] }
+  if (test) return { why: organizerFooter(), blocks: [] }
   if (rsvpId) {
     const rsvp = await loadRsvpForMail(rsvpId, to)
     if (!rsvp || rsvp.status === 'cancelled') return null
     const recipient = { why: rsvpFooterReason(rsvp), blocks: [], zone: guestTimeZoneOf(rsvp) }
     if (rsvp.event.status === 'cancelled') return published ? null : recipient
-    const link = { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) }
+    const link = { label: t('Change or cancel your RSVP'), url: manageRsvpUrl(rsvp) }
     const joinUrl = rsvp.status === 'going' && !isOver(rsvp.event) ? personalMeetingUrlOf(rsvp) : null
-    return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: 'Can’t make it?', links: [link] }] }
+    return { ...recipient, attended: rsvp.event, joinUrl, blocks: [{ text: t('Can’t make it?'), links: [link] }] }
   }
   if (subscriptionId) {
     if (!(await isStillSubscribed(subscriptionId, to))) return null
@@ -75,7 +76,7 @@ async function messageButtonFor(event: Event, { subscriber }: RecipientParts): P
   const isOpen = checkEventAcceptsRsvps(event, new Date()).ok && checkRsvpDeadline(event, new Date()).ok
   if (isOpen && subscriber && (await shouldReceiveAnnouncement(event.id, subscriber)))
     return rsvpButton(event, subscriber)
-  return { link: { label: 'Event details', url: env().siteUrl + paths.event(event.slug) } }
+  return { link: { label: t('Event details'), url: env().siteUrl + paths.event(event.slug) } }
 }
 
 export async function messageMail(

@@ -5,6 +5,7 @@ import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { DeliveryStatus } from '#lib/mail/rules'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { countAudiences, getMessage, getMessages, type ListedMessage } from './queries.ts'
 import { type Audience, audiences, type MessageState, messageNotFoundError } from './rules.ts'
 import { countRecipientsByTag, type DeliveryCounts, type TagCount } from './store.ts'
@@ -14,7 +15,7 @@ export async function getMessagesForApi(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ messages: ListedMessage[]; recipients: Record<Audience, number>; tags: TagCount[] }>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   if (!isId(eventId) || !(await findEvent(eventId))) return noSuchEvent()
   const [messages, recipients, tags] = await Promise.all([
     getMessages(actor, eventId),

@@ -15,6 +15,7 @@ import { toPlainText } from '#lib/markdown/plain-text'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { messageMail } from './mail.ts'
 import {
   type Audience,
@@ -79,7 +80,7 @@ export async function getMessage(
   actor: Actor,
   { eventId, id, page }: { eventId: string | null; id: string; page: number },
 ): Promise<Result<MessageView>> {
-  if (!mayEditEvents(actor)) return organizersOnly('email guests')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can email guests.'))
   const event = eventId && isId(eventId) ? await findEvent(eventId) : null
   const missing = eventId ? noSuchEvent : messageNotFoundError
   if (!isId(id) || (eventId && !event)) return missing()

@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 export const audiences = ['going', 'waitlist', 'last', 'subscribers'] as const
 export type Audience = (typeof audiences)[number]
@@ -36,16 +37,17 @@ export function checkMessageSendable(
   audience: readonly string[],
   recipients: number,
 ): Result<null> {
-  if (event?.status === 'draft') return fail('conflict', 'not-published', 'Publish the event first, then email people.')
+  if (event?.status === 'draft')
+    return fail('conflict', 'not-published', t('Publish the event first, then email people.'))
   if (audience.length === 0) {
-    const message = 'Choose who gets it.'
+    const message = t('Choose who gets it.')
     return fail('invalid', 'no-audience', message, { fields: { [event ? 'going' : 'subscribers']: [message] } })
   }
   if (recipients === 0)
-    return fail('conflict', 'no-recipients', 'There’s no one to email yet. Choose other people, or come back later.')
+    return fail('conflict', 'no-recipients', t('There’s no one to email yet. Choose other people, or come back later.'))
   return ok(null)
 }
 
 export function messageNotFoundError(): ReturnType<typeof fail> {
-  return fail('not-found', 'no-such-message', 'We can’t find that message.')
+  return fail('not-found', 'no-such-message', t('We can’t find that message.'))
 }

@@ -12,14 +12,17 @@ import {
   prose,
   revisionNumber,
 } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 
 const messageFields = {
   revision: revisionNumber.default(0),
-  subject: label('The subject', 150),
-  markdown: prose('The message', 20_000).refine(hasVisibleText, 'Write the message first.'),
-  tag: optional(label('The tag', 40).toLowerCase()).describe('Also sends the message to everyone with this tag.'),
+  subject: label(tField('The subject'), 150),
+  markdown: prose(tField('The message'), 20_000).refine(hasVisibleText, { error: tLater('Write the message first.') }),
+  tag: optional(label(tField('The tag'), 40).toLowerCase()).describe(
+    'Also sends the message to everyone with this tag.',
+  ),
   pool: seatChoiceFields.mode.describe('Limits guests and the waitlist to those in person or those online.'),
-  date: optional(z.string().refine(isValidDateString, 'Enter the date as 2026-12-10.')).describe(
+  date: optional(z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })).describe(
     'The day to send the message, in the event’s time zone. Blank sends it now.',
   ),
   time: optional(timeOfDay),

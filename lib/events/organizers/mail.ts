@@ -18,10 +18,11 @@ import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 import type { SiteView } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { listEventOrganizerEmails } from './store.ts'
 
-const footerReason = 'You got this email because you organize this event.'
+const footerReason = () => t('You got this email because you organize this event.')
 
 /** The event, if it is still upcoming and this person still organizes it. */
 async function findOwnEvent(eventId: string, email: string): Promise<Event | null> {
@@ -42,9 +43,9 @@ async function renderOwnEventMail(event: Event, site: SiteView, subject: string,
     { text },
     await eventCard(event, site, meetingUrlOf(event) ?? false),
     ...(await directionsBlocks(event)),
-    { link: { label: 'Open in Organize', url: env().siteUrl + paths.organizeEvent(event.id) } },
+    { link: { label: t('Open in Organize'), url: env().siteUrl + paths.organizeEvent(event.id) } },
   ]
-  return renderMail(eventMailSubjectOf(subject, event), site, blocks, footerReason)
+  return renderMail(eventMailSubjectOf(subject, event), site, blocks, footerReason())
 }
 
 /** The reminder that an organizer gets a day before their event. */
@@ -55,7 +56,7 @@ export async function organizerReminderMail(eventId: string, to: string): Promis
   return renderOwnEventMail(
     event,
     await getSite(visitor),
-    'Coming up',
+    t('Coming up'),
     `Your event starts within a day, with ${peopleCountText(going)} going so far.`,
   )
 }
@@ -70,10 +71,10 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
       ? renderOwnEventMail(
           event,
           site,
-          'You’re organizing',
-          'Here’s the calendar invite to your event. You don’t need a seat.',
+          t('You’re organizing'),
+          t('Here’s the calendar invite to your event. You don’t need a seat.'),
         )
-      : renderOwnEventMail(event, site, 'Updated', 'Here’s the updated calendar invite to your event.'))
+      : renderOwnEventMail(event, site, t('Updated'), t('Here’s the updated calendar invite to your event.')))
     const description = `Check-in and the board: ${env().siteUrl}${paths.organizeEvent(event.id)}`
     const entry = { ...toCalendarEntry(event, sequence, site.name, meetingUrlOf(event)), uid, description }
     const text = toICalendar({ method: 'REQUEST', attendee, replies: false }, entry, calendarOrganizerOf(site.name))
@@ -89,7 +90,7 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
       eventMailSubjectOf(subject, invite),
       site,
       [{ text: news }, upcomingEventsButton()],
-      'You got this email because we sent you a calendar invite as an organizer.',
+      t('You got this email because we sent you a calendar invite as an organizer.'),
     )
     const blank = { description: '', location: null, day: null, url: env().siteUrl }
     const entry = { ...blank, uid, sequence, title, startsAt, endsAt, cancelled: true, stampedAt: new Date() }
@@ -108,10 +109,10 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
       [
         { text: `The invitation goes to ${recipients} on ${when}. Are the time and the place right?` },
         await eventCard(event, site, false),
-        { link: { label: 'Review or hold', url: env().siteUrl + paths.organizeAnnounce(eventId) } },
-        { small: 'All good? You don’t need to do anything.' },
+        { link: { label: t('Review or hold'), url: env().siteUrl + paths.organizeAnnounce(eventId) } },
+        { small: t('All good? You don’t need to do anything.') },
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
 }
@@ -119,12 +120,12 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
 async function uninvitedTextsOf(eventId: string, to: string): Promise<[subject: string, text: string]> {
   if (await findOwnEvent(eventId, to))
     return [
-      'Invite replaced',
-      'You have a seat now, with its own calendar invite. This email removes the one that you got as organizer.',
+      t('Invite replaced'),
+      t('You have a seat now, with its own calendar invite. This email removes the one that you got as organizer.'),
     ]
   const isPublished = (await findEvent(eventId))?.status === 'published'
   return [
-    'Off your calendar',
+    t('Off your calendar'),
     `${isPublished ? 'You no longer organize this event' : 'This event is no longer planned'}, so this email takes it off your calendar.`,
   ]
 }

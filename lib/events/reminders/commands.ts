@@ -8,6 +8,7 @@ import { noSuchEvent } from '#lib/events/rules'
 import { sendDueCalendarInvitations } from '#lib/events/series/commands-regulars'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type Reminder, reminders } from './rules.ts'
 import type { ReminderSwitch } from './schema.ts'
 import * as store from './store.ts'
@@ -55,13 +56,14 @@ function remindGuestBatch(reminder: Reminder): Promise<number> {
 }
 
 export async function setReminderEnabled(actor: Actor, { id, reminder, to }: ReminderSwitch): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const muted = to === 'off'
     const found = id
       ? await store.setReminderMutedForEvent(tx, id, reminder, muted)
       : await store.setReminderMutedForSite(tx, reminder, muted)
-    if (!found) return id ? noSuchEvent() : fail('conflict', 'no-site', 'Name the site first, then change its emails.')
+    if (!found)
+      return id ? noSuchEvent() : fail('conflict', 'no-site', t('Name the site first, then change its emails.'))
     if (id)
       await recordAuditEntry(tx, actor, { act: 'reminder-switched', subject: 'event', subjectId: id, detail: { to } })
     else await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })

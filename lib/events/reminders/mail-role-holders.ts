@@ -9,6 +9,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { type MailBlock, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { isReminderDue } from './rules.ts'
 import { findRoleHolderWithoutSeat } from './store-role-holders.ts'
 
@@ -24,26 +25,29 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
     // Moderators need no seat, so they get the directions and the link to join here.
     const moderates = roles.includes('moderator') && !invited
     const next: MailBlock[] = moderates
-      ? [...(await directionsBlocks(event)), { link: { label: 'Open the board', url: url + paths.board(event.slug) } }]
+      ? [
+          ...(await directionsBlocks(event)),
+          { link: { label: t('Open the board'), url: url + paths.board(event.slug) } },
+        ]
       : invited
         ? [
-            { text: 'Sign in with this email address, so you can run its board.' },
-            { link: { label: 'Sign in to moderate', url: url + paths.signIn(paths.board(event.slug)) } },
+            { text: t('Sign in with this email address, so you can run its board.') },
+            { link: { label: t('Sign in to moderate'), url: url + paths.signIn(paths.board(event.slug)) } },
           ]
         : [
-            { text: 'You don’t have a seat yet. Save one, so you get the details.' },
-            { link: { label: 'Save a seat', url: url + paths.event(event.slug) } },
+            { text: t('You don’t have a seat yet. Save one, so you get the details.') },
+            { link: { label: t('Save a seat'), url: url + paths.event(event.slug) } },
           ]
     return renderMail(
-      eventMailSubjectOf(reminder === 'hour' ? 'Starting soon' : 'Coming up', event),
+      eventMailSubjectOf(reminder === 'hour' ? t('Starting soon') : t('Coming up'), event),
       site,
       [
         { text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` },
         await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...next,
-        { small: 'Can’t do it? Reply to this email, so we can ask someone else.', asksForReply: true },
+        { small: t('Can’t do it? Reply to this email, so we can ask someone else.'), asksForReply: true },
       ],
-      'You got this email because of your role at this event.',
+      t('You got this email because of your role at this event.'),
     )
   },
 }

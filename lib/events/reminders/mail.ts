@@ -18,6 +18,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { isReminderDue } from './rules.ts'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
 
@@ -38,18 +39,21 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const roleNote = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
     if (reminder === 'hour')
       return renderMail(
-        eventMailSubjectOf('Starting soon', event),
+        eventMailSubjectOf(t('Starting soon'), event),
         site,
         [
-          { text: 'We start within the hour. See you there.' },
+          { text: t('We start within the hour. See you there.') },
           await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
           ...(joinUrl
-            ? [{ link: { label: 'Join', url: joinUrl } }, { small: 'You can join 15 minutes before the start.' }]
-            : [{ link: { label: 'Show my ticket', url: link } }]),
+            ? [{ link: { label: t('Join'), url: joinUrl } }, { small: t('You can join 15 minutes before the start.') }]
+            : [{ link: { label: t('Show my ticket'), url: link } }]),
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
-          { text: 'Got a topic?', links: [{ label: 'Open the board', url: env().siteUrl + paths.board(event.slug) }] },
-          { text: 'Can’t make it?', links: [{ label: 'Cancel your RSVP', url: link }] },
+          {
+            text: t('Got a topic?'),
+            links: [{ label: t('Open the board'), url: env().siteUrl + paths.board(event.slug) }],
+          },
+          { text: t('Can’t make it?'), links: [{ label: t('Cancel your RSVP'), url: link }] },
         ],
         rsvpFooterReason(rsvp),
       )
@@ -64,24 +68,24 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
             text: `Are you still coming? If you can’t make it, release your seat, so ${seatLimit === null ? 'we know who to expect' : 'someone else can have it'}.`,
           },
           about,
-          { link: { label: 'Keep or release my seat', url: link } },
-          { small: 'If you don’t answer, you keep your seat.' },
+          { link: { label: t('Keep or release my seat'), url: link } },
+          { small: t('If you don’t answer, you keep your seat.') },
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
         ],
         rsvpFooterReason(rsvp),
       )
     return renderMail(
-      eventMailSubjectOf('Coming up', event),
+      eventMailSubjectOf(t('Coming up'), event),
       site,
       [
         about,
         ...roleNote,
-        { text: 'Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.' },
-        { link: { label: 'See the topics', url: env().siteUrl + paths.event(event.slug) } },
+        { text: t('Your seat is saved. What should we talk about? Propose a topic, or vote on what’s there.') },
+        { link: { label: t('See the topics'), url: env().siteUrl + paths.event(event.slug) } },
         ...(await readPreviewedTopicMailBlocks(event, teaser)),
         ...(await directionsAndQrCodeBlocks(rsvp, link)),
-        { text: 'Can’t make it?', links: [{ label: 'Change or cancel your RSVP', url: link }] },
+        { text: t('Can’t make it?'), links: [{ label: t('Change or cancel your RSVP'), url: link }] },
       ],
       rsvpFooterReason(rsvp),
     )

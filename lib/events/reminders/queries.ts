@@ -7,6 +7,7 @@ import { findEvent } from '#lib/events/store'
 import { readNotesEmailBacklog } from '#lib/events/store-feedback'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   isTooLateForReminder,
   optionalMails,
@@ -56,7 +57,7 @@ export async function getRemindersByEventId(
   actor: Actor,
   eventId: string,
 ): Promise<Result<{ reminders: ReminderView[]; kept: number }>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const event = isId(eventId) ? await findEvent(eventId) : null
   return event ? ok(await getReminders(actor, event)) : noSuchEvent()
 }

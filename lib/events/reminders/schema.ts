@@ -1,14 +1,17 @@
 import { z } from 'zod'
 import { id } from '#lib/text'
+import { tLater } from '#lib/translation/t'
 import { optionalMails, siteReminderSettings } from './rules.ts'
 
 export const reminderBody = z.object({
-  reminder: z.enum(optionalMails, 'Choose an email.'),
-  to: z.enum(['on', 'off'], 'Choose on or off.'),
+  reminder: z.enum(optionalMails, { error: tLater('Choose an email.') }),
+  to: z.enum(['on', 'off'], { error: tLater('Choose on or off.') }),
 })
 
 export const eventReminderSwitch = reminderBody.extend({ id })
-export const siteReminderSwitch = reminderBody.extend({ reminder: z.enum(siteReminderSettings, 'Choose an email.') })
+export const siteReminderSwitch = reminderBody.extend({
+  reminder: z.enum(siteReminderSettings, { error: tLater('Choose an email.') }),
+})
 
 /** Turns a reminder on or off for one event, or for all events if there is no `id`. */
 export type ReminderSwitch =

@@ -11,6 +11,7 @@ import { lockSeats } from '#lib/events/store'
 import { enqueueMail } from '#lib/mail/outbox'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { editConflict, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type EventRole, volunteerNotPendingError } from './rules.ts'
 import * as store from './store.ts'
 
@@ -31,12 +32,12 @@ export async function assignRole(
   eventId: string,
   { role, email, claimed }: RoleRequest & { email: string },
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   if (role === 'moderator') return assignModerator(actor, eventId, email, claimed)
   return transaction(async (tx) => {
     const person = await lockExistingPerson(tx, email)
-    if (!person) return wrongField('email', 'No one here has that email address. Add them under Guests first.')
-    if (person.removedAt) return wrongField('email', 'That person is blocked. Unblock them first.')
+    if (!person) return wrongField('email', t('No one here has that email address. Add them under Guests first.'))
+    if (person.removedAt) return wrongField('email', t('That person is blocked. Unblock them first.'))
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     if (claimed && !(await store.holdsRole(tx, { eventId, personId: person.id, role })))
@@ -52,14 +53,14 @@ export async function removeRole(
   eventId: string,
   { role, personId, claimed }: RoleRequest & { personId: string },
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const done = await transaction(async (tx) => {
     const person = await lockPerson(tx, personId)
     const seats = await lockSeats(tx, eventId)
     if (!seats) return noSuchEvent()
     const { holders } = await store.readRoleHoldersAndCounts(tx, eventId)
     if (claimed && holders.some((one) => one.personId === personId && one.role === role && !one.waits))
-      return editConflict('accepted them', 'Reload the page to remove them.')
+      return editConflict(t('Someone else just accepted them.'), t('Reload the page to remove them.'))
     return ok(person !== null && (await revokeRoleAndNotify(tx, actor, seats, person, role)))
   })
   if (!done.ok) return done

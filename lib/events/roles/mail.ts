@@ -9,6 +9,7 @@ import { isolateBidi, type MailBlock, organizerFooter, renderMail } from '#lib/m
 import { readPayloadsOfDroppedMails } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
 import { openRolesPhrase, roleNames, rolesPhrase, roleWords } from './view.ts'
@@ -26,7 +27,7 @@ async function readEventRolesSummary(eventId: string) {
     const names = held.map(
       ({ name, email, waits }) => `${isolateBidi(name || email)}${waits ? ' (not accepted yet)' : ''}`,
     )
-    return names.length > 0 ? [`${roleNames[role][names.length === 1 ? 'one' : 'many']}: ${names.join(', ')}`] : []
+    return names.length > 0 ? [`${roleNames()[role][names.length === 1 ? 'one' : 'many']}: ${names.join(', ')}`] : []
   })
   const who = [...lines, ...(needed ? [`Still needed: ${needed}`] : [])].join('\n')
   const hostWaits = holders.some(({ role, waits }) => role === 'host' && waits)
@@ -37,27 +38,27 @@ function roleChangeMailTexts(
   { roles, change }: Change,
   hostWaits: boolean,
 ): { news: string; text: string; button: string } {
-  const names = roles.map((role) => roleNames[role].one.toLowerCase()).join(' and ')
-  const button = 'See who does what'
+  const names = roles.map((role) => roleNames()[role].one.toLowerCase()).join(' and ')
+  const button = t('See who does what')
   if (change === 'returned')
     return { news: `Your ${names} can’t make it`, text: `Someone gave back a role: ${names}.`, button }
   if (roles.includes('moderator'))
     return {
-      news: 'Someone wants to moderate',
-      text: 'A member wants to moderate this event. Accept them, and they can run its board.',
-      button: 'Review and accept',
+      news: t('Someone wants to moderate'),
+      text: t('A member wants to moderate this event. Accept them, and they can run its board.'),
+      button: t('Review and accept'),
     }
   const text = `A member claimed a role: ${names}.`
   if (roles.includes('host') && hostWaits)
     return {
       news: `You have a ${names}`,
       text: `${text} Accept them, and they can check guests in.`,
-      button: 'Review and accept',
+      button: t('Review and accept'),
     }
   return { news: `You have a ${names}`, text, button }
 }
 
-const assignedRoleFooterReason = 'You got this email because an organizer gave you a role at this event.'
+const assignedRoleFooterReason = () => t('You got this email because an organizer gave you a role at this event.')
 
 export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-role-removed' | 'event-roles-changed'> =
   {
@@ -69,23 +70,28 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const site = await getSite(visitor)
       const seat: MailBlock[] = hasSeat
         ? []
-        : [{ text: 'You don’t have a seat yet. Save one, so you get the details.' }]
+        : [{ text: t('You don’t have a seat yet. Save one, so you get the details.') }]
       return renderMail(
         eventMailSubjectOf(`You’re ${rolesPhrase([role])}`, event),
         site,
         [
           role === 'host'
             ? {
-                text: 'You’re hosting this event, so you can check guests in.',
-                links: [{ label: 'Open check-in', url: env().siteUrl + paths.organizeDoor(event.id) }],
+                text: t('You’re hosting this event, so you can check guests in.'),
+                links: [{ label: t('Open check-in'), url: env().siteUrl + paths.organizeDoor(event.id) }],
               }
-            : { text: `An organizer asked you to ${roleWords[role].act} at this event.` },
+            : { text: `An organizer asked you to ${roleWords()[role].act} at this event.` },
           await eventCard(event, site, joinPath !== null && env().siteUrl + joinPath),
           ...seat,
-          { link: { label: hasSeat ? 'Open the event' : 'Save a seat', url: env().siteUrl + paths.event(event.slug) } },
-          { small: 'Can’t do it? Give it back on the event’s page, so we can ask someone else.' },
+          {
+            link: {
+              label: hasSeat ? t('Open the event') : t('Save a seat'),
+              url: env().siteUrl + paths.event(event.slug),
+            },
+          },
+          { small: t('Can’t do it? Give it back on the event’s page, so we can ask someone else.') },
         ],
-        assignedRoleFooterReason,
+        assignedRoleFooterReason(),
       )
     },
     'event-role-removed': async ({ eventId, role }, to) => {
@@ -93,7 +99,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       if (event?.status !== 'published' || isOver(event)) return null
       if (await store.findRoleAssignmentByEmail(eventId, role, to)) return null
       const site = await getSite(visitor)
-      const { act } = roleWords[role]
+      const { act } = roleWords()[role]
       return renderMail(
         eventMailSubjectOf(`You don’t need to ${act}`, event),
         site,
@@ -101,11 +107,11 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           {
             text: `An organizer made other plans, so you don’t need to ${act} at this event. Thanks for offering to help!`,
           },
-          { text: 'If you have a seat, you keep it.' },
+          { text: t('If you have a seat, you keep it.') },
           await eventCard(event, site, false),
-          { link: { label: 'Open the event', url: env().siteUrl + paths.event(event.slug) } },
+          { link: { label: t('Open the event'), url: env().siteUrl + paths.event(event.slug) } },
         ],
-        'You got this email because you had a role at this event.',
+        t('You got this email because you had a role at this event.'),
       )
     },
     'event-roles-changed': async (change, to) => {
@@ -120,19 +126,23 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           `Roles changed at ${1 + more.length} events`,
           site,
           [
-            { text: 'Members claimed roles or gave them back. Here’s who does what now.' },
+            { text: t('Members claimed roles or gave them back. Here’s who does what now.') },
             ...[first, ...more].map(({ event, who, url }) => ({
               text: `${isolateBidi(event.title)}\n${who}\n`,
-              links: [{ label: 'See who does what', url }],
+              links: [{ label: t('See who does what'), url }],
             })),
           ],
-          organizerFooter,
+          organizerFooter(),
         )
       const { event, who, url } = first
       const { news, text, button } =
         changes.length === 1
           ? roleChangeMailTexts(change, first.hostWaits)
-          : { news: 'Roles changed', text: 'Members claimed roles or gave them back.', button: 'See who does what' }
+          : {
+              news: t('Roles changed'),
+              text: t('Members claimed roles or gave them back.'),
+              button: t('See who does what'),
+            }
       return renderMail(
         eventMailSubjectOf(news, event),
         site,
@@ -142,7 +152,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
           ...(who ? [{ text: who }] : []),
           { link: { label: button, url } },
         ],
-        organizerFooter,
+        organizerFooter(),
       )
     },
   }

@@ -1,4 +1,5 @@
 import { fail } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** What members can do at an event. Moderators run the board, note-takers edit the draft of the notes, hosts check guests in. */
 export const eventRoles = ['moderator', 'note-taker', 'host', 'speaker'] as const
@@ -46,18 +47,18 @@ export function filterRestorableRoles(
 }
 
 export function roleFilledError(): ReturnType<typeof fail> {
-  return fail('conflict', 'role-taken', 'Someone else just took that. Thanks for offering!')
+  return fail('conflict', 'role-taken', t('Someone else just took that. Thanks for offering!'))
 }
 
 export function roleNeedsSeatError(): ReturnType<typeof fail> {
-  return fail('conflict', 'no-seat', 'You need a seat for that. Once you have one, come back and help out.')
+  return fail('conflict', 'no-seat', t('You need a seat for that. Once you have one, come back and help out.'))
 }
 
 export function noSuchRole(): ReturnType<typeof fail> {
-  return fail('not-found', 'no-such-role', 'You don’t have that role anymore.')
+  return fail('not-found', 'no-such-role', t('You don’t have that role anymore.'))
 }
 
 /** The error for accepting a volunteer who withdrew or was declined while the organizer's page was open. */
 export function volunteerNotPendingError(): ReturnType<typeof fail> {
-  return fail('conflict', 'edited-meanwhile', 'They took their offer back, or someone else declined it.')
+  return fail('conflict', 'edited-meanwhile', t('They took their offer back, or someone else declined it.'))
 }

@@ -1,8 +1,9 @@
 import { z } from 'zod'
 import { emailAddress, id, optionalBoolean } from '#lib/text'
+import { tLater } from '#lib/translation/t'
 import { eventRoles } from './rules.ts'
 
-export const eventRole = z.enum(eventRoles, 'Choose a role.')
+export const eventRole = z.enum(eventRoles, { error: tLater('Choose a role.') })
 
 /** The form that gives someone a role, by email address. `claimed` is true when an organizer accepts a volunteer. */
 export const roleAssignment = z.object({
@@ -23,7 +24,11 @@ export type RoleAction = z.output<typeof roleActionBody>
 export const ownRoleBody = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['claim', 'return']), role: eventRole }),
   z
-    .object({ action: z.literal('name'), role: eventRole, named: z.boolean('Choose true or false.') })
+    .object({
+      action: z.literal('name'),
+      role: eventRole,
+      named: z.boolean({ error: tLater('Choose true or false.') }),
+    })
     .describe('Sets whether the event’s page may show your name.'),
 ])
 export type OwnRoleAction = z.output<typeof ownRoleBody>

@@ -1,31 +1,52 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import { type EventRole, eventRoles } from './rules.ts'
 
-export const roleNames: Readonly<Record<EventRole, { one: string; many: string }>> = {
-  moderator: { one: 'Moderator', many: 'Moderators' },
-  'note-taker': { one: 'Note-taker', many: 'Note-takers' },
-  host: { one: 'Host', many: 'Hosts' },
-  speaker: { one: 'Speaker', many: 'Speakers' },
-}
+export const roleNames = perLanguage(
+  (): Readonly<Record<EventRole, { one: string; many: string }>> => ({
+    moderator: { one: t('Moderator'), many: t('Moderators') },
+    'note-taker': { one: t('Note-taker'), many: t('Note-takers') },
+    host: { one: t('Host'), many: t('Hosts') },
+    speaker: { one: t('Speaker'), many: t('Speakers') },
+  }),
+)
 
 /** The wording of each role: a button label, the verb after "to", the verb after "You’re", and a description. */
-export const roleWords: Readonly<Record<EventRole, { button: string; act: string; doing: string; about: string }>> = {
-  moderator: { button: 'Moderate', act: 'moderate', doing: 'moderating', about: 'Runs the board and keeps time.' },
-  'note-taker': { button: 'Take notes', act: 'take notes', doing: 'taking notes', about: 'Writes down what comes up.' },
-  host: { button: 'Host', act: 'host', doing: 'hosting', about: 'Welcomes people and helps them settle in.' },
-  speaker: { button: 'Speak', act: 'speak', doing: 'speaking', about: 'Opens with a short talk or a question.' },
-}
+export const roleWords = perLanguage(
+  (): Readonly<Record<EventRole, { button: string; act: string; doing: string; about: string }>> => ({
+    moderator: {
+      button: t('Moderate'),
+      act: 'moderate',
+      doing: 'moderating',
+      about: t('Runs the board and keeps time.'),
+    },
+    'note-taker': {
+      button: t('Take notes'),
+      act: 'take notes',
+      doing: 'taking notes',
+      about: t('Writes down what comes up.'),
+    },
+    host: { button: t('Host'), act: 'host', doing: 'hosting', about: t('Welcomes people and helps them settle in.') },
+    speaker: {
+      button: t('Speak'),
+      act: 'speak',
+      doing: 'speaking',
+      about: t('Opens with a short talk or a question.'),
+    },
+  }),
+)
 
 /** Roles as a phrase to follow "You’re", such as "taking notes and speaking". */
 export function rolesPhrase(roles: readonly EventRole[]): string {
-  return joinWithAnd(roles.map((role) => roleWords[role].doing))
+  return joinWithAnd(roles.map((role) => roleWords()[role].doing))
 }
 
 /** The open roles as a phrase, such as "1 host and 2 speakers"; empty if no one is needed. */
 export function openRolesPhrase(open: Readonly<Record<EventRole, number>>): string {
   const needed = eventRoles.filter((role) => open[role] > 0)
   return joinWithAnd(
-    needed.map((role) => `${open[role]} ${roleNames[role][open[role] === 1 ? 'one' : 'many'].toLowerCase()}`),
+    needed.map((role) => `${open[role]} ${roleNames()[role][open[role] === 1 ? 'one' : 'many'].toLowerCase()}`),
   )
 }
 

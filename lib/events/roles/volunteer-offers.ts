@@ -23,6 +23,7 @@ import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
 import { type OfferState, offerStateNames } from '#lib/people/offers/view'
 import { lockExistingPerson, lockOrCreatePersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { assignRoleAndNotify, revokeRoleAndNotify } from './commands-assign.ts'
 
 /** An offer as the organizer's page showed it, to detect a concurrent edit. `seenEvent` is empty if it had no event. */
@@ -57,7 +58,7 @@ async function setPlannedEventOfOffer(
   seen: SeenOffer,
   planOf: (offer: Offer) => Plan,
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('answer offers')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can answer offers.'))
   return runTransactionOrRollBack<null>(async (tx) => {
     // Read the offer without locking it yet. To avoid deadlocks, its person and events must be locked first (rule 1 in
     // docs/architecture.md).
@@ -74,7 +75,8 @@ async function setPlannedEventOfOffer(
     if (offer.email !== read.email || !events.has(offer.eventId)) return offerEditConflictError('changed this offer')
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
-    if (speaks && person?.removedAt) return fail('conflict', 'removed', 'That person is blocked. Unblock them first.')
+    if (speaks && person?.removedAt)
+      return fail('conflict', 'removed', t('That person is blocked. Unblock them first.'))
     const saved = await saveOfferStateAndEvent(tx, actor, offer, plan, seen)
     if (!saved.ok || !person) return saved
     const from = events.get(eventIdOfTalk(offer))
@@ -103,7 +105,7 @@ async function saveOfferStateAndEvent(
 ): Promise<Result<null>> {
   const was = offerStateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)
-  if (seenState && seenState !== was) return offerEditConflictError(`moved this offer to ${offerStateNames[was]}`)
+  if (seenState && seenState !== was) return offerEditConflictError(`moved this offer to ${offerStateNames()[was]}`)
   if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? ''))
     return offerEditConflictError('changed this offer’s event')
   await setOfferState(tx, id, state, await readDatabaseTime(tx))

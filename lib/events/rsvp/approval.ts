@@ -10,6 +10,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-
 import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
 const batchWindowMs = 10 * 60_000
@@ -46,11 +47,12 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
         site,
         [
           {
-            text: all === 1 ? 'Someone is waiting for your approval.' : `${all} people are waiting for your approval.`,
+            text:
+              all === 1 ? t('Someone is waiting for your approval.') : `${all} people are waiting for your approval.`,
           },
-          { link: { label: 'Review and approve', url: guestListUrl(first.id) } },
+          { link: { label: t('Review and approve'), url: guestListUrl(first.id) } },
         ],
-        organizerFooter,
+        organizerFooter(),
       )
     return renderMail(
       `${rsvpCountText(all)} to approve`,
@@ -59,10 +61,10 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
         { text: `${all} people are waiting for your approval.` },
         ...[first, ...others].map(({ id, title, count }) => ({
           text: `${isolateBidi(title)}: ${rsvpCountText(count)}.`,
-          links: [{ label: 'Review and approve', url: guestListUrl(id) }],
+          links: [{ label: t('Review and approve'), url: guestListUrl(id) }],
         })),
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
 }

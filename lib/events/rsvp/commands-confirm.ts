@@ -12,6 +12,7 @@ import { personBlockedError } from '#lib/people/rules'
 import { createSessions, lockOrCreatePeopleByEmail, type NewSession } from '#lib/people/store'
 import { subscribeConfirmedEmail } from '#lib/people/subscriptions/commands'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { resolveRsvpLink } from './commands.ts'
 import { batchRsvpsByEvent } from './commands-batch-by-event.ts'
 import { changePlusOnes } from './commands-guest-changes.ts'
@@ -55,7 +56,7 @@ export async function confirmRsvp(
   const link = await resolveRsvpLink(db(), token)
   if (!link.ok) return link
   const { request, email, eventId } = link.value
-  if (!request) return fail('conflict', 'already-confirmed', 'You’ve already confirmed this.')
+  if (!request) return fail('conflict', 'already-confirmed', t('You’ve already confirmed this.'))
   const [name, address] = [answers.name ?? request.name, findRequestContext()?.address ?? null]
   return confirmBatched(eventId, { ...visit, actor, answers, token, requestId: request.id, email, name, address })
 }

@@ -8,10 +8,11 @@ import { decideSeatStatus, seatPoolOf } from '#lib/events/seats/rules'
 import { cancelModeSwitch, requestModeSwitch, setPlusOnes } from '#lib/events/seats/store-rsvp-updates'
 import { countMailsInLastHour } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { lockRsvpByLink } from './commands.ts'
 import { saveAnswers } from './store.ts'
 
-const rsvpIsCanceled = () => fail('conflict', 'not-confirmed', 'You canceled your RSVP. Undo that first.')
+const rsvpIsCanceled = () => fail('conflict', 'not-confirmed', t('You canceled your RSVP. Undo that first.'))
 
 /**
  * Switches a guest between in person and online. If the new mode is full, the guest keeps their seat, and with `wait`
@@ -29,7 +30,7 @@ export async function switchSeatModeByLink(
   const open = checkEventAcceptsRsvps(event, now)
   if (!open.ok) return open
   if (rsvp.status === 'cancelled') return rsvpIsCanceled()
-  if (!event.separateSeats) return fail('conflict', 'seats-shared', 'Your seat is good both in person and online.')
+  if (!event.separateSeats) return fail('conflict', 'seats-shared', t('Your seat is good both in person and online.'))
   const pool = seatPoolOf(event, mode)
   if (pool === seatPoolOf(event, rsvp.mode)) {
     await cancelModeSwitch(tx, rsvp.id)
@@ -55,7 +56,7 @@ export async function confirmStillComingByLink(tx: Tx, text: string): Promise<Re
   const open = checkEventAcceptsRsvps(seats.event, seats.now)
   if (!open.ok) return open
   if (rsvp.status !== 'going')
-    return fail('conflict', 'no-seat', 'You don’t have a seat at this event anymore, so there’s nothing to keep.')
+    return fail('conflict', 'no-seat', t('You don’t have a seat at this event anymore, so there’s nothing to keep.'))
   await markStillComing(tx, rsvp.id, seats.now)
   return ok(null)
 }
@@ -73,7 +74,7 @@ export async function acceptSeatOffer(tx: Tx, text: string): Promise<Result<null
     return ok(null)
   }
   if (rsvp.status === 'going' && !rsvp.wantedMode) return ok(null)
-  return fail('conflict', 'no-offer', 'This offer has ended, so the seat went to the next person.')
+  return fail('conflict', 'no-offer', t('This offer has ended, so the seat went to the next person.'))
 }
 
 /**
@@ -102,7 +103,7 @@ export async function changePlusOnes(tx: Tx, text: string, plusOnes: number): Pr
     more > 0 &&
     held.some((mode) => decideSeatStatus(plan, { pool: seatPoolOf(event, mode), size: more }) !== 'going')
   )
-    return fail('conflict', 'seats-taken', 'There aren’t enough free seats. You still have yours.')
+    return fail('conflict', 'seats-taken', t('There aren’t enough free seats. You still have yours.'))
   await setPlusOnes(tx, rsvp.id, plusOnes)
   await fillFreeSeatsFromWaitlist(tx, event.id)
   return ok(null)
@@ -131,6 +132,6 @@ export async function saveAnswersAndPlusOnes(
 
 function allSeatsTakenError(hasSeat: boolean, mode: SeatMode) {
   const seats = `All ${mode} seats are taken.`
-  const kept = hasSeat ? 'You still have your seat.' : 'You’re still on your waitlist.'
+  const kept = hasSeat ? t('You still have your seat.') : t('You’re still on your waitlist.')
   return fail('conflict', 'seats-taken', `${seats} ${kept}`)
 }

@@ -8,6 +8,7 @@ import { newId } from '#lib/ids'
 import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { cancelRsvpByLink, resolveRsvpLink, undoCancelByLink } from './commands.ts'
 import { confirmRsvp } from './commands-confirm.ts'
 import {
@@ -83,7 +84,7 @@ async function saveNameAndTopicByLink(
     const limited = rsvp && (await limitRsvpLinkActions(rsvp.id))
     if (limited?.ok === false) return limited
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
-    if (!person) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
+    if (!person) return fail('conflict', 'not-confirmed', t('Confirm your RSVP first.'))
     if (person.removedAt) return personBlockedError()
     const role = await hasPrivilegedRole(tx, person)
     const call = { eventId, commandId: answers.id ?? newId(), role, signsIn: false, topics }
@@ -106,12 +107,12 @@ async function carryOverOrDropTopic(
     const limited = rsvp && (await limitRsvpLinkActions(rsvp.id))
     if (limited?.ok === false) return limited
     const person = rsvp && (await lockPerson(tx, rsvp.personId))
-    if (!person || rsvp.status === 'cancelled') return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
+    if (!person || rsvp.status === 'cancelled') return fail('conflict', 'not-confirmed', t('Confirm your RSVP first.'))
     if (person.removedAt) return personBlockedError()
     const isTheirs = actor.kind === 'member' && actor.id === person.id
     const hasRoleNow = await hasPrivilegedRole(tx, person)
     if (!mayLinkActForGuest({ hasRole: hasRoleNow, hasSignedIn: person.hasSignedIn, isTheirs, signsIn: false }))
-      return fail('forbidden', 'sign-in-for-that', 'Sign in first to bring back your topics.')
+      return fail('forbidden', 'sign-in-for-that', t('Sign in first to bring back your topics.'))
     if (input.action === 'bring' && rsvp.awaitsApproval) return notApproved()
     const from = { boardId: input.boardId, topicId: input.topicId }
     const done =

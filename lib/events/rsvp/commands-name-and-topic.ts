@@ -6,6 +6,7 @@ import { mayLinkActForGuest } from '#lib/events/rules'
 import { findRsvp, lockSeats } from '#lib/events/store'
 import { savePersonNameAndTimeZone } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type GuestTopics, saveTopicUntilRsvpApproved } from './pending-topics.ts'
 
 // Code shared by the actions on an RSVP link's page, where whoever has the link acts on behalf of its guest.
@@ -17,7 +18,7 @@ export type LinkContext = { userAgent: string; topics: GuestTopics }
 
 export const noSession: RsvpActionResult = { session: null }
 
-export const notApproved = () => fail('forbidden', 'not-approved', 'You need an approved RSVP to add topics.')
+export const notApproved = () => fail('forbidden', 'not-approved', t('You need an approved RSVP to add topics.'))
 
 export type GuestProfileInput = {
   id?: string | undefined
@@ -42,7 +43,7 @@ export async function saveGuestNameAndTopic(
   const isTheirs = actor.kind === 'member' && actor.id === person.id
   const { hasSignedIn, nameHidden } = person
   if (!mayLinkActForGuest({ hasRole: call.role, hasSignedIn, isTheirs, signsIn: call.signsIn }))
-    return fail('forbidden', 'sign-in-for-that', 'Sign in first to change or show your name, or to propose a topic.')
+    return fail('forbidden', 'sign-in-for-that', t('Sign in first to change or show your name, or to propose a topic.'))
   await savePersonNameAndTimeZone(tx, person.id, { name })
   if (named) await setAgreedToBeNamed(tx, at, true)
   if (!topic) return ok(null)

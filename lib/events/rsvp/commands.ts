@@ -29,6 +29,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/rules'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result, signInFirst } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { scheduleApprovalMail } from './approval.ts'
 import {
   checkRepeatRsvpRateLimit,
@@ -135,7 +136,7 @@ export async function cancelLockedRsvp(
   why: { byDesk?: true; reason?: string } = {},
 ): Promise<Result<null>> {
   if (rsvp.status === 'cancelled') return ok(null)
-  if (seats.now >= seats.plan.overAt) return fail('conflict', 'event-over', 'This event is over.')
+  if (seats.now >= seats.plan.overAt) return fail('conflict', 'event-over', t('This event is over.'))
   const invited = rsvp.sequence >= 0
   const sequence = invited ? nextCalendarSequence(rsvp.sequence, seats.event.sequence) : rsvp.sequence
   const freedRoles = await releaseRoles(tx, { id: rsvp.personId, email }, seats.event.id)
@@ -161,7 +162,7 @@ export async function resolveRsvpLink(tx: Tx, text: string): Promise<Result<Rsvp
   const verdict = checkToken(token, rsvpTokenScope(link), now)
   if (verdict === 'bad') return invalidLinkError()
   if (!isRsvpLinkValid(token, link, now))
-    return fail('conflict', 'link-expired', 'This event is over, so its link no longer works.')
+    return fail('conflict', 'link-expired', t('This event is over, so its link no longer works.'))
   return ok(link)
 }
 
@@ -172,7 +173,7 @@ export async function lockRsvpByLink(
 ): Promise<Result<{ seats: LockedSeats; rsvp: Rsvp; email: string }>> {
   const link = await resolveRsvpLink(tx, text)
   if (!link.ok) return link
-  if (!link.value.rsvp) return fail('conflict', 'not-confirmed', 'Confirm your RSVP first.')
+  if (!link.value.rsvp) return fail('conflict', 'not-confirmed', t('Confirm your RSVP first.'))
   if ((await lockPerson(tx, link.value.rsvp.personId))?.removedAt !== null) return personBlockedError()
   const seats = await store.lockSeats(tx, link.value.eventId)
   const rsvp = seats && (await store.findRsvp(tx, link.value.eventId, link.value.rsvp.personId))
@@ -221,7 +222,7 @@ async function undoLockedCancellation(
 ): Promise<Result<null>> {
   if (rsvp.status !== 'cancelled') return ok(null)
   if (rsvp.cancelledFrom === null)
-    return fail('conflict', 'canceled-by-organizer', 'An organizer canceled your RSVP, so you can’t undo this.')
+    return fail('conflict', 'canceled-by-organizer', t('An organizer canceled your RSVP, so you can’t undo this.'))
   const open = checkEventAcceptsRsvps(seats.plan, seats.now)
   if (!open.ok) return open
   const rateLimit = await checkRepeatRsvpRateLimit(tx, email)

@@ -23,10 +23,12 @@ import { rolesPhrase } from '#lib/events/roles/view'
 import type { SeatMode } from '#lib/events/schema'
 import { formatDeadline, freedSeatsText } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
+import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { renderMail } from '#lib/mail/render-html-and-text'
 import { readUnsentMails } from '#lib/mail/store-unsent'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { confirmDeclineMail, findRsvpOrRequest, rsvpLinkMail } from './resend-link.ts'
 import { findRsvpRequestForMail } from './store.ts'
 
@@ -45,13 +47,15 @@ type Kinds =
 /** The emails that confirm a seat. They can include questions to the guest. */
 type SeatMailKind = 'rsvp-confirmed' | 'rsvp-seated'
 
-const regularText =
-  'You asked us to count you in for every event of this series. Invitations to later ones come a week before each. You can turn that off in your settings.'
+const regularText = () =>
+  t(
+    'You asked us to count you in for every event of this series. Invitations to later ones come a week before each. You can turn that off in your settings.',
+  )
 
-const lostSeatTexts = {
-  seat: 'We’re sorry: there aren’t enough seats for everyone now, so you’re on the waitlist.',
-  offer: 'We can’t hold the seat that we offered you. You’re still on the waitlist.',
-}
+const lostSeatTexts = perLanguage(() => ({
+  seat: t('We’re sorry: there aren’t enough seats for everyone now, so you’re on the waitlist.'),
+  offer: t('We can’t hold the seat that we offered you. You’re still on the waitlist.'),
+}))
 
 /** The sentence that tells a guest why they are waitlisted. Seats may be free, but too few for their plus-ones. */
 function waitlistReasonText(
@@ -59,7 +63,7 @@ function waitlistReasonText(
   plusOnes: number,
 ): string {
   if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
-  return separateSeats ? `All ${mode} seats are taken` : 'This event is full'
+  return separateSeats ? `All ${mode} seats are taken` : t('This event is full')
 }
 
 /**
@@ -80,11 +84,13 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     if (!event) return null
     const site = await getSite(visitor)
     const mail = renderMail(
-      eventMailSubjectOf('RSVP canceled', event),
+      eventMailSubjectOf(t('RSVP canceled'), event),
       site,
       [
         {
-          text: 'We deleted your data, as you asked, and canceled your RSVP. This email takes the event out of your calendar.',
+          text: t(
+            'We deleted your data, as you asked, and canceled your RSVP. This email takes the event out of your calendar.',
+          ),
         },
         await eventCard(event, site, false),
         upcomingEventsButton(),
@@ -102,15 +108,15 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const site = await getSite(visitor)
     const url = manageRsvpUrl({ id: request.id, event, person: { email: to }, generation: 0 })
     return renderMail(
-      eventMailSubjectOf('Confirm your RSVP', event),
+      eventMailSubjectOf(t('Confirm your RSVP'), event),
       site,
       [
-        { text: 'We got an RSVP for this event with your email address. Confirm it to finish.' },
+        { text: t('We got an RSVP for this event with your email address. Confirm it to finish.') },
         await eventCard(event, site, false),
-        { link: { label: 'Review and confirm', url } },
-        { small: 'This link works for 7 days. Not you? Ignore this email, and nothing happens.' },
+        { link: { label: t('Review and confirm'), url } },
+        { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
       ],
-      'You got this email because someone RSVP’d with your email address.',
+      t('You got this email because someone RSVP’d with your email address.'),
     )
   },
   'rsvp-link': async ({ eventId, declined }, to) => {
@@ -132,37 +138,37 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const changes = before && summarizeChanges(before, event, false, site.hourCycle)
     const awaitsApproval = guestState(rsvp, rsvp.person) === 'to-approve'
     const stateText = awaitsApproval
-      ? 'We’ll email you once an organizer has approved your RSVP.'
+      ? t('We’ll email you once an organizer has approved your RSVP.')
       : lost
-        ? lostSeatTexts[lost]
+        ? lostSeatTexts()[lost]
         : `You’re ${sequence === undefined ? 'still ' : ''}on the waitlist.`
     const news = changed
-      ? [changes?.headline ?? 'This event changed.', stateText].join(' ')
+      ? [changes?.headline ?? t('This event changed.'), stateText].join(' ')
       : restored
         ? `This event is back on. ${stateText}`
         : awaitsApproval
-          ? 'An organizer approves each RSVP to this event. We’ll email you once yours is approved.'
+          ? t('An organizer approves each RSVP to this event. We’ll email you once yours is approved.')
           : `${waitlistReasonText(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
     const mail = renderMail(
       eventMailSubjectOf(
         changed && lost !== 'seat'
-          ? 'Changed'
+          ? t('Changed')
           : restored
-            ? 'Back on'
+            ? t('Back on')
             : awaitsApproval
-              ? 'We got your RSVP'
-              : 'You’re on the waitlist',
+              ? t('We got your RSVP')
+              : t('You’re on the waitlist'),
         event,
       ),
       site,
       [
-        ...(added ? [{ text: 'An organizer added you to this event.' }] : []),
+        ...(added ? [{ text: t('An organizer added you to this event.') }] : []),
         changed || restored ? { news: [news, ...(changes?.details ?? [])] } : { text: news },
         ...(rsvp.plusOnes > 0 ? [{ text: `You need ${1 + rsvp.plusOnes} seats together.` }] : []),
-        ...(regular ? [{ text: regularText }] : []),
+        ...(regular ? [{ text: regularText() }] : []),
         ...(note ? [{ text: note }] : []),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
-        { link: { label: 'View or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
+        { link: { label: t('View or cancel your RSVP'), url: manageRsvpUrl(rsvp) } },
       ],
       rsvpFooterReason(rsvp),
     )
@@ -178,15 +184,15 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const deadline = formatDeadline(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
     const seats = freedSeatsText(1 + plusOnes, wantedMode as SeatMode | null)
     const otherwise = wantedMode
-      ? 'If you don’t, you keep the seat you have.'
-      : 'After that, it goes to the next person.'
+      ? t('If you don’t, you keep the seat you have.')
+      : t('After that, it goes to the next person.')
     return renderMail(
-      eventMailSubjectOf('A seat opened up', event),
+      eventMailSubjectOf(t('A seat opened up'), event),
       site,
       [
         { text: `${seats} opened up for you. Accept by ${deadline}. ${otherwise}` },
         await eventCard(event, site, false, zone),
-        { link: { label: 'Accept or decline', url: manageRsvpUrl(rsvp) } },
+        { link: { label: t('Accept or decline'), url: manageRsvpUrl(rsvp) } },
       ],
       rsvpFooterReason(rsvp),
     )
@@ -204,10 +210,10 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
     const waited = rsvp.cancelledFrom === 'waitlisted' && !rsvp.awaitsApproval
     const message = expired
-      ? 'You didn’t accept the seat in time, so you’re off the waitlist. Still want to come? You can rejoin it.'
+      ? t('You didn’t accept the seat in time, so you’re off the waitlist. Still want to come? You can rejoin it.')
       : waited
-        ? 'You’re off the waitlist. Changed your mind? You can rejoin it.'
-        : 'You canceled your RSVP. Changed your mind? You can undo it.'
+        ? t('You’re off the waitlist. Changed your mind? You can rejoin it.')
+        : t('You canceled your RSVP. Changed your mind? You can undo it.')
     const ended = guestState(rsvp, rsvp.person) === 'declined' ? 'declined' : 'canceled'
     const mail = renderMail(
       eventMailSubjectOf(`RSVP ${ended}`, event),
@@ -224,7 +230,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
             { text: message },
             ...roleNote,
             about,
-            { link: { label: waited ? 'Rejoin the waitlist' : 'Undo', url: manageRsvpUrl(rsvp) } },
+            { link: { label: waited ? t('Rejoin the waitlist') : t('Undo'), url: manageRsvpUrl(rsvp) } },
           ],
       rsvpFooterReason(rsvp),
     )
@@ -234,8 +240,8 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
 
 const switchedModeText = ({ mode }: { mode: string }) => [
   mode === 'online'
-    ? 'You’re joining online now, and you gave up your in-person seat.'
-    : 'You’re joining in person now, and you gave up your online seat.',
+    ? t('You’re joining online now, and you gave up your in-person seat.')
+    : t('You’re joining in person now, and you gave up your online seat.'),
 ]
 
 /** The templates of the emails that confirm a seat. `ask` builds extra questions for the end of the email. */
@@ -247,8 +253,8 @@ export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTempla
         rsvpId,
         to,
         sequence,
-        'Your seat is saved',
-        () => [regular ? regularText : saved],
+        t('Your seat is saved'),
+        () => [regular ? regularText() : saved],
         ask,
       )
     },
@@ -258,18 +264,18 @@ export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTempla
             rsvpId,
             to,
             sequence,
-            'Your seat is saved',
-            () => ['An organizer approved your RSVP. See you there.'],
+            t('Your seat is saved'),
+            () => [t('An organizer approved your RSVP. See you there.')],
             ask,
           )
         : switched
-          ? calendarInvitationMail(rsvpId, to, sequence, 'You switched', switchedModeText, ask)
+          ? calendarInvitationMail(rsvpId, to, sequence, t('You switched'), switchedModeText, ask)
           : calendarInvitationMail(
               rsvpId,
               to,
               sequence,
-              'You got a seat',
-              () => ['A seat opened up, and it’s yours.'],
+              t('You got a seat'),
+              () => [t('A seat opened up, and it’s yours.')],
               ask,
             ),
   }

@@ -6,6 +6,7 @@ import { newId } from '#lib/ids'
 import { enqueueJob } from '#lib/jobs/queue'
 import { lockPerson } from '#lib/people/store'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 type TopicRef = { boardId: string; topicId: string }
 type Proposal = { boardId: string; personId: string; name: string; nameHidden: boolean; going: boolean }
@@ -33,7 +34,7 @@ export async function saveTopicUntilRsvpApproved(
 ): Promise<Result<null>> {
   if (heldTopics.includes(title)) return ok(null)
   if (heldTopics.length >= maxHeldTopics)
-    return fail('conflict', 'too-many-topics', 'You can add more topics once your RSVP is approved.')
+    return fail('conflict', 'too-many-topics', t('You can add more topics once your RSVP is approved.'))
   await tx.rsvp.update({ where: { id }, data: { heldTopics: { push: title } } })
   return ok(null)
 }

@@ -17,6 +17,7 @@ import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { renderMail } from '#lib/mail/render-html-and-text'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 /**
  * Queues an email with a guest's RSVP link. The RSVP is looked up only later, when the email is sent, so the response
@@ -38,27 +39,27 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
   if (rsvp?.event.status !== 'published') return null
   const site = await getSite(visitor)
   const joinUrl = rsvp.status === 'going' && personalMeetingUrlOf(rsvp)
-  const manage = { label: 'See or change your RSVP', url: manageRsvpUrl(rsvp) }
+  const manage = { label: t('See or change your RSVP'), url: manageRsvpUrl(rsvp) }
   if (joinUrl && isMeetingTime(rsvp.event, new Date()))
     return renderMail(
-      eventMailSubjectOf('Your link to join', rsvp.event),
+      eventMailSubjectOf(t('Your link to join'), rsvp.event),
       site,
       [
-        { text: 'Here’s your link. See you there.' },
-        { link: { label: 'Join', url: joinUrl } },
+        { text: t('Here’s your link. See you there.') },
+        { link: { label: t('Join'), url: joinUrl } },
         await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
-        { text: 'Can’t make it?', links: [manage] },
+        { text: t('Can’t make it?'), links: [manage] },
       ],
       rsvpFooterReason(rsvp),
     )
   return renderMail(
-    eventMailSubjectOf('Your RSVP', rsvp.event),
+    eventMailSubjectOf(t('Your RSVP'), rsvp.event),
     site,
     [
-      { text: 'Here’s the link to your RSVP again.' },
+      { text: t('Here’s the link to your RSVP again.') },
       await eventCard(rsvp.event, site, joinUrl, guestTimeZoneOf(rsvp)),
       { link: manage },
-      { small: 'Didn’t ask for it? Ignore this email. Your RSVP stays as it is.' },
+      { small: t('Didn’t ask for it? Ignore this email. Your RSVP stays as it is.') },
     ],
     rsvpFooterReason(rsvp),
   )
@@ -83,15 +84,17 @@ export async function confirmDeclineMail(rsvpId: string, to: string): Promise<Re
   if (rsvp?.event.status !== 'published' || rsvp.status === 'cancelled') return null
   const site = await getSite(visitor)
   return renderMail(
-    eventMailSubjectOf('Confirm your “No”', rsvp.event),
+    eventMailSubjectOf(t('Confirm your “No”'), rsvp.event),
     site,
     [
       {
-        text: 'A calendar answered “No” for you, but from another email address. So we haven’t canceled your RSVP yet.',
+        text: t(
+          'A calendar answered “No” for you, but from another email address. So we haven’t canceled your RSVP yet.',
+        ),
       },
       await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
-      { link: { label: 'Change or cancel your RSVP', url: manageRsvpUrl(rsvp) } },
-      { small: 'Still going? Ignore this email. Your RSVP stays as it is.' },
+      { link: { label: t('Change or cancel your RSVP'), url: manageRsvpUrl(rsvp) } },
+      { small: t('Still going? Ignore this email. Your RSVP stays as it is.') },
     ],
     rsvpFooterReason(rsvp),
   )

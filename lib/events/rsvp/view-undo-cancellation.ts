@@ -1,5 +1,6 @@
 import type { EventRole } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
+import { t } from '#lib/translation/t'
 
 /** What a guest gets back by undoing their cancellation. */
 export type UndoView = {
@@ -19,15 +20,15 @@ export function undoCancelPromptTexts({ from, seat, roles }: UndoView): {
   const roleNote = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
   if (from === 'waitlist')
     return {
-      title: 'You’re off the waitlist',
+      title: t('You’re off the waitlist'),
       text: `Still want to come? ${seat ? 'There’s a seat for you now.' : 'You can get your place back.'}${roleNote}`,
-      button: seat ? 'Save my seat' : 'Rejoin the waitlist',
+      button: seat ? t('Save my seat') : t('Rejoin the waitlist'),
     }
   const text =
     from === 'approval'
-      ? 'Changed your mind? Undo to ask for a seat again.'
+      ? t('Changed your mind? Undo to ask for a seat again.')
       : seat
-        ? 'Changed your mind? Undo to get your seat back.'
-        : 'This event is full now. Undo to get back on the waitlist.'
-  return { title: 'You canceled your RSVP', text: text + roleNote, button: 'Undo' }
+        ? t('Changed your mind? Undo to get your seat back.')
+        : t('This event is full now. Undo to get back on the waitlist.')
+  return { title: t('You canceled your RSVP'), text: text + roleNote, button: t('Undo') }
 }

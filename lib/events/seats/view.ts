@@ -8,6 +8,7 @@ import {
 } from '#lib/date-format'
 import type { SeatMode } from '#lib/events/schema'
 import type { Pools } from '#lib/events/view'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 
 type Seats = { going: number; capacity: number | null; offered?: number; pools?: Pools | null }
@@ -21,7 +22,7 @@ export function peopleCountText(count: number): string {
 
 /** A count such as "1 RSVP" or "12 RSVPs". Past events show it if their attendance wasn't counted. */
 export function rsvpCountText(count: number): string {
-  return formatCount(count, 'RSVP')
+  return formatCount(count, t('RSVP'))
 }
 
 export function seats(count: number): string {
@@ -51,7 +52,7 @@ export function seatsTakenLabel({ going, capacity }: Seats): string {
 export function seatsLeftLabel(event: Seats): string {
   const free = freeSeatCount(event)
   if (free === null) return `${event.going} going`
-  return free === 0 ? 'Full' : `${seats(free)} left`
+  return free === 0 ? t('Full') : `${seats(free)} left`
 }
 
 /** Like `seatsLeftLabel`, but empty instead of “0 going”, which would discourage people. */
@@ -59,12 +60,14 @@ export function seatsLeftLabelOrEmpty(event: Seats): string {
   return event.going === 0 && freeSeatCount(event) === null ? '' : seatsLeftLabel(event)
 }
 
-export const waitlistExplanation =
-  'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.'
+export const waitlistExplanation = () =>
+  t(
+    'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.',
+  )
 
 /** Names the seats that became free for someone: "A seat", "3 seats", "An online seat", "2 in-person seats". */
 export function freedSeatsText(count: number, mode: SeatMode | null): string {
-  if (count === 1) return mode ? `An ${mode} seat` : 'A seat'
+  if (count === 1) return mode ? `An ${mode} seat` : t('A seat')
   return `${count} ${mode ? `${mode} ` : ''}seats`
 }
 

@@ -6,6 +6,7 @@ import { computeChangeConsequences } from '#lib/events/changes/commands'
 import type { Change } from '#lib/events/changes/rules'
 import { checkDaylightSavingTimes, eventRowFromInput, mergeSettings } from '#lib/events/rules-event-row'
 import { ok, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { computeSeriesTitleNumbers, listTitlesWithSamePrefix, missingSeriesDatesOf } from './commands-create-events.ts'
 import { isSkippedOrCanceled } from './rules.ts'
 import { addDays, mapOldToNewDates, scheduleOf, seriesDateInWeekOrMonth } from './rules-event-dates.ts'
@@ -23,7 +24,7 @@ import type { SeriesPlan } from './view.ts'
 const clockChangeCheckDays = 2 * 366
 
 export const allDatesPassed = () =>
-  wrongField('until', 'All dates of this series have passed. Choose a later last date.')
+  wrongField('until', t('All dates of this series have passed. Choose a later last date.'))
 
 /**
  * Validates a series' form and converts it to a database row. The row's `firstDate` must be a date of the recurrence
@@ -35,7 +36,7 @@ export function toSeriesRow(input: SeriesInput, saved?: Series): Result<store.Se
   const schedule = scheduleOf({ repeat, weekday, until }, from, saved)
   const { rule, firstDate } = schedule
   if (!seriesDateInWeekOrMonth(schedule, firstDate))
-    return wrongField('until', 'The series has no date before it ends. Choose a later last date.')
+    return wrongField('until', t('The series has no date before it ends. Choose a later last date.'))
   const today = localDateOf(new Date(), fields.timeZone)
   let last: string | undefined
   for (const date of recurrenceDays(rule, firstDate)) {

@@ -7,6 +7,7 @@ import type { Change } from '#lib/events/changes/rules'
 import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { patternOf, recurrenceRuleOf } from './rules.ts'
 import { addDays } from './rules-event-dates.ts'
 import type { SeriesEnd } from './schema.ts'
@@ -36,7 +37,7 @@ export async function planSeriesEnd(tx: Tx, id: string, { after, reason }: Serie
 
 /** Ends a series now, or after a day. Each guest of its later events gets one email with the reason. Idempotent. */
 export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return runTransactionOrRollBack(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -61,7 +62,7 @@ export async function endSeries(actor: Actor, id: string, end: SeriesEnd): Promi
  * text, are kept as single events.
  */
 export async function deleteSeries(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -69,7 +70,7 @@ export async function deleteSeries(actor: Actor, id: string): Promise<Result<nul
       return fail(
         'conflict',
         'people-come',
-        'People have already RSVP’d. End the series instead, so they hear about it.',
+        t('People have already RSVP’d. End the series instead, so they hear about it.'),
       )
     const upcoming = (await store.listOccurrences(tx, id)).filter(({ startsAt }) => startsAt > locked.now)
     await applyChanges(

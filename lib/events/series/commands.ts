@@ -12,6 +12,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { newId } from '#lib/ids'
 import { editConflict, fail, ok, organizersOnly, type Result, wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { allDatesPassed, computeSeriesEventChanges, toSeriesRow } from './commands-compute-event-changes.ts'
 import {
   computeSeriesTitleNumbers,
@@ -30,7 +31,7 @@ export async function createSeries(
   copyOf?: string,
   extras?: CoverAndVenue,
 ): Promise<Result<{ id: string }>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const row = toSeriesRow(input)
   if (!row.ok) return row
   return runTransactionOrRollBack(async (tx) => {
@@ -58,12 +59,12 @@ export async function editSeries(
   choices?: Choices,
   extras?: CoverAndVenue,
 ): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return runTransactionOrRollBack<null>(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
     const { series, now } = locked
-    if (series.revision !== revision) return editConflict('saved this series')
+    if (series.revision !== revision) return editConflict(t('Someone else just saved this series.'))
     const next = toSeriesRow(input, series)
     if (!next.ok) return next
     const plan = await computeSeriesEventChanges(tx, series, next.value, now)
@@ -85,7 +86,7 @@ export async function editSeries(
  * such as by an RSVP. Idempotent.
  */
 export async function skipSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -93,8 +94,8 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
     const event = (await store.listOccurrences(tx, id)).find(({ seriesDate }) => seriesDate === date)
     if (series.skipped.includes(date) || event?.skippedFrom) return ok(null)
     if (!event && seriesDateInWeekOrMonth(series, date) !== date)
-      return wrongField('date', 'The series has no event on that date.')
-    if (event && event.startsAt <= now) return fail('conflict', 'event-begun', 'This event has already started.')
+      return wrongField('date', t('The series has no event on that date.'))
+    if (event && event.startsAt <= now) return fail('conflict', 'event-begun', t('This event has already started.'))
     const [plan] = event ? await applyChanges(tx, actor, [{ event, removal: 'skip' }]) : []
     if (plan?.refusal) return { ok: false, failure: plan.refusal }
     await createMissingSeriesEvents(
@@ -112,7 +113,7 @@ export async function skipSeriesDate(actor: Actor, id: string, date: string): Pr
  * meanwhile. If the date has no event, one is created. Idempotent.
  */
 export async function restoreSeriesDate(actor: Actor, id: string, date: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()
@@ -122,7 +123,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
     if (event?.skippedFrom) {
       const { row } = applySeriesSettings(event, series, date, now, await listTitlesWithSamePrefix(tx, series.title))
       if (!row.ok) return row
-      if (row.value.startsAt <= now) return fail('conflict', 'event-begun', 'That date has passed.')
+      if (row.value.startsAt <= now) return fail('conflict', 'event-begun', t('That date has passed.'))
       const restored = { event, row: row.value, status: event.skippedFrom }
       await applyChanges(tx, actor, (await computeSeriesTitleNumbers(tx, series, now, { changes: [restored] })).changes)
     }
@@ -135,7 +136,7 @@ export async function restoreSeriesDate(actor: Actor, id: string, date: string):
 
 /** Publishes the upcoming drafts of a series. Idempotent. */
 export async function publishSeriesDrafts(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return transaction(async (tx) => {
     const locked = await store.lockSeriesAndEvents(tx, id)
     if (!locked) return noSuchSeries()

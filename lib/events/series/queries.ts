@@ -12,6 +12,7 @@ import { mayEditEvents } from '#lib/events/policy'
 import { noSuchSeries } from '#lib/events/rules'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   allDatesPassed,
   computeSeriesEventChanges,
@@ -35,7 +36,9 @@ export async function listSeries(actor: Actor): Promise<SeriesView[]> {
 
 /** All series, for the API. Refuses anyone but organizers. */
 export async function getSeriesList(actor: Actor): Promise<Result<{ series: SeriesView[] }>> {
-  return mayEditEvents(actor) ? ok({ series: await listSeries(actor) }) : organizersOnly('manage events')
+  return mayEditEvents(actor)
+    ? ok({ series: await listSeries(actor) })
+    : organizersOnly(t('Only organizers can manage events.'))
 }
 
 /** A series for the API, with the same field names as a request to edit it. Blank fields are left out. */
@@ -47,7 +50,7 @@ export async function getEditableSeries(actor: Actor, id: string): Promise<Resul
 export type ManagedSeries = Series & { dates: SeriesDate[]; hasRsvps: boolean }
 
 export async function getSeriesForOrganizer(actor: Actor, id: string): Promise<Result<ManagedSeries>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const series = isId(id) ? await store.findSeries(id) : null
   if (!series) return noSuchSeries()
   const now = new Date()
@@ -100,7 +103,7 @@ export async function previewSeriesEdit(
   id: string | null,
   input: SeriesInput,
 ): Promise<Result<SeriesPlan>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   const series = id === null ? null : await store.findSeries(id)
   const next = toSeriesRow(input, series ?? undefined)
   if (!next.ok) return next
@@ -135,7 +138,7 @@ export async function previewSeriesEdit(
 
 /** What ending a series would do. Saves nothing. */
 export async function previewSeriesEnd(actor: Actor, id: string, end: SeriesEnd): Promise<Result<Confirmation>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   if (!(await store.findSeries(id))) return noSuchSeries()
   const { changes, cancelled, deleted, kept } = await planSeriesEnd(db(), id, end, new Date())
   const { confirmation } = await previewChanges(actor, changes)
@@ -144,9 +147,9 @@ export async function previewSeriesEnd(actor: Actor, id: string, end: SeriesEnd)
       ? []
       : [[what, ...events.map(({ startsAt, timeZone }) => formatDay(startsAt, timeZone))].join('\n')]
   const lines = [
-    ...listed('These events are canceled:', cancelled),
-    ...listed('These drafts are deleted:', deleted),
-    ...listed('These drafts stay, because they have their own text, topics, or invitations:', kept),
+    ...listed(t('These events are canceled:'), cancelled),
+    ...listed(t('These drafts are deleted:'), deleted),
+    ...listed(t('These drafts stay, because they have their own text, topics, or invitations:'), kept),
   ]
-  return ok({ ...confirmation, changes: [...lines, 'The series adds no later events.'] })
+  return ok({ ...confirmation, changes: [...lines, t('The series adds no later events.')] })
 }

@@ -1,5 +1,7 @@
 import type { EventMode } from '#lib/events/schema'
 import type { EventSettings } from '#lib/events/schema-settings'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 export const maxEventsAhead = 12
 
@@ -42,19 +44,21 @@ export function monthlyPatternOf(day: string): Pick<Pattern, 'repeat' | 'weekday
   return { repeat: repeats[2 + Math.floor((at.getUTCDate() - 1) / 7)] ?? 'last', weekday }
 }
 
-export const weekdayNames: Readonly<Record<Weekday, string>> = {
-  MO: 'Monday',
-  TU: 'Tuesday',
-  WE: 'Wednesday',
-  TH: 'Thursday',
-  FR: 'Friday',
-  SA: 'Saturday',
-  SU: 'Sunday',
-}
+export const weekdayNames = perLanguage(
+  (): Readonly<Record<Weekday, string>> => ({
+    MO: t('Monday'),
+    TU: t('Tuesday'),
+    WE: t('Wednesday'),
+    TH: t('Thursday'),
+    FR: t('Friday'),
+    SA: t('Saturday'),
+    SU: t('Sunday'),
+  }),
+)
 
 /** A pattern in words: "Every two weeks on Thursday", "Every month on the second Thursday". */
 export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'weekday'>): string {
-  const day = weekdayNames[weekday]
+  const day = weekdayNames()[weekday]
   if (repeat === 'weekly') return `Every week on ${day}`
   return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
 }

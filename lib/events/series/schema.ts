@@ -4,18 +4,26 @@ import { inviteDays } from '#lib/events/announcements/schema'
 import { type Choices, choiceFields, emailChoices } from '#lib/events/changes/schema'
 import { cancelBody, eventFields, hasPlace, placeMissing, withoutUnusedFields } from '#lib/events/schema'
 import { id, optional, revisionNumber } from '#lib/text'
+import { tLater } from '#lib/translation/t'
 import { maxEventsAhead, repeats, weekdays } from './rules.ts'
 
-const day = z.string().refine(isValidDateString, 'Enter the date as 2026-12-10.')
-const aheadError = `Enter a number from 1 to ${maxEventsAhead}.`
+const day = z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })
+const aheadError = () => `Enter a number from 1 to ${maxEventsAhead}.`
 
 const seriesFields = eventFields.omit({ date: true, links: true }).extend({
-  repeat: z.enum(repeats, 'Choose how often it repeats.'),
-  weekday: z.enum(weekdays, 'Choose a day of the week.'),
-  from: z.string('The date is missing.').min(1, { error: 'The date is missing.', abort: true }).pipe(day),
+  repeat: z.enum(repeats, { error: tLater('Choose how often it repeats.') }),
+  weekday: z.enum(weekdays, { error: tLater('Choose a day of the week.') }),
+  from: z
+    .string({ error: tLater('The date is missing.') })
+    .min(1, { error: tLater('The date is missing.'), abort: true })
+    .pipe(day),
   until: optional(day),
-  ahead: z.coerce.number(aheadError).int(aheadError).min(1, aheadError).max(maxEventsAhead, aheadError),
-  publishes: z.union([z.boolean(), z.stringbool()], 'Choose how new events start.'),
+  ahead: z.coerce
+    .number({ error: aheadError })
+    .int({ error: aheadError })
+    .min(1, { error: aheadError })
+    .max(maxEventsAhead, { error: aheadError }),
+  publishes: z.union([z.boolean(), z.stringbool()], { error: tLater('Choose how new events start.') }),
   inviteDays,
 })
 
@@ -23,9 +31,9 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
 function withCrossFieldChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
   return z.preprocess(
     withoutUnusedFields,
-    fields.refine(hasPlace, placeMissing).refine(({ from, until }) => !until || until >= from, {
+    fields.refine(hasPlace, placeMissing()).refine(({ from, until }) => !until || until >= from, {
       path: ['until'],
-      error: 'The last date has to be after the first.',
+      error: tLater('The last date has to be after the first.'),
     }),
   )
 }
@@ -49,7 +57,7 @@ export const seriesParams = z.object({ seriesId: id })
 
 export const seriesDateActionBody = z.object({
   date: day,
-  action: z.enum(['skip', 'restore'], 'Choose to skip the date or to restore it.'),
+  action: z.enum(['skip', 'restore'], { error: tLater('Choose to skip the date or to restore it.') }),
 })
 
 /** Ends a series after the date `after`, or now if there is none. */

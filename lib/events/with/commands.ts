@@ -9,25 +9,26 @@ import { lockOffer } from '#lib/people/offers/store'
 import { setPublicTopic } from '#lib/people/offers/store-talk-topics'
 import { lockOrCreatePersonByEmail } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { withLimits, withRowsOf } from './rules.ts'
 import { listEventIdsShowingOffers, removeOfferRows } from './store.ts'
 
 /** Adds the speaker and title of a planned talk to its event's "With" rows, and emails no one. Idempotent. */
 export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Promise<Result<null>> {
-  if (!mayEditEvents(actor)) return organizersOnly('manage events')
+  if (!mayEditEvents(actor)) return organizersOnly(t('Only organizers can manage events.'))
   return runTransactionOrRollBack<null>(async (tx) => {
     // The person and the event must be locked before the offer (rule 1 in docs/architecture.md).
     const read = await tx.offer.findUnique({ where: { id } })
     if (!read?.confirmedAt) return noSuchOffer()
     const eventId = eventIdOfTalk(read)
-    if (!eventId) return fail('conflict', 'talk-not-planned', 'Plan this talk for an event first.')
+    if (!eventId) return fail('conflict', 'talk-not-planned', t('Plan this talk for an event first.'))
     const { person } = await lockOrCreatePersonByEmail(tx, read.email, read.name)
     const seats = await lockSeats(tx, eventId)
     const offer = await lockOffer(tx, id)
     if (!seats || offer?.email !== read.email || eventIdOfTalk(offer) !== eventId)
       return offerEditConflictError('changed this offer')
     if (person.removedAt || person.nameHidden)
-      return fail('conflict', 'removed', 'That person is blocked, or their name is hidden. Change that first.')
+      return fail('conflict', 'removed', t('That person is blocked, or their name is hidden. Change that first.'))
     const { event, now } = seats
     if (withRowsOf(event).some(({ offerId }) => offerId === id)) return ok(null)
     const { topic } = offer.answers as { topic?: string }

@@ -1,17 +1,20 @@
 import { z } from 'zod'
 import { id, label, optional, storableText, storableUrl, webAddress } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { withLimits } from './rules.ts'
 
 const picture = z
   .string()
-  .regex(/^\/pictures\/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/, 'Use the path of a picture on this site.')
+  .regex(/^\/pictures\/[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/, {
+    error: tLater('Use the path of a picture on this site.'),
+  })
   .describe('The path of a picture that was uploaded to this site.')
 
 const offerId = id.describe('Set if the row was made from the offer of a talk. Send it back unchanged.')
 
 export const withRowInput = z.object({
-  name: label('The name', withLimits.name),
-  line: optional(label('The line', withLimits.line)),
+  name: label(tField('The name'), withLimits.name),
+  line: optional(label(tField('The line'), withLimits.line)),
   url: optional(webAddress),
   picture: optional(picture),
   offerId: optional(offerId),
@@ -29,7 +32,7 @@ function parseIfJson(value: unknown): unknown {
 export const withRowsInput = z.preprocess(
   parseIfJson,
   z
-    .array(withRowInput, 'Send a list of rows.')
+    .array(withRowInput, { error: tLater('Send a list of rows.') })
     .max(withLimits.rows, `“With” can have up to ${withLimits.rows} rows.`)
     .optional(),
 )

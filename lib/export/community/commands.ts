@@ -20,7 +20,7 @@ const recordExport = (actor: Actor | null) =>
 /** The whole community as a ZIP file, for organizers. */
 export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; body: ReadableStream }>> {
   if (actor.kind === 'visitor') return signInFirst()
-  if (!isOrganizer(actor)) return organizersOnly('export the community')
+  if (!isOrganizer(actor)) return organizersOnly('Only organizers can export the community.')
   const community = slugFrom((await getSite(actor)).name, 40) || 'community'
   await recordExport(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`
@@ -42,7 +42,7 @@ export async function exportToFolder(folder: string, signal?: AbortSignal): Prom
 /** Passes each file of an export to `save`, all from one database snapshot. The same data gives the same bytes. */
 export function writeExportFiles(save: SaveFile): Promise<void> {
   return withDatabaseSnapshot(async (tx) => {
-    await save({ path: 'README.txt', content: readme })
+    await save({ path: 'README.txt', content: readme() })
     for await (const file of publicFiles(tx)) await save({ ...file, path: `public/${file.path}` })
     for await (const file of privateFiles(tx)) await save({ ...file, path: `private/${file.path}` })
   })

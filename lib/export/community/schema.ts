@@ -300,7 +300,7 @@ export const recordSchemas = {
   pages: z.object({
     id,
     slug: storedSlug,
-    kind: z.enum(Object.keys(entryKinds) as EntryKind[]),
+    kind: z.enum(Object.keys(entryKinds()) as EntryKind[]),
     status,
     title: shortText,
     formerTitles: list,

@@ -5,7 +5,7 @@ export type ExportFile = { path: string; content: string | Uint8Array | AsyncIte
 export type SaveFile = (file: ExportFile) => Promise<void>
 
 /** The README.txt of an export, for someone who finds the export years later. */
-export const readme = `This is an export of a community's website, made by Quorum.
+export const readme = () => `This is an export of a community's website, made by Quorum.
 
 public/   The website as files. Open index.html in a browser, or put the folder on any web server.
           Each page is also there as Markdown, and calendar.ics has the events.

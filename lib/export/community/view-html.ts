@@ -4,6 +4,7 @@ import { h } from 'hastscript'
 import { siteLanguage } from '#lib/language'
 import { withDirections } from '#lib/markdown/direction'
 import { pictureIdOf } from '#lib/markdown/links'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { picturePathOf } from './schema.ts'
 import {
@@ -59,7 +60,7 @@ export function renderPageHtml(staticPage: StaticPage, layout: PageLayout, files
   const body = h('body', [
     h('header', [
       link('index.html', layout.logo ? h('img', { src: up + layout.logo, alt: '' }) : null, layout.name),
-      h('nav', [link('events.html', 'Events'), link('library.html', 'Library')]),
+      h('nav', [link('events.html', t('Events')), link('library.html', t('Library'))]),
     ]),
     h(
       'main',
@@ -79,8 +80,8 @@ export function renderPageHtml(staticPage: StaticPage, layout: PageLayout, files
       ].flat(),
     ),
     h('footer', [
-      link(`${staticPage.path}.md`, 'This page as Markdown'),
-      link('calendar.ics', 'Calendar'),
+      link(`${staticPage.path}.md`, t('This page as Markdown')),
+      link('calendar.ics', t('Calendar')),
       ...layout.smallPrint.map((other) => link(`${other.path}.html`, other.title)),
     ]),
   ])

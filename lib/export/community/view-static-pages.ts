@@ -7,6 +7,7 @@ import { resourceKindOrder, resourceKinds } from '#lib/resources/view'
 import { entryKinds } from '#lib/resources/view-library-page'
 import { curveStages } from '#lib/resources/view-tags'
 import type { SiteTextKey, SiteTexts, SiteView } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import { formatCount, formatNumber } from '#lib/wording'
 import type { RecordOf } from './schema.ts'
 
@@ -86,14 +87,14 @@ function paginate<Row>(
   const pathOf = (at: number) => (at === 0 ? path : `${path}-${at + 1}`)
   return Array.from({ length }, (_, at) => {
     const items = [
-      ...(at + 1 < length ? [{ title: 'Next page', path: pathOf(at + 1) }] : []),
-      ...(at > 0 ? [{ title: 'Previous page', path: pathOf(at - 1) }] : []),
+      ...(at + 1 < length ? [{ title: t('Next page'), path: pathOf(at + 1) }] : []),
+      ...(at > 0 ? [{ title: t('Previous page'), path: pathOf(at - 1) }] : []),
     ]
     return {
       path: pathOf(at),
       title,
-      lead: length > 1 ? `Page ${at + 1} of ${length}` : rows.length > 0 ? '' : 'Nothing here yet.',
-      sections: [...sectionsOf(rows.slice(at * itemsPerPage, (at + 1) * itemsPerPage)), { heading: 'More', items }],
+      lead: length > 1 ? `Page ${at + 1} of ${length}` : rows.length > 0 ? '' : t('Nothing here yet.'),
+      sections: [...sectionsOf(rows.slice(at * itemsPerPage, (at + 1) * itemsPerPage)), { heading: t('More'), items }],
     }
   })
 }
@@ -101,8 +102,8 @@ function paginate<Row>(
 function listItemOfEvent(event: EventItem): Item {
   const facts = joinWithDots(
     dayInWords(event.date),
-    event.status === 'cancelled' && 'Canceled',
-    event.hasNotes && 'Notes',
+    event.status === 'cancelled' && t('Canceled'),
+    event.hasNotes && t('Notes'),
   )
   return { title: event.title, path: eventPath(event), facts }
 }
@@ -117,18 +118,18 @@ export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonl
     title: site.name,
     lead: site.tagline,
     facts: [
-      ['We meet', joinWithDots(site.frequency, zoneName(site.timeZone))],
-      ['Hosted by', site.hosts],
-      ['Contact', site.contactEmail],
+      [t('We meet'), joinWithDots(site.frequency, zoneName(site.timeZone))],
+      [t('Hosted by'), site.hosts],
+      [t('Contact'), site.contactEmail],
     ],
     sections: [
       siteText(texts, 'about'),
-      { heading: 'Latest events', items: events.slice(0, 5).map(listItemOfEvent) },
-      { heading: 'What we talk about', items: site.topics.map((title) => ({ title })) },
-      text('format', 'How Lean Coffee works here'),
-      text('problems', 'Problems worth a coffee'),
-      text('credits', 'Who runs this'),
-      text('call', 'Join in'),
+      { heading: t('Latest events'), items: events.slice(0, 5).map(listItemOfEvent) },
+      { heading: t('What we talk about'), items: site.topics.map((title) => ({ title })) },
+      text('format', t('How Lean Coffee works here')),
+      text('problems', t('Problems worth a coffee')),
+      text('credits', t('Who runs this')),
+      text('call', t('Join in')),
     ],
   }
 }
@@ -136,9 +137,9 @@ export function staticHomePage(site: SiteView, texts: SiteTexts, events: readonl
 /** The code of conduct, privacy and imprint pages, if organizers have written them. */
 export function staticLegalPages(texts: SiteTexts): StaticPage[] {
   const titles = [
-    ['conduct', 'Code of conduct'],
-    ['privacy', 'Privacy'],
-    ['imprint', 'Imprint'],
+    ['conduct', t('Code of conduct')],
+    ['privacy', t('Privacy')],
+    ['imprint', t('Imprint')],
   ] as const
   return titles.flatMap(([key, title]) =>
     texts[key].markdown ? { path: key, title, sections: [siteText(texts, key)] } : [],
@@ -146,7 +147,7 @@ export function staticLegalPages(texts: SiteTexts): StaticPage[] {
 }
 
 export function staticEventLists(events: readonly EventItem[]): StaticPage[] {
-  return paginate('events', 'Events', events, (some) =>
+  return paginate('events', t('Events'), events, (some) =>
     [...Map.groupBy(some, ({ date }) => date.slice(0, 4))].map(([heading, ofYear]) => ({
       heading,
       items: ofYear.map(listItemOfEvent),
@@ -167,26 +168,26 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
     hasTime: startTime !== null,
   }
   const extras = [
-    { label: 'Recording', url: event.recordingUrl },
-    { label: 'Slides', url: event.slidesUrl },
+    { label: t('Recording'), url: event.recordingUrl },
+    { label: t('Slides'), url: event.slidesUrl },
   ]
   return {
     path: eventPath(event),
     title,
     lead: event.status === 'cancelled' ? `This event was canceled. ${event.cancelReason ?? ''}`.trim() : '',
     facts: [
-      ['When', formatEventTime(times, hourCycle, true)],
-      ['Where', formatShortPlace(event)],
-      ['Came', came === null ? null : formatCount(came, 'person', 'people')],
+      [t('When'), formatEventTime(times, hourCycle, true)],
+      [t('Where'), formatShortPlace(event)],
+      [t('Came'), came === null ? null : formatCount(came, 'person', 'people')],
     ],
     data: { date },
     cover: coverId === null ? null : { id: coverId, alt: event.coverAlt || event.title },
     sections: [
       { text: event.summary, source: `event:${event.id}` },
-      { heading: 'With', items: event.with.map(listItemOfWithRow) },
-      ...(notes ? [{ heading: 'Notes', text: notes, source: `notes:${event.id}` as const }] : []),
-      { heading: 'Photos', pictures: event.photos.map(({ url, alt }) => ({ id: pictureIdOf(url), alt })) },
-      { heading: 'Links', items: [...extras.filter(({ url }) => url), ...event.links].map(linkItem) },
+      { heading: t('With'), items: event.with.map(listItemOfWithRow) },
+      ...(notes ? [{ heading: t('Notes'), text: notes, source: `notes:${event.id}` as const }] : []),
+      { heading: t('Photos'), pictures: event.photos.map(({ url, alt }) => ({ id: pictureIdOf(url), alt })) },
+      { heading: t('Links'), items: [...extras.filter(({ url }) => url), ...event.links].map(linkItem) },
     ],
   }
 }
@@ -197,21 +198,21 @@ export function staticLibraryPage({ title, description, author, day, tags, ...pa
     title,
     lead: description,
     facts: [
-      ['Date', dayInWords(day)],
-      ['By', author],
-      ['Tags', tags.join(', ')],
+      [t('Date'), dayInWords(day)],
+      [t('By'), author],
+      [t('Tags'), tags.join(', ')],
     ],
     data: { date: day, ...(author && { author }), tags },
     sections: [
       { text: page.text, source: `page:${page.id}` },
-      { heading: 'Open questions', items: page.ideas.map((idea) => ({ title: idea })) },
-      { heading: 'Sources', items: page.sources.map(linkItem) },
+      { heading: t('Open questions'), items: page.ideas.map((idea) => ({ title: idea })) },
+      { heading: t('Sources'), items: page.sources.map(linkItem) },
     ],
   }
 }
 
 function listItemOfPage(page: PageItem): Item {
-  const facts = joinWithDots(entryKinds[page.kind], page.author, dayInWords(page.day))
+  const facts = joinWithDots(entryKinds()[page.kind], page.author, dayInWords(page.day))
   return { title: page.title, path: pagePath(page), facts, line: page.description }
 }
 
@@ -220,7 +221,7 @@ function listItemOfResource({ id, title, url, author, year, line, tags }: Resour
 }
 
 function listItemOfTag({ name, definition, source, stage }: TagRow): Item {
-  return { title: name, url: source, facts: stage ? `Adoption: ${curveStages[stage].name}` : '', line: definition }
+  return { title: name, url: source, facts: stage ? `Adoption: ${curveStages()[stage].name}` : '', line: definition }
 }
 
 /** The static library's index pages: an overview, and lists of pages, of each kind of resource, and of tags. */
@@ -237,14 +238,14 @@ export function staticLibraryLists(
   }
   const byKind = Map.groupBy(resources, ({ kind }) => kind)
   const categories = [
-    ...category('pages', 'Our pages', pages, listItemOfPage),
+    ...category('pages', t('Our pages'), pages, listItemOfPage),
     ...resourceKindOrder.flatMap((kind) =>
-      category(`${kind}s`, resourceKinds[kind].many, byKind.get(kind) ?? [], listItemOfResource),
+      category(`${kind}s`, resourceKinds()[kind].many, byKind.get(kind) ?? [], listItemOfResource),
     ),
-    ...category('tags', 'Tags', tags, listItemOfTag),
+    ...category('tags', t('Tags'), tags, listItemOfTag),
   ]
   const items = categories.map(({ item }) => item)
-  return [...paginate('library', 'Library', items, () => [{ items }]), ...categories.flatMap(({ sheets }) => sheets)]
+  return [...paginate('library', t('Library'), items, () => [{ items }]), ...categories.flatMap(({ sheets }) => sheets)]
 }
 
 export function nonEmptySections({ sections }: StaticPage): Section[] {

@@ -1,7 +1,9 @@
 import { createHash } from 'node:crypto'
 import { db } from '#lib/db/client'
 import { isId, newId } from '#lib/ids'
+import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** The values of a rejected form, and why it was rejected. */
 export type Draft = { values: Record<string, string>; failure: Failure }
@@ -48,12 +50,14 @@ export async function saveFormDraft(browser: string, form: string, draft: Draft,
 }
 
 /** The error that a form shows when it was accepted, and its sender then opens it again with “Wrong address?”. */
-export const correctAddressPrompt: Failure = {
-  kind: 'invalid',
-  code: 'wrong-address',
-  message: 'Let’s try that again.',
-  fields: { email: ['Correct your email address.'] },
-}
+export const correctAddressPrompt = perLanguage(
+  (): Failure => ({
+    kind: 'invalid',
+    code: 'wrong-address',
+    message: t('Let’s try that again.'),
+    fields: { email: [t('Correct your email address.')] },
+  }),
+)
 
 /** The email address that was submitted in a form, and the id of the draft that can refill the form. */
 export type SentForm = { email: string; draftId: string }
@@ -62,7 +66,7 @@ export type SentForm = { email: string; draftId: string }
 export async function readSentForm(browser: string, form: string): Promise<SentForm | null> {
   const where = { browser: ownerOf(browser, form), form, expiresAt: { gt: new Date() } }
   const row = await db().formDraft.findFirst({ where, orderBy: { expiresAt: 'desc' } })
-  if (!row || parseStoredFailure(row.failure).code !== correctAddressPrompt.code) return null
+  if (!row || parseStoredFailure(row.failure).code !== correctAddressPrompt().code) return null
   const { email } = row.values as Draft['values']
   return email ? { email, draftId: row.id } : null
 }

@@ -6,6 +6,7 @@ import { limitRejectedFormSaves } from '#lib/http/rate-limits'
 import { requireRequestContext } from '#lib/http/request-context'
 import { externalRedirectPage, rateLimitPage, withErrorPage } from '#lib/http/server/error-and-redirect-pages'
 import { type Failure, fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { Handler, Operation } from './api-operation.ts'
 import { correctAddressPrompt, saveFormDraft } from './form-drafts.ts'
 import { fieldNames } from './form-field-names.ts'
@@ -129,7 +130,7 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const params = await checkParams(spec.params, given)
     if (!params.ok) return params
     const kind = bodyKind(request)
-    if (!kind) return fail('unsupported', 'unsupported-body', 'Please send a form or application/json.')
+    if (!kind) return fail('unsupported', 'unsupported-body', t('Please send a form or application/json.'))
     const data = await readBody(request, kind)
     return data.ok ? ok({ params: params.value, kind, data: data.value }) : data
   }
@@ -150,7 +151,10 @@ export function handleForm<B extends z.ZodType, P extends Schema = undefined>(
     const cookies = browser.cookie ? [browser.cookie, ...own] : own
     if (kind === 'json') return redirectOrJsonResponse(status, cookies, null, json)
     if (spec.keepsDraftOnSuccess)
-      await saveFormDraft(browser.hash, spec.name, { values: draftValuesOf(spec, data), failure: correctAddressPrompt })
+      await saveFormDraft(browser.hash, spec.name, {
+        values: draftValuesOf(spec, data),
+        failure: correctAddressPrompt(),
+      })
     return to.startsWith('/') ? redirectOrJsonResponse(303, cookies, to) : externalRedirectPage(to, cookies)
   }
 

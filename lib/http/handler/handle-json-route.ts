@@ -10,6 +10,7 @@ import { requireRequestContext } from '#lib/http/request-context'
 import { withErrorPage } from '#lib/http/server/error-and-redirect-pages'
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { Handler, Operation } from './api-operation.ts'
 import { parse } from './parse-with-schema.ts'
 import { problemResponse, problemType, serializeProblemJson } from './problem-response.ts'
@@ -33,7 +34,7 @@ export function checkOrigin(request: Request): Result<null> {
   if (request.method === 'GET' || request.method === 'HEAD') return ok(null)
   const header = (name: string) => request.headers.get(name)
   if (passesOriginCheck(header, ownOrigins(env().mode, env().siteUrl, header('host')))) return ok(null)
-  return fail('forbidden', 'foreign-origin', 'This request came from another site, so we didn’t act on it.')
+  return fail('forbidden', 'foreign-origin', t('This request came from another site, so we didn’t act on it.'))
 }
 
 /** Validates the route's parameters. Invalid ones are answered with 404. */
@@ -42,7 +43,7 @@ export async function checkParams<P extends Schema>(
   given: Promise<unknown>,
 ): Promise<Result<SchemaOutput<P>>> {
   const parsed = parseIfSchemaGiven(schema, await given)
-  return parsed.ok ? parsed : fail('not-found', 'not-found', 'We can’t find that page.')
+  return parsed.ok ? parsed : fail('not-found', 'not-found', t('We can’t find that page.'))
 }
 
 export function parseIfSchemaGiven<S extends Schema>(schema: S, data: unknown): Result<SchemaOutput<S>> {
@@ -55,7 +56,7 @@ async function readAndValidateJsonBody<B extends Schema>(
   maxBytes?: number,
 ): Promise<Result<SchemaOutput<B>>> {
   if (!schema) return parseIfSchemaGiven(schema, null)
-  if (bodyKind(request) !== 'json') return fail('unsupported', 'json-only', 'Please send application/json.')
+  if (bodyKind(request) !== 'json') return fail('unsupported', 'json-only', t('Please send application/json.'))
   const data = await readBody(request, 'json', maxBytes)
   return data.ok ? parseIfSchemaGiven(schema, data.value) : data
 }
@@ -66,7 +67,7 @@ async function identifyCaller({ identify, byToken }: Pick<Operation, 'identify' 
   if (token === null) return ok(identify === false ? visitor : await actorOfCookieHeader(request.headers.get('cookie')))
   const actor = await actorOfToken(token)
   if (actor?.kind !== 'member')
-    return fail('unauthenticated', 'bad-token', 'This access token doesn’t work. It may have been revoked.')
+    return fail('unauthenticated', 'bad-token', t('This access token doesn’t work. It may have been revoked.'))
   const limited = await limitApiRequestsPerToken(actor.sessionId)
   return limited.ok ? ok(actor) : limited
 }
@@ -114,7 +115,7 @@ export function unexpectedErrorResponse(error: unknown): Response {
     })
   const body = serializeProblemJson(500, {
     code: 'internal',
-    message: 'Something went wrong on our side. Try again in a minute.',
+    message: t('Something went wrong on our side. Try again in a minute.'),
   })
   return new Response(body, { status: 500, headers: { 'content-type': problemType } })
 }

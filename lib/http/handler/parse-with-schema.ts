@@ -1,5 +1,6 @@
 import type { z } from 'zod'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Validates data with a schema. Errors are listed by field, with the schema's messages. */
 export function parse<S extends z.ZodType>(schema: S, data: unknown): Result<z.output<S>> {
@@ -10,5 +11,5 @@ export function parse<S extends z.ZodType>(schema: S, data: unknown): Result<z.o
     const name = issue.path.join('.') || 'body'
     fields[name] = [...(fields[name] ?? []), issue.message]
   }
-  return fail('invalid', 'invalid', 'Check the marked fields.', { fields })
+  return fail('invalid', 'invalid', t('Check the marked fields.'), { fields })
 }

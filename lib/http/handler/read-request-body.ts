@@ -1,13 +1,14 @@
 import { log } from '#lib/log'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Default size limit of a body, in bytes. */
 export const defaultBodyLimit = 64 * 1024
 
 const unreadableBodyFailure = () =>
-  fail('malformed', 'malformed-body', 'We couldn’t read that. Reload the page and try again.')
+  fail('malformed', 'malformed-body', t('We couldn’t read that. Reload the page and try again.'))
 const bodyTooLargeFailure = () =>
-  fail('too-large', 'body-too-large', 'That’s too much to send at once. Make it shorter and try again.')
+  fail('too-large', 'body-too-large', t('That’s too much to send at once. Make it shorter and try again.'))
 
 /** Reads up to `limit` bytes, counting as they arrive, so a missing or false Content-Length cannot exhaust memory. */
 async function readBodyBytes(request: Request, limit: number): Promise<Result<Uint8Array>> {

@@ -3,6 +3,7 @@ import { posix } from 'node:path'
 import type { Env } from '#lib/env'
 import { ownOrigins, passesOriginCheck } from '#lib/http/origin-check'
 import { headerOf, isApiUrl, isMultipart, pathOf } from '#lib/http/request-url-and-headers'
+import { t } from '#lib/translation/t'
 import { checkLocalModeHost, checkUrlPath, type Verdict } from './host-and-path-checks.ts'
 
 /** The site's settings that the checks need. `files` are the paths of the files in `public/`. */
@@ -32,7 +33,8 @@ export function checkRequest(request: RequestHead, url: string, site: RequestChe
     if (!('go' in local)) return local
   }
   const path = pathOf(url)
-  if (isNextInternalPath(path, site.dev)) return { status: 404, code: 'not-found', message: 'We can’t find that page.' }
+  if (isNextInternalPath(path, site.dev))
+    return { status: 404, code: 'not-found', message: t('We can’t find that page.') }
   const isFile = path.startsWith('/_next/static/') || site.files.has(path)
   if (isFile && method === 'POST') return methodNotAllowed(['GET', 'HEAD', 'OPTIONS'])
   if (method !== 'POST') return pass
@@ -58,7 +60,7 @@ function methodNotAllowed(allowed: readonly string[]): Verdict {
 function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {
   // Refuse HTTP/1.0 in local mode. Browsers and API clients use HTTP/1.1, so the sender is probably a hidden proxy.
   if (request.httpVersion !== '1.0') return checkLocalModeHost(request.headers, url, host, method)
-  const message = 'Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.'
+  const message = t('Local mode does not answer over HTTP/1.0, which proxies speak. Set SITE_URL.')
   return { status: 403, code: 'proxied', message }
 }
 
@@ -68,9 +70,9 @@ const multipartPaths = /^\/api\/(?:unsubscribe\/[^/]+|mail\/inbound(?:\/mime)?)$
 /** Refuses server actions under /api: Next would run one even where no route exists. */
 function checkApiRequest(request: RequestHead, path: string): Verdict {
   if (request.headers['next-action'] !== undefined)
-    return { status: 400, code: 'no-action', message: 'There are no server actions here.' }
+    return { status: 400, code: 'no-action', message: t('There are no server actions here.') }
   if (!isMultipart(request) || multipartPaths.test(path)) return pass
-  return { status: 415, code: 'unsupported-body', message: 'Please send a form or application/json.' }
+  return { status: 415, code: 'unsupported-body', message: t('Please send a form or application/json.') }
 }
 
 function checkActionRequest(request: RequestHead, path: string, { mode, siteUrl }: RequestCheckSettings): Verdict {
@@ -79,23 +81,23 @@ function checkActionRequest(request: RequestHead, path: string, { mode, siteUrl 
     return {
       status: 403,
       code: 'foreign-origin',
-      message: 'This request came from another site, so we didn’t act on it.',
+      message: t('This request came from another site, so we didn’t act on it.'),
     }
   const length = header('content-length')
-  if (length === null) return { status: 411, code: 'length-required', message: 'Please say how long the body is.' }
+  if (length === null) return { status: 411, code: 'length-required', message: t('Please say how long the body is.') }
   if ((path === '/welcome' || uploadPaths.test(path)) && isMultipart(request))
     return Number(length) > uploadLimit
       ? {
           status: 413,
           code: 'body-too-large',
-          message: 'That file is over 25 MB. Go back and choose a smaller picture.',
+          message: t('That file is over 25 MB. Go back and choose a smaller picture.'),
         }
       : pass
   if (Number(length) > actionLimit)
     return {
       status: 413,
       code: 'body-too-large',
-      message: 'That’s too much to send at once. Make it shorter and try again.',
+      message: t('That’s too much to send at once. Make it shorter and try again.'),
     }
   return pass
 }

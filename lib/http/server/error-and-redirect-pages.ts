@@ -5,6 +5,7 @@ import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 const describeWait = (seconds: number) =>
   seconds < 90 ? 'in a minute' : seconds < 3_600 ? `in ${Math.ceil(seconds / 60)} minutes` : 'in an hour'
@@ -46,7 +47,7 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
   const body = `  <h1>Give it a minute.</h1>
   <p role="alert">${escapeHtml(failure.message)} It should work again ${describeWait(seconds)}.</p>
   <p><a href="${escapeHtml(back)}">Back to the form</a></p>`
-  return htmlResponse(plainHtml('Give it a minute', body), headers, statusOf(failure))
+  return htmlResponse(plainHtml(t('Give it a minute'), body), headers, statusOf(failure))
 }
 
 /**
@@ -59,7 +60,7 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
   const { host } = new URL(to)
   const body = `  <h1>One moment.</h1>
   <p>You’re on your way to <a href="${escapeHtml(to)}">${escapeHtml(host)}</a>.</p>`
-  return htmlResponse(plainHtml('One moment', body), headers, 200)
+  return htmlResponse(plainHtml(t('One moment'), body), headers, 200)
 }
 
 /**
@@ -87,7 +88,7 @@ ${fields.join('')}    <button>Send it again</button>
   const body = `  <h1>Something spilled.</h1>
   <p role="alert">${escapeHtml(message)}</p>
 ${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
-  return plainHtml('Something spilled', body)
+  return plainHtml(t('Something spilled'), body)
 }
 
 /** For browsers, turns problem+json into a page with the same status and headers. Other responses are unchanged. */

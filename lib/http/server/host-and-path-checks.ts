@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
+import { t } from '#lib/translation/t'
 import { findProxyHeader } from './untrusted-proxy-warning.ts'
 
 export type Verdict =
@@ -45,7 +46,7 @@ export function checkLocalModeHost(
     return refuse(
       403,
       'proxied',
-      'Local mode does not answer through a proxy. Set SITE_URL to run this site for others.',
+      t('Local mode does not answer through a proxy. Set SITE_URL to run this site for others.'),
     )
   if (name === 'localhost' && (method === 'GET' || method === 'HEAD'))
     return { redirect: `http://${host.replace('localhost', '127.0.0.1')}${url}` }
@@ -54,7 +55,7 @@ export function checkLocalModeHost(
   return refuse(
     421,
     'foreign-host',
-    'Local mode answers at 127.0.0.1 only. Set SITE_URL to run this site under a name.',
+    t('Local mode answers at 127.0.0.1 only. Set SITE_URL to run this site under a name.'),
   )
 }
 
@@ -68,9 +69,9 @@ export function checkUrlPath(url: string): Verdict {
     decodeURIComponent(path)
     return url.startsWith('/') && !url.includes('%00') && !dotSegment.test(path)
       ? pass
-      : refuse(400, 'malformed-address', 'We can’t read that address. Check the link and try again.')
+      : refuse(400, 'malformed-address', t('We can’t read that address. Check the link and try again.'))
   } catch {
-    return refuse(400, 'malformed-address', 'We can’t read that address. Check the link and try again.')
+    return refuse(400, 'malformed-address', t('We can’t read that address. Check the link and try again.'))
   }
 }
 

@@ -5,6 +5,7 @@ import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { pathOf } from '#lib/http/request-url-and-headers'
+import { t } from '#lib/translation/t'
 
 const contentTypes: Record<string, string> = {
   '.js': 'application/javascript; charset=utf-8',
@@ -57,7 +58,7 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
     else
       response
         .writeHead(404, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' })
-        .end('Not Found')
+        .end(t('Not Found'))
     return true
   }
 }

@@ -4,6 +4,7 @@ import { locationOf } from '#lib/import/formats/event-location'
 import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { PlannedEvent, ReaderContext } from '#lib/import/planned-item-types'
 import { findUrls, isWebUrl } from '#lib/markdown/urls'
+import { t } from '#lib/translation/t'
 import { type CalendarTime, type CalendarZones, calendarTimesOf, wallTimeOf } from './times.ts'
 
 /** A calendar entry (VEVENT), with its start time and its line number in the file. */
@@ -36,7 +37,7 @@ export function makeEventBuilder(
   zones: CalendarZones,
   reading: ReaderContext,
 ): (start: CalendarTime, key: string) => PlannedEvent {
-  const title = propertyText(event, 'summary') || 'Event without a title'
+  const title = propertyText(event, 'summary') || t('Event without a title')
   const location = propertyText(event, 'location').slice(0, 2000)
   const conference = ['conference', 'x-google-conference', 'x-microsoft-skypeteamsmeetingurl']
     .map((name) => propertyText(event, name))
@@ -77,7 +78,7 @@ export function makeEventBuilder(
         endTime: isLong ? '23:59' : length > 0 ? to.time : undefined,
       }),
       date: from.date,
-      links: page ? [{ label: 'Event page', url: page }] : [],
+      links: page ? [{ label: t('Event page'), url: page }] : [],
     }
   }
 }

@@ -4,6 +4,7 @@ import { eventModeIn } from '#lib/import/formats/event-location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { classifyUrl } from './classify-video-call-url.ts'
 import {
   type CallClues,
@@ -76,7 +77,7 @@ function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | nu
     (setting.secrets.has(item.url) || /call|room/.test(classifyUrl(item.url)))
   ) {
     item.status = 'draft'
-    return { message: 'This may be the link to a call, so it goes to Suggestions.' }
+    return { message: t('This may be the link to a call, so it goes to Suggestions.') }
   }
   const changes = publicFieldsWithoutCall(item, search)
   const [first] = search.findings
@@ -95,7 +96,7 @@ function publicFieldsWithoutCall(
   item: Exclude<Item, PlannedEvent | PlannedSeries>,
   search: CallExtractor,
 ): Partial<Item> {
-  const title = () => search.line(item.title) || 'Call'
+  const title = () => search.line(item.title) || t('Call')
   switch (item.kind) {
     case 'text':
       return { text: search.text(item.text) }
@@ -153,7 +154,7 @@ function moveVideoCallToGuestFields(
   const joinUrl =
     item.joinUrl ?? urls.find((url) => /call|room/.test(classifyUrl(url))) ?? (urls.length === 1 ? urls[0] : undefined)
   const where = place && (place === item.place || eventModeIn(place) !== 'online') ? place : undefined
-  Object.assign(item, { title: title || 'Event without a title', summary, place: where, joinUrl })
+  Object.assign(item, { title: title || t('Event without a title'), summary, place: where, joinUrl })
   if (all.some(indicatesCall) || eventModeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
   // Drop the passcode. It must not be public, and an event that isn't online has no guests-only field to put it in.
@@ -165,7 +166,7 @@ function moveVideoCallToGuestFields(
   const message =
     unsure.length > 0
       ? `This may be the way into a call, so only guests see it: ${quoteFoundCallDetails(unsure)}`
-      : 'Only guests see the link and the passcode of its call.'
+      : t('Only guests see the link and the passcode of its call.')
   return { message, code: 'guests-only' }
 }
 

@@ -5,6 +5,7 @@ import { ok, type Result } from '#lib/result'
 import { type Bytes, convertPicture } from '#lib/site/pictures/queries'
 import { type PictureType, pictureTypeOf } from '#lib/site/pictures/rules'
 import { createPicture, isPictureStored } from '#lib/site/pictures/store'
+import { t } from '#lib/translation/t'
 import type { CommunityPlan } from './view.ts'
 
 type Picture = { bytes: Bytes; type: PictureType }
@@ -18,7 +19,7 @@ async function readExportedPicture(file: SourceFile, only?: PictureType): Promis
   return refuseImportOfFile({
     file: file.path,
     line: null,
-    message: 'This picture is damaged. Export the community again.',
+    message: t('This picture is damaged. Export the community again.'),
   })
 }
 

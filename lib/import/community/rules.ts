@@ -3,9 +3,11 @@ import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/communit
 import { dayInWords } from '#lib/export/community/view-static-pages'
 import type { ItemKind, Origin, Problem } from '#lib/import/planned-item-types'
 import { formatPeopleCount, textLabels } from '#lib/import/view'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { type ExportRow, importKeyOf } from './view.ts'
 
-const statusWords = { draft: 'Draft', cancelled: 'Canceled', published: null }
+const statusWords = perLanguage(() => ({ draft: t('Draft'), cancelled: t('Canceled'), published: null }))
 
 const previewRow = (kind: ItemKind, key: string, title: string, ...details: (string | null | false)[]) => ({
   kind,
@@ -32,38 +34,43 @@ export function previewRowsOf(
     })
   return [
     ...(site
-      ? [{ ...previewRow('text', importKeyOf.site, 'Name, logo, and settings', site.name), ...originOf('site', 0) }]
+      ? [
+          {
+            ...previewRow('text', importKeyOf().site, t('Name, logo, and settings'), site.name),
+            ...originOf('site', 0),
+          },
+        ]
       : []),
-    ...rows('texts', (text) => previewRow('text', importKeyOf.text(text), textLabels[text.key])),
+    ...rows('texts', (text) => previewRow('text', importKeyOf().text(text), textLabels()[text.key])),
     ...rows('series', (series) =>
-      previewRow('series', importKeyOf.series(series), series.title, describePattern(patternOf(series.rule))),
+      previewRow('series', importKeyOf().series(series), series.title, describePattern(patternOf(series.rule))),
     ),
     ...rows('events', ({ id, title, date, status }) => {
       const hasNotes = withNotes.has(id)
       return {
         ...previewRow(
           'event',
-          importKeyOf.event({ id }),
+          importKeyOf().event({ id }),
           title,
           dayInWords(date),
-          hasNotes && 'With notes',
-          statusWords[status],
+          hasNotes && t('With notes'),
+          statusWords()[status],
         ),
         hasNotes,
       }
     }),
     ...rows('topics', (topic) =>
       ahead.has(topic.eventId) && topic.status === 'open'
-        ? previewRow('topic', importKeyOf.topic(topic), topic.title)
+        ? previewRow('topic', importKeyOf().topic(topic), topic.title)
         : null,
     ),
     ...rows('resources', (resource) =>
-      previewRow('resource', importKeyOf.resource(resource), resource.title, resource.url),
+      previewRow('resource', importKeyOf().resource(resource), resource.title, resource.url),
     ),
     ...rows('pages', (page) =>
-      previewRow('entry', importKeyOf.page(page), page.title, dayInWords(page.day), statusWords[page.status]),
+      previewRow('entry', importKeyOf().page(page), page.title, dayInWords(page.day), statusWords()[page.status]),
     ),
-    ...rows('tags', (tag) => previewRow('tag', importKeyOf.tag(tag), tag.name)),
+    ...rows('tags', (tag) => previewRow('tag', importKeyOf().tag(tag), tag.name)),
   ]
 }
 
@@ -91,7 +98,7 @@ export function peopleWarningsOf(lists: Lists, retired: number, file: string): P
 }
 
 /** The unique keys of each list in an export. The fields of a compound key are separated by spaces. */
-const uniqueKeys: [ListName, string][] = [
+const uniqueKeys = perLanguage((): [ListName, string][] => [
   ['people', 'email'],
   ['subscribers', 'email'],
   ['subscribers', 'id'],
@@ -111,10 +118,10 @@ const uniqueKeys: [ListName, string][] = [
   ['resources', 'slug'],
   ['pages', 'id'],
   ['pages', 'slug'],
-]
+])
 
 /** The foreign keys: `fields` in the lists `from` must match the fields `by` of a record in the list `to`. */
-const foreignKeys: [from: ListName[], fields: string, to: ListName, by: string][] = [
+const foreignKeys = perLanguage((): [from: ListName[], fields: string, to: ListName, by: string][] => [
   [['series', 'events'], 'coverId', 'pictures', 'id'],
   [['venues'], 'photoId', 'pictures', 'id'],
   [['events', 'regulars'], 'seriesId', 'series', 'id'],
@@ -123,7 +130,7 @@ const foreignKeys: [from: ListName[], fields: string, to: ListName, by: string][
   [['topics', 'board-notes'], 'eventId', 'boards', 'eventId'],
   [['topics'], 'eventId mergedInto', 'topics', 'eventId id'],
   [['board-notes'], 'eventId topicId', 'topics', 'eventId id'],
-]
+])
 
 /** Finds the first duplicate record or broken reference; null if the lists are consistent. */
 export function findIntegrityError(lists: Lists): { list: ListName; at: number; cause: string } | null {
@@ -133,12 +140,12 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
       return values.includes(null) ? null : values.join(' ')
     })
   const last = (fields: string) => fields.split(' ').at(-1)
-  for (const [list, fields] of uniqueKeys) {
+  for (const [list, fields] of uniqueKeys()) {
     const seen = new Set<string>()
     const at = valuesOf(list, fields).findIndex((value) => value !== null && seen.size === seen.add(value).size)
     if (at >= 0) return { list, at, cause: `An earlier record has the same “${last(fields)}”.` }
   }
-  for (const [from, fields, to, by] of foreignKeys) {
+  for (const [from, fields, to, by] of foreignKeys()) {
     const known = new Set([null, ...valuesOf(to, by)])
     for (const list of from) {
       const at = valuesOf(list, fields).findIndex((value) => !known.has(value))

@@ -19,6 +19,7 @@ import { findExistingResources } from '#lib/resources/store-bulk-add'
 import { fillInTagDefinitions } from '#lib/resources/tags'
 import { fail, ok, type Result } from '#lib/result'
 import { lockSite } from '#lib/site/store'
+import { t } from '#lib/translation/t'
 import { type EventTargets, matchEventsWithSite, writeEventsAndNotes, writeSeries } from './match-and-write-events.ts'
 import { fileKeysOf, findImportedUnderOtherKeys } from './recognize-imported-files.ts'
 import { makePictureSaver } from './save-pictures.ts'
@@ -68,14 +69,14 @@ export async function importItems(
   const [board] = boards
   if (newItemsOfKind(verdicts, 'topic').length > 0 && eventId && board?.id !== eventId) return noSuchEvent()
   const withoutBoard = board ? [] : newItemsOfKind(verdicts, 'topic')
-  for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard })
+  for (const verdict of withoutBoard) Object.assign(verdict, { outcome: 'unusable', note: noBoard() })
   if (dryRun) {
     await skipExistingSiteTexts(tx, newItemsOfKind(verdicts, 'text'), options.replaceTexts ?? false)
     return ok({ verdicts, boards, problems, withdrawn })
   }
   const [unplaced] = withoutBoard
-  if (unplaced && !verdicts.some(({ outcome }) => outcome === 'new')) return fail('invalid', 'answer-needed', noBoard)
-  if (unplaced) problems.push({ file: unplaced.item.file, line: null, message: noBoard })
+  if (unplaced && !verdicts.some(({ outcome }) => outcome === 'new')) return fail('invalid', 'answer-needed', noBoard())
+  if (unplaced) problems.push({ file: unplaced.item.file, line: null, message: noBoard() })
 
   const writing = { tx, now: await readDatabaseTime(tx), draft: options.draft ?? false }
   const savePictures = makePictureSaver(tx, plan.source, problems)
@@ -139,7 +140,7 @@ export async function importItems(
   return ok({ verdicts, boards, problems, withdrawn })
 }
 
-const noBoard = 'Topics need the board of an upcoming event. Create the event first.'
+const noBoard = () => t('Topics need the board of an upcoming event. Create the event first.')
 
 /**
  * Finds the "only guests see the call" warnings that no longer apply. If an event already exists, only its notes are

@@ -3,6 +3,7 @@ import type { ExportedItem, Item, PlannedEvent, Verdict } from '#lib/import/plan
 import type { ImportOptions } from '#lib/import/schema'
 import { formatFileAndLine, kindNames } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { fitToSiteLimits } from './fit-to-site-limits.ts'
 import { unpublishPrivateItems } from './keep-private-files-unpublished.ts'
 import { mergeDuplicateEventFields, unifyKeysOfSameMeetings } from './merge-duplicate-meetings.ts'
@@ -18,7 +19,7 @@ export function makeSkipOptionMatcher(
   if (names.size === 0) return () => false
   return ({ key, kind, file, line }) => {
     const paths = file.split('/').map((_, at, parts) => parts.slice(0, at + 1).join('/'))
-    return [key, kind, kind && kindNames[kind].many.split(' ').at(-1), `${file}:${line}`, ...paths].some(
+    return [key, kind, kind && kindNames()[kind].many.split(' ').at(-1), `${file}:${line}`, ...paths].some(
       (name) => name && names.has(name),
     )
   }
@@ -58,7 +59,7 @@ export async function decideItemsToImport(
     .map((item): Verdict => {
       if (isSkipped(item)) return { item, outcome: 'excluded', note: '' }
       if (leftOut.has(item))
-        return { item, outcome: 'excluded', note: 'It can’t be a draft, and its file isn’t for the public yet.' }
+        return { item, outcome: 'excluded', note: t('It can’t be a draft, and its file isn’t for the public yet.') }
       const first = firsts.get(item.key)
       if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
         return { item, outcome: 'excluded', note: `We took this text from ${formatFileAndLine(first)}.` }

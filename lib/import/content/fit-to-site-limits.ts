@@ -5,12 +5,13 @@ import type { EventDetails, Item, PlannedEvent } from '#lib/import/planned-item-
 import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'
+import { t, tField } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
 /** Thrown for an item that can't be brought within the site's limits. */
 class UnusableItemError extends Error {}
 
-const anyText = prose('The text', Number.POSITIVE_INFINITY)
+const anyText = prose(tField('The text'), Number.POSITIVE_INFINITY)
 const cleanText = (text: string) => (text ? anyText.parse(text.toWellFormed().replace(/[^\P{Cc}\n\t]/gu, ' ')) : '')
 
 /** Brings an item's fields within the limits of the site's forms, so that organizers can edit it later. */
@@ -40,7 +41,7 @@ class ItemFitter {
   }
 
   title(text: string, most: number): string {
-    if (!hasVisibleText(text)) throw new UnusableItemError('It has no title.')
+    if (!hasVisibleText(text)) throw new UnusableItemError(t('It has no title.'))
     return this.line(text, 'title', most)
   }
 
@@ -48,7 +49,7 @@ class ItemFitter {
     if (text.length > most)
       throw new UnusableItemError(`It has more than ${formatNumber(most)} characters. Split it, and import the parts.`)
     if (isTooSlowToParse(text))
-      throw new UnusableItemError('It has too many nested brackets, quotes, lists, or emphasis.')
+      throw new UnusableItemError(t('It has too many nested brackets, quotes, lists, or emphasis.'))
     return cleanText(text)
   }
 
@@ -88,14 +89,14 @@ class ItemFitter {
 
   event(written: PlannedEvent, now: Date): PlannedEvent {
     const event = this.eventOrSeries(written)
-    if (!isValidDateString(event.date)) throw new UnusableItemError('Its date is too far away.')
+    if (!isValidDateString(event.date)) throw new UnusableItemError(t('Its date is too far away.'))
     if (event.startTime && (!event.endTime || event.endTime === event.startTime)) {
       event.endTime = `${String((Number(event.startTime.slice(0, 2)) + 1) % 24).padStart(2, '0')}${event.startTime.slice(2)}`
-      this.changes.push('It has no end, so we made it an hour long.')
+      this.changes.push(t('It has no end, so we made it an hour long.'))
     }
     const times = startAndEndInstantsOf(event)
     if (!times || (event.startTime && times.endsAt <= times.startsAt)) {
-      this.changes.push('The clocks change at that time, so we kept only its day.')
+      this.changes.push(t('The clocks change at that time, so we kept only its day.'))
       event.startTime = event.endTime = undefined
     }
     const lacks = !event.startTime ? 'time' : event.mode !== 'online' && !event.place ? 'place' : null

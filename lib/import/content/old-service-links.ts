@@ -1,12 +1,13 @@
 import { localDateOf } from '#lib/dates'
 import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/planned-item-types'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 
 type OldService = { address: RegExp; name: string; ours: string; path: string }
 
 const form = { ours: 'sign-up page', path: paths.subscribe() }
 const board = { ours: 'board', path: paths.events() }
-const page = { ours: 'events page', path: paths.events() }
+const page = perLanguage(() => ({ ours: 'events page', path: paths.events() }))
 
 /** The services that a community may have used before this site, matched by host and path. */
 const oldServices: readonly OldService[] = [
@@ -17,9 +18,9 @@ const oldServices: readonly OldService[] = [
     ...form,
   },
   { address: /^trello\.com\/(?:invite\/)?b\//, name: 'Trello board', ...board },
-  { address: /^(?:lu\.ma|luma\.com)\//, name: 'Luma page', ...page },
-  { address: /^meetup\.com\//, name: 'Meetup page', ...page },
-  { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite page', ...page },
+  { address: /^(?:lu\.ma|luma\.com)\//, name: 'Luma page', ...page() },
+  { address: /^meetup\.com\//, name: 'Meetup page', ...page() },
+  { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite page', ...page() },
 ]
 
 const oldServiceOf = (url: string) =>
@@ -75,7 +76,7 @@ function checkOldLinksOfEvent(event: PlannedEvent, replaces: boolean, now: Date)
   if (event.fromCalendar && event.date < localDateOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {
     const tool = oldServiceOf(url)
-    return tool?.ours === page.ours ? { url, name: tool.name } : []
+    return tool?.ours === page().ours ? { url, name: tool.name } : []
   })
   if (replaces) event.links = event.links.filter(({ url }) => !old.some((one) => one.url === url))
   return old.map(({ url, name }) =>

@@ -9,7 +9,7 @@ import { truncateText } from '#lib/text'
 export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
   const suffixChoices = [
     // Ways to make a title's suffix, tried in order. The first adds one only to study notes, so articles keep their title.
-    (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds[page.type].toLowerCase() : ''),
+    (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds()[page.type].toLowerCase() : ''),
     (page: PlannedEntry) => page.file.split('/').at(-2) ?? '',
     (page: PlannedEntry) => page.day ?? '',
     (page: PlannedEntry) => page.file,

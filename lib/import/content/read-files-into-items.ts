@@ -36,6 +36,7 @@ import {
   tooManyBytes,
 } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
 export type SiteContext = { now: Date; timeZone: string }
@@ -133,11 +134,11 @@ export async function readFilesIntoItems(
       if (urlWithCredentials.test(link.url ?? '')) link.status = 'draft'
       else if (!options.publicLinks) link.status ??= 'suggested'
     if (items.length === 0 && content.problems.length === problemsBefore)
-      reading.warn(null, 'We found nothing to import in this file.')
+      reading.warn(null, t('We found nothing to import in this file.'))
     for (const item of items) {
       content.items.push(item)
       if (++counts[item.kind] <= limits.items[item.kind]) continue
-      const most = `${formatNumber(limits.items[item.kind])} ${kindNames[item.kind].many}`
+      const most = `${formatNumber(limits.items[item.kind])} ${kindNames()[item.kind].many}`
       throw new UnreadableError(
         source.name ?? file,
         `This has more than ${most}. Split it, and import each part.`,
@@ -183,10 +184,10 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
     await yieldIfBusy()
     const message =
       text === null
-        ? 'This file has bytes that aren’t text. Save it in UTF-8.'
+        ? t('This file has bytes that aren’t text. Save it in UTF-8.')
         : text.trim()
           ? passwordsOrHistoryRefusalOf(text)
-          : 'This file is empty.'
+          : t('This file is empty.')
     // Refused files come first among the remarks.
     if (message) problems.splice(text?.trim() ? 0 : problems.length, 0, { file, line: null, message })
     if (message || !text) continue
@@ -204,9 +205,9 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
  */
 function skipReasonOf(file: string, size: number, { vaults }: Source): string | null {
   if (pictureFile.test(file)) return ''
-  if (/\.xlsx$/i.test(file)) return 'If this is a list of people, import it by itself, and say whether they agreed.'
-  if (!hasKnownExtension(file)) return 'We don’t read this kind of file, so we left it out.'
+  if (/\.xlsx$/i.test(file)) return t('If this is a list of people, import it by itself, and say whether they agreed.')
+  if (!hasKnownExtension(file)) return t('We don’t read this kind of file, so we left it out.')
   if (repositoryFile.test(file) && !vaults.some((vault) => isWithinPath(file, vault)))
-    return 'This seems to be about the files, not the community. To import it, choose it by itself.'
-  return size > maxBytes ? tooManyBytes : null
+    return t('This seems to be about the files, not the community. To import it, choose it by itself.')
+  return size > maxBytes ? tooManyBytes() : null
 }

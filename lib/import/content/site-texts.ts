@@ -4,6 +4,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { createSite, readSite, readSiteTexts, saveSite, saveSiteText } from '#lib/site/store'
 import { defaultSite, markdownKindOfSiteText } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
+import { t } from '#lib/translation/t'
 import { unwrapOrAbort, type WriteContext } from './write-context.ts'
 
 const collapseSpaces = (text: string) => text.replace(/\s+/g, ' ').trim()
@@ -19,11 +20,11 @@ export async function skipExistingSiteTexts(
     const { field, text } = verdict.item
     const isSetting = field === 'name' || field === 'frequency' || field === 'topics'
     const own = collapseSpaces(isSetting ? [site?.[field] ?? ''].flat().join('\n') : texts[field].markdown)
-    const isOwn = own !== '' && (isSetting || own !== collapseSpaces(defaultSiteTexts[field]))
+    const isOwn = own !== '' && (isSetting || own !== collapseSpaces(defaultSiteTexts()[field]))
     if (own === collapseSpaces(text)) verdict.outcome = 'known'
-    else if (isOwn && replaces) verdict.note = 'Replaces yours.'
+    else if (isOwn && replaces) verdict.note = t('Replaces yours.')
     else if (isOwn)
-      Object.assign(verdict, { outcome: 'excluded', note: 'You have your own, so we keep it.', siteHasOwn: true })
+      Object.assign(verdict, { outcome: 'excluded', note: t('You have your own, so we keep it.'), siteHasOwn: true })
   }
 }
 

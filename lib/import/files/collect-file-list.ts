@@ -1,5 +1,6 @@
 import type { Problem, Source, SourceFile } from '#lib/import/planned-item-types'
 import { formatMegabytes, limits } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { UnreadableError } from './unreadable-file-errors.ts'
 
@@ -39,7 +40,7 @@ export class FileListing {
   /** Reports and skips a symbolic link, which could point to any file on the server. */
   skipSymlink(file: string): void {
     if (this.#problems.length >= limits.files) throw this.tooManyFilesError()
-    this.#problems.push({ file, line: null, message: 'This is a symbolic link, so we left it out.' })
+    this.#problems.push({ file, line: null, message: t('This is a symbolic link, so we left it out.') })
   }
 
   tooManyFilesError(): UnreadableError {

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path'
 import type { Source } from '#lib/import/planned-item-types'
 import { maxBytes, tooManyBytes } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { FileListing } from './collect-file-list.ts'
 import { catchUnreadableError, UnreadableError } from './unreadable-file-errors.ts'
 import { openZip } from './zip.ts'
@@ -11,7 +12,7 @@ const isArchive = (name: string, start: Buffer) =>
   !/\.xlsx$/i.test(name) && /^504b0(?:304|506)/.test(start.toString('hex', 0, 4))
 
 function openSingleFile(path: string, size: number, read: () => Promise<Buffer>): Result<Source> {
-  if (size > maxBytes) return fail('too-large', 'list-too-large', tooManyBytes)
+  if (size > maxBytes) return fail('too-large', 'list-too-large', tooManyBytes())
   return ok({ name: null, files: [{ path, size, read }], vaults: [], problems: [] })
 }
 
@@ -45,7 +46,7 @@ const throwUnreadable = (file: string) => (error: NodeJS.ErrnoException) => {
   const isMissing = error.code === 'ENOENT'
   throw new UnreadableError(
     file,
-    isMissing ? 'There is no file or folder by this name.' : `We can’t open this (${error.code}).`,
+    isMissing ? t('There is no file or folder by this name.') : `We can’t open this (${error.code}).`,
   )
 }
 

@@ -5,10 +5,11 @@ import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { decodeOldEncoding } from '#lib/import/formats/decode-text'
 import type { Source } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { FileListing } from './collect-file-list.ts'
 import { UnreadableError } from './unreadable-file-errors.ts'
 
-const damaged = 'This archive is damaged. Make it again, or download it again.'
+const damaged = () => t('This archive is damaged. Make it again, or download it again.')
 const [fileType, symbolicLink] = [0o170000, 0o120000]
 
 /**
@@ -38,12 +39,12 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
         throw new UnreadableError(name, `“${path}” leads out of this archive. Make it again from the folder itself.`)
       if (!listing.shouldImport(path) || path.endsWith('/') || path === '') continue
       if (entry.isEncrypted())
-        throw new UnreadableError(name, 'This archive has a password. Make it again without one.')
+        throw new UnreadableError(name, t('This archive has a password. Make it again without one.'))
       if (((entry.externalFileAttributes >>> 16) & fileType) === symbolicLink) listing.skipSymlink(path)
       else listing.add({ path, size: entry.uncompressedSize, read: () => unzipEntry(zip, entry, path) })
     }
   } catch (error) {
-    throw error instanceof UnreadableError ? error : new UnreadableError(name, damaged)
+    throw error instanceof UnreadableError ? error : new UnreadableError(name, damaged())
   }
   return listing.source(true)
 }
@@ -60,6 +61,6 @@ async function unzipEntry(zip: ZipFile, entry: Entry, path: string): Promise<Buf
     .openReadStreamPromise(entry)
     .then(buffer)
     .catch(() => null)
-  if (!bytes || crc32(bytes) !== entry.crc32) throw new UnreadableError(path, damaged)
+  if (!bytes || crc32(bytes) !== entry.crc32) throw new UnreadableError(path, damaged())
   return bytes
 }

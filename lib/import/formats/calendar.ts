@@ -5,6 +5,7 @@ import { CalendarZones, calendarTimesOf } from '#lib/import/calendar/times'
 import type { Item, ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 
 /** The events and series of an iCalendar file (RFC 5545). Guests and alarms are not imported. */
 export async function readCalendar(text: string, reading: ReaderContext): Promise<Item[]> {
@@ -33,7 +34,7 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
       items.push(...(await readEntriesWithSameUid(all, `event:${id}`, zones, reading)))
     } catch {
       // ical.js parses values lazily, and throws a plain Error for an invalid one.
-      reading.warn(all[0]?.line ?? null, 'This event has a time or a rule that we can’t read, so we left it out.')
+      reading.warn(all[0]?.line ?? null, t('This event has a time or a rule that we can’t read, so we left it out.'))
     }
   }
   return items
@@ -72,7 +73,7 @@ function* componentsOf(
 ): Generator<{ name: string; source: string; line: number }> {
   const lines = text.split('\n')
   let open: number | null = null
-  const unfinished = (at: number) => reading.warn(at + 1, 'This entry is cut off before its end, so we left it out.')
+  const unfinished = (at: number) => reading.warn(at + 1, t('This entry is cut off before its end, so we left it out.'))
   for (const [at, line] of lines.entries()) {
     const [, edge, name = ''] =
       /^(BEGIN|END):(VEVENT|VTIMEZONE|VTODO|VJOURNAL)\s*$/.exec(line.slice(0, 30).toUpperCase()) ?? []
@@ -83,7 +84,7 @@ function* componentsOf(
   }
   if (open !== null) unfinished(open)
   else if (!/^END:VCALENDAR/im.test(text))
-    reading.warn(lines.length, 'The file ends too early. Events after this line are missing.')
+    reading.warn(lines.length, t('The file ends too early. Events after this line are missing.'))
 }
 
 /** Apple's location property is removed before parsing, since iCloud writes invalid line breaks in it. */

@@ -12,6 +12,7 @@ import { baseNameOf, type Document, lineOf, type Section, textOf } from '#lib/im
 import { linkedFileOf, toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedText } from '#lib/import/planned-item-types'
 import { textLabels } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 import type { Meetings } from './meeting-dates.ts'
 import { meetingOfLine, meetingOfSection } from './meeting-to-event.ts'
@@ -62,14 +63,14 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
   const items: Item[] = []
   const texts = new Map<PlannedText['field'], RootContent[]>()
   const addText = (field: PlannedText['field'], text: string, line: number) =>
-    items.push({ kind: 'text', key: `text:${field}`, file, line, title: textLabels[field], field, text })
+    items.push({ kind: 'text', key: `text:${field}`, file, line, title: textLabels()[field], field, text })
 
   const ofFile = siteSectionOfHeading(baseNameOf(file))
   const [top] = root.children
   const isName = !ofFile && top !== undefined && !siteSectionOfHeading(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (popFrontMatterField(data, 'title')?.text ?? '')
   if (name && !name.includes('{{')) addText('name', name, top?.line ?? 1)
-  const community = name || 'Meetup'
+  const community = name || t('Meetup')
 
   /** Extracts events, resources and topics from a block, and returns what remains as site text. */
   const extractItems = (

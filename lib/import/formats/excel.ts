@@ -2,6 +2,7 @@ import { unzipSync } from 'fflate'
 import readExcelFile from 'read-excel-file/node'
 import { saveAsAdvice } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { maxRowsRead, type Row, tooManyRowsError, unreadableFileError } from './rules-table-rows.ts'
 
 export type Sheet = { name: string; rows: Row[] }
@@ -16,7 +17,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(toRowUnlessEmpty) })))
   } catch {
-    return unreadableFileError(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice}`)
+    return unreadableFileError(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice()}`)
   }
 }
 
@@ -50,6 +51,6 @@ function checkWorkbookSize(bytes: Buffer): Result<null> {
     cells += width * height
   }
   return unpacked > maxUnpacked || cells > maxCells
-    ? fail('too-large', 'list-too-large', 'This workbook is too large. Save the sheet with your list as CSV.')
+    ? fail('too-large', 'list-too-large', t('This workbook is too large. Save the sheet with your list as CSV.'))
     : ok(null)
 }

@@ -1,5 +1,6 @@
 import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { readCsv } from './csv.ts'
 import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'
@@ -83,8 +84,8 @@ export async function readLinkTable(
     warn(
       null,
       /\w@\w/.test(text)
-        ? 'If this is a list of people, import it by itself, and say whether they agreed.'
-        : 'This table isn’t a list of links, and has no email addresses, so we left it out.',
+        ? t('If this is a list of people, import it by itself, and say whether they agreed.')
+        : t('This table isn’t a list of links, and has no email addresses, so we left it out.'),
     )
     return []
   }

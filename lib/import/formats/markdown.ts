@@ -3,6 +3,7 @@ import { findDateInPath, findYear } from '#lib/import/find-dates-and-times'
 import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { textKindLabels } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { readPage } from './library-page.ts'
 import { isLinkList, readLinkList } from './link-list.ts'
@@ -75,13 +76,13 @@ async function readNotes(document: Document, meetings: Meetings): Promise<Item[]
   if (couldBeNotes && !document.reading.decided.isAnnouncement && event.date < localDateOf(now, event.timeZone))
     warn(
       null,
-      'We read this text as the event’s description. If it’s the meeting’s notes, add “notes” to the file’s name.',
+      t('We read this text as the event’s description. If it’s the meeting’s notes, add “notes” to the file’s name.'),
     )
   if (event) return [event]
   if (meetings.dated.size === 1) return readMeetings(document, meetings)
   warn(
     null,
-    'We found no date for these notes, so they become a page. Begin them with a line such as “Date: 2024-03-02”.',
+    t('We found no date for these notes, so they become a page. Begin them with a line such as “Date: 2024-03-02”.'),
   )
   return readPage(document)
 }
@@ -115,7 +116,7 @@ function warnOfMissedMeetings(
   items: readonly Item[],
 ): void {
   const { file, warn } = document.reading
-  const asNotes = `change our guess to “${textKindLabels.notes}” (--as notes)`
+  const asNotes = `change our guess to “${textKindLabels().notes}” (--as notes)`
   const events = items.filter(({ kind }) => kind === 'event').length
   if (events > 0)
     for (const [section, count] of within)

@@ -32,6 +32,7 @@ import { normalizeTimes } from '#lib/import/sets/rank-sources'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
+import { t } from '#lib/translation/t'
 import { eventModeIn, locationOf } from './event-location.ts'
 import {
   type DateLine,
@@ -82,7 +83,7 @@ export function readMeeting(document: Document): PlannedEvent | null {
   if (found.line !== null && found.line === findLabeledDateTimeAndPlace(blocks).created?.line)
     reading.warn(
       found.line,
-      'We found only the day on which this page was created, and took it for the day of the meeting.',
+      t('We found only the day on which this page was created, and took it for the day of the meeting.'),
     )
   if (!decided.set && inPath && !inPath.dates.includes(date))
     reading.warn(
@@ -186,7 +187,7 @@ const linkLabelOf = (name: string) =>
   name
     .replace(/[_-]?(?:link|url)$/i, '')
     .replace(/[_-]/g, ' ')
-    .replace(/^./, (letter) => letter.toUpperCase()) || 'Link'
+    .replace(/^./, (letter) => letter.toUpperCase()) || t('Link')
 
 /**
  * Makes an event's title from a text by removing the date and time. A generic title becomes "Meetup on March 2, 2024".
@@ -199,7 +200,7 @@ function meetingTitleOf(
   { useLegacyRules }: ReaderContext,
   community = '',
 ): Title {
-  const name = community || 'Meetup'
+  const name = community || t('Meetup')
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
@@ -257,7 +258,10 @@ function plannedEventOf(
   const { reading } = document
   const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
   if (onlyMonth)
-    reading.warn(line, 'This meeting has only a month, so it becomes a draft on the 1st. Set its day, then publish it.')
+    reading.warn(
+      line,
+      t('This meeting has only a month, so it becomes a draft on the 1st. Set its day, then publish it.'),
+    )
   // Paragraphs that are only a link become the event's links if they are at the top or the end of the text.
   const heading = blocks.findIndex(({ type }) => type === 'heading')
   const last = blocks.findLastIndex(({ type }) => type !== 'paragraph' && type !== 'html')
@@ -360,7 +364,7 @@ export function meetingOfSection(
   })
   const inHeading = (section.heading ? nodesIn(section.heading) : []).flatMap((node) => {
     const url = node.type === 'link' && node.url
-    return url && /^https?:/.test(url) ? { label: textOf(node) || 'Link', url } : []
+    return url && /^https?:/.test(url) ? { label: textOf(node) || t('Link'), url } : []
   })
   const [top, ...others] = document.root.children
   const ofAll = community || (others.length === 0 && top?.title) || ''
@@ -402,7 +406,7 @@ export async function readMeetings(
   const event = found && meetingOfSection(section, found, document)
   if (event) return [event]
   const text = section.blocks.find((block) => /\p{L}/u.test(textOf(block)))
-  if (text) document.reading.warn(lineOf(text), 'This text is under no date, so we left it out.')
+  if (text) document.reading.warn(lineOf(text), t('This text is under no date, so we left it out.'))
   const events: PlannedEvent[][] = []
   for (const child of section.children) events.push(await readMeetings(document, meetings, child))
   return events.flat()

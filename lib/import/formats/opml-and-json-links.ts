@@ -1,6 +1,7 @@
 import { Parser } from 'htmlparser2'
 import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
 import { resourceOf } from './link-to-resource.ts'
 
@@ -42,7 +43,7 @@ export async function readOpml(text: string, { file, warn }: ReaderContext): Pro
     await yieldIfBusy()
   }
   parser.end()
-  if (!isWhole) warn(line, 'The file ends too early. Links after this line are missing.')
+  if (!isWhole) warn(line, t('The file ends too early. Links after this line are missing.'))
   return resources
 }
 

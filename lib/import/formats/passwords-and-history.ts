@@ -1,4 +1,5 @@
 import { passcodeWord } from '#lib/import/calls/remove-call-details-from-text'
+import { t } from '#lib/translation/t'
 
 const passwordField = new RegExp(
   `^(?!pin$|meeting|conference|webinar)(?:(?:login|encrypted)[_ ]?)?${passcodeWord}$|^card_?number$`,
@@ -12,10 +13,10 @@ export function passwordsOrHistoryRefusalOf(text: string): string | null {
   const fields = fieldNamesOf(start).map((name) => name.replaceAll('"', '').trim())
   const has = (field: RegExp) => fields.some((name) => field.test(name))
   if (has(passwordField) && /https?:|www\./i.test(start))
-    return 'This file has saved passwords, so we import nothing of it.'
+    return t('This file has saved passwords, so we import nothing of it.')
   // The class marks an entry in Google Takeout's "My Activity".
   const isHistory = (has(visitField) && !has(/^e-?mail/i)) || start.includes('class="outer-cell mdl-cell')
-  return isHistory ? 'This file is a browsing history, so we import nothing of it.' : null
+  return isHistory ? t('This file is a browsing history, so we import nothing of it.') : null
 }
 
 /** The keys of JSON, the labels of a text that is only logins, or the cells of what may be a table's header. */

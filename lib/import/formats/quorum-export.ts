@@ -17,6 +17,7 @@ import { refuseImportOfFile } from '#lib/import/files/unreadable-file-errors'
 import type { Origin, SourceFile } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 // Reads the export of a Quorum site. Only its folder private/ is needed, since that has everything.
 
@@ -70,7 +71,7 @@ async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Re
     return refuseImportOfFile({
       file: fileOf(manifestFile).path,
       line: null,
-      message: 'This export is from a newer version of Quorum. Upgrade this site, then import it.',
+      message: t('This export is from a newer version of Quorum. Upgrade this site, then import it.'),
     })
   const site = await readValidatedJson(fileOf('site.json'), siteRecord.nullable())
   const read = new Map<ListName, List>()

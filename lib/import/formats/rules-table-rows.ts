@@ -10,7 +10,7 @@ export const headerSearchRows = 30
 export const maxRowsRead = maxRows + headerSearchRows
 
 export function tooManyRowsError(): ReturnType<typeof fail> {
-  return fail('too-large', 'list-too-large', tooManyRows)
+  return fail('too-large', 'list-too-large', tooManyRows())
 }
 
 export function unreadableFileError(message: string): ReturnType<typeof fail> {

@@ -1,6 +1,7 @@
 import { decodeHTMLStrict } from 'entities'
 import { parseDocument } from 'yaml'
 import type { ReaderContext } from '#lib/import/planned-item-types'
+import { t } from '#lib/translation/t'
 
 /** A file's front matter by lowercase key, each with its line. A single value is stored as a list of one. */
 export type FrontMatter = Map<string, { name: string; values: string[]; line: number }>
@@ -29,7 +30,7 @@ export function splitFrontMatter(
   if (error && !header)
     reading.warn(
       firstLine + (error.linePos?.[0].line ?? 1) - 1,
-      'The front matter isn’t valid YAML here, so we read it line by line.',
+      t('The front matter isn’t valid YAML here, so we read it line by line.'),
     )
   const pairs = (error || header ? null : entriesOf(document)) ?? lines.flatMap(parseKeyValueLine)
   const data: FrontMatter = new Map()

@@ -4,6 +4,7 @@ import type { RootContent } from 'mdast'
 import rehypeParse from 'rehype-parse'
 import rehypeRemark from 'rehype-remark'
 import { unified } from 'unified'
+import { t } from '#lib/translation/t'
 import { hasInlineChildren, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 
 const blockTags =
@@ -122,7 +123,7 @@ function normalizeHtmlTree(parent: Root | Element, summaries: Set<number | undef
     if (tagName === 'summary') summaries.add(node.position?.start.offset)
     if (/^(?:iframe|embed|video|audio)$/.test(tagName)) {
       const href = [node, ...elementsIn(node)].find((one) => one.properties.src)?.properties.src
-      const value = String(properties.title || 'Embedded media')
+      const value = String(properties.title || t('Embedded media'))
       return href ? [{ ...node, tagName: 'a', properties: { href }, children: [{ type: 'text', value }] }] : []
     }
     if (tagName === 'sup' || tagName === 'sub') node.children = raisedOrLoweredContentOf(node)

@@ -6,6 +6,7 @@ import { unified } from 'unified'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { withUrlEndsMarked } from '#lib/markdown/urls'
+import { t } from '#lib/translation/t'
 import { blocksOfHtml, convertInlineHtml, flattenToInline, isBlock, leadingTagOf } from './html-to-markdown.ts'
 import {
   hasInlineChildren,
@@ -40,7 +41,7 @@ export function asCodeBlock({ text, line }: TextChunk): RootContent {
 }
 
 function fallBackToCodeBlock(piece: TextChunk, { warn }: Context): RootContent[] {
-  warn(piece.line, 'The text from here on has a paragraph, table, or list that’s too long or too nested to read.')
+  warn(piece.line, t('The text from here on has a paragraph, table, or list that’s too long or too nested to read.'))
   return [asCodeBlock(piece)]
 }
 

@@ -4,6 +4,7 @@ import { findDate, findMonth } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { type FrontMatter, splitFrontMatter } from './front-matter.ts'
 import { removeHiddenContent } from './hidden-content.ts'
 import { asCodeBlock, normalizeLinkLabel, parseHtml, parseMarkdown, type TextChunk } from './parse-into-blocks.ts'
@@ -109,7 +110,7 @@ function parseHtmlPage(html: string, reading: ReaderContext): RootContent[] {
   // Skip parsing: a text this long is refused later.
   if (words.length > 4 * limits.text) return [asCodeBlock({ text: html, line: 1 })]
   const menu = html.search(/<nav[\s>]/i)
-  if (menu >= 0) reading.warn(html.slice(0, menu).split('\n').length, 'We left out the menus of this page.')
+  if (menu >= 0) reading.warn(html.slice(0, menu).split('\n').length, t('We left out the menus of this page.'))
   const text = html.replace(/<nav(?=[\s>])/gi, '<nav data-mdast="ignore"')
   const titled = /<h1[\s>]/i.test(text) ? text : text.replace(/<title>([^<]*)<\/title>/i, '<h1>$1</h1>')
   return parseHtml({ text: titled, line: 1 }, { urls: new Map(), warn: reading.warn })

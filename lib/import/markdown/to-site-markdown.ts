@@ -4,6 +4,7 @@ import type { ReaderContext } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { linkTargetToUrl } from '#lib/markdown/links'
 import { findUrls } from '#lib/markdown/urls'
+import { t } from '#lib/translation/t'
 import { baseNameOf, htmlFile, parseEmbeddedText } from './parse-into-sections.ts'
 import { blockToMarkdown } from './serialize-blocks.ts'
 import { hasInlineChildren, lineOf, mergeTextNodes, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
@@ -143,8 +144,8 @@ function convertPictureNode({ url: target, alt }: Image, line: number, context: 
     return [{ type: 'image', alt: words, url: `import:${path}` }]
   }
   if (url && badge.test(url)) return []
-  if (url && context.inLink) return [textNode(words || 'Picture')]
-  if (url) warn(line, 'This picture is on another site, so it stays a link.')
+  if (url && context.inLink) return [textNode(words || t('Picture'))]
+  if (url) warn(line, t('This picture is on another site, so it stays a link.'))
   else if (file) warn(line, `We left out “${file}”. Pictures can be PNG, JPEG, GIF, or WebP.`)
   else warn(line, `The picture “${decodedPathOf(target).slice(0, 100)}” isn’t among the files, so we left it out.`)
   return url ? [{ type: 'image', alt: words, url }] : []

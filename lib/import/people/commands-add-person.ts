@@ -2,23 +2,27 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { recordAuditEntry } from '#lib/auth/audit-log'
 import { transaction } from '#lib/db/client'
 import type { NewPersonInput } from '#lib/import/schema'
+import { perLanguage } from '#lib/language'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { writePeopleBatch } from './commands.ts'
 import { checkConsent, type SkipReason } from './rules.ts'
 import { lockPeople, readSkipReasons } from './store.ts'
 
-const refusals: Partial<Record<SkipReason, string>> = {
-  blocked: 'This person is blocked. Unblock them first.',
-  bounced: 'Emails to this address bounced. Check it for a typo.',
-  unsubscribed: 'They unsubscribed or were removed. Only they can sign up again.',
-  retired: 'They deleted their data or changed their address. Only they can sign up again.',
-  subscribed: 'They’re already subscribed.',
-  asked: 'We’ve already asked them, and they haven’t confirmed yet.',
-}
+const refusals = perLanguage(
+  (): Partial<Record<SkipReason, string>> => ({
+    blocked: t('This person is blocked. Unblock them first.'),
+    bounced: t('Emails to this address bounced. Check it for a typo.'),
+    unsubscribed: t('They unsubscribed or were removed. Only they can sign up again.'),
+    retired: t('They deleted their data or changed their address. Only they can sign up again.'),
+    subscribed: t('They’re already subscribed.'),
+    asked: t('We’ve already asked them, and they haven’t confirmed yet.'),
+  }),
+)
 
 /** Subscribes one person, or asks them to confirm, by the rules of an import. Never creates or changes an account. */
 export async function addPerson(actor: Actor, { email, name = '', ...options }: NewPersonInput): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('add people')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can add people.'))
   const ready = checkConsent(options)
   if (!ready.ok) return ready
   const agreed = options.consent === 'agreed'
@@ -28,7 +32,7 @@ export async function addPerson(actor: Actor, { email, name = '', ...options }: 
     await lockPeople(tx, [email])
     const reason = (await readSkipReasons(tx, [email], null, !agreed)).get(email)
     if (reason) {
-      const message = refusals[reason] ?? 'We can’t add this email address.'
+      const message = refusals()[reason] ?? t('We can’t add this email address.')
       return fail('conflict', reason, message, { fields: { email: [message] } })
     }
     await writePeopleBatch(tx, [{ email, name, status: 'yes' }], options, null)

@@ -7,6 +7,7 @@ import { type Columns, columnKinds, maxRows } from '#lib/import/view'
 import { personName } from '#lib/people/schema'
 import { fail, ok, type Result } from '#lib/result'
 import { emailAddress, prose } from '#lib/text'
+import { t, tField } from '#lib/translation/t'
 import type { PersonEntry } from './rules.ts'
 import { findHeader, guessColumns } from './rules-guess-columns.ts'
 import { columnRulesOf, personStatusOfCell, statusColumnRulesOf } from './rules-status-keywords.ts'
@@ -161,7 +162,7 @@ async function personEntriesOf(
 }
 
 const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
-const cleanName = prose('The name', 60, 'one').pipe(personName)
+const cleanName = prose(tField('The name'), 60, 'one').pipe(personName)
 
 function personEntryOf({ line, name: given, address, status, note: statusInfo }: ListedPerson): PersonEntry {
   // Other guests can see names, so drop a name that contains an email address.
@@ -173,6 +174,6 @@ function personEntryOf({ line, name: given, address, status, note: statusInfo }:
   const email = emailAddress.safeParse(address.slice(0, 300).replace(/^['‘“]|['’”.]$/g, '')).data
   const entry = { line, name, status }
   if (email) return { ...entry, email, outcome: 'new', note: statusInfo }
-  const note = address ? `“${shorten(address)}” isn’t an email address.` : 'The email address is missing.'
+  const note = address ? `“${shorten(address)}” isn’t an email address.` : t('The email address is missing.')
   return { ...entry, email: '', outcome: 'unusable', note, hasTypo: address.includes('@') }
 }

@@ -4,6 +4,7 @@ import { readExcel, type Sheet } from '#lib/import/formats/excel'
 import { looksLikeEmail, maxBy, unreadableFileError } from '#lib/import/formats/rules-table-rows'
 import { saveAsAdvice, unsupportedFormatMessage } from '#lib/import/view'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { type ListOptions, type PeopleList, peopleFromTable, peopleFromText } from './people-from-table-or-text.ts'
 import { undecidedStatusWarning } from './rules.ts'
 import { findHeader, isHeaderlessTable } from './rules-guess-columns.ts'
@@ -22,7 +23,7 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
     return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
   const typo = entries.find(({ hasTypo }) => hasTypo)
-  const advice = typo ? `Line ${typo.line}: ${typo.note}` : 'We need one for each person.'
+  const advice = typo ? `Line ${typo.line}: ${typo.note}` : t('We need one for each person.')
   return fail('invalid', 'no-addresses', `We found no email addresses. ${advice}`)
 }
 
@@ -43,11 +44,11 @@ const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|tabl
 
 async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
-    return unreadableFileError(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice}`)
+    return unreadableFileError(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice()}`)
   const warnings: string[] = []
   const text = await decodeText(bytes, (message) => warnings.push(message))
-  if (text === null) return unreadableFileError(`This file has bytes that aren’t text. ${saveAsAdvice}`)
-  if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage)
+  if (text === null) return unreadableFileError(`This file has bytes that aren’t text. ${saveAsAdvice()}`)
+  if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage())
   const rows = await readCsv(text)
   if (!rows.ok) return rows
   const header = findHeader(rows.value)

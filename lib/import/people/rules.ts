@@ -1,7 +1,9 @@
 import type { Outcome } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
 import { formatPeopleCount, type ReportRow } from '#lib/import/view'
+import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import type { Status } from './rules-status-keywords.ts'
 import type { StatusColumn } from './view-status-meanings.ts'
@@ -13,27 +15,30 @@ export type PersonEntry = ReportRow & {
   hasTypo?: boolean
 }
 
-const skipOutcomes = {
-  blocked: ['excluded', 'Blocked'],
-  bounced: ['excluded', 'Email bounced'],
-  unsubscribed: ['excluded', 'Unsubscribed'],
-  retired: ['excluded', 'Deleted their data or changed their address here'],
-  cancelled: ['excluded', 'Their RSVP here was canceled or declined'],
-  subscribed: ['known', 'Already subscribed'],
-  guest: ['known', 'Already on the guest list'],
-  asked: ['known', 'Already asked to confirm'],
-} as const satisfies Record<string, [Outcome, string]>
+const skipOutcomes = perLanguage(
+  () =>
+    ({
+      blocked: ['excluded', t('Blocked')],
+      bounced: ['excluded', t('Email bounced')],
+      unsubscribed: ['excluded', t('Unsubscribed')],
+      retired: ['excluded', t('Deleted their data or changed their address here')],
+      cancelled: ['excluded', t('Their RSVP here was canceled or declined')],
+      subscribed: ['known', t('Already subscribed')],
+      guest: ['known', t('Already on the guest list')],
+      asked: ['known', t('Already asked to confirm')],
+    }) as const satisfies Record<string, [Outcome, string]>,
+)
 
-export type SkipReason = keyof typeof skipOutcomes
+export type SkipReason = keyof ReturnType<typeof skipOutcomes>
 
 export type ImportTarget = 'subscribers' | 'guests' | 'past-guests'
 
 /** Refuses an import that does not say where the people are from, and whether they agreed. */
 export function checkConsent({ consent, source, message }: ImportOptions): Result<null> {
   const fields = {
-    ...(!consent && { consent: ['Say whether these people agreed, or ask them first.'] }),
-    ...(!source && { source: ['Say where this list is from.'] }),
-    ...(consent === 'ask' && !message && { message: ['Write a message for them.'] }),
+    ...(!consent && { consent: [t('Say whether these people agreed, or ask them first.')] }),
+    ...(!source && { source: [t('Say where this list is from.')] }),
+    ...(consent === 'ask' && !message && { message: [t('Write a message for them.')] }),
   }
   const [first] = Object.values(fields).flat()
   return first ? fail('invalid', 'consent-needed', first, { fields }) : ok(null)
@@ -52,7 +57,7 @@ export function decidePersonOutcome(
   const as = (outcome: Outcome, note: string) => ({ ...entry, outcome, note })
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
-  if (skipReason) return as(skipOutcomes[skipReason][0], skipOutcomes[skipReason][1])
+  if (skipReason) return as(skipOutcomes()[skipReason][0], skipOutcomes()[skipReason][1])
   if (status === 'unknown') return as('excluded', `Not decided: ${entry.note}`)
   if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
   const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'
@@ -90,9 +95,9 @@ export function assignSeats(entries: readonly PersonEntry[], free: number): Pers
     .toSorted((a, b) => waits(a) - waits(b))
     .map((entry) => {
       if (entry.outcome !== 'new') return entry
-      if (entry.status === 'to-approve') return { ...entry, note: 'To approve' }
+      if (entry.status === 'to-approve') return { ...entry, note: t('To approve') }
       return taken++ < free
-        ? { ...entry, status: 'yes', note: 'Going' }
-        : { ...entry, status: 'waitlist', note: 'Waitlist' }
+        ? { ...entry, status: 'yes', note: t('Going') }
+        : { ...entry, status: 'waitlist', note: t('Waitlist') }
     })
 }

@@ -8,6 +8,7 @@ import { type Fact, type FactLine, type FileDecision, facts, type TextKind } fro
 import type { ImportOptions } from '#lib/import/schema'
 import { maxListedRows, type SetRow } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { countFilesByValue, type Outline } from './file-outline.ts'
 import {
   commonestWeekdayOf,
@@ -46,11 +47,11 @@ export async function decideSets(outlines: readonly Outline[], options: ImportOp
       attachOtherFilesInFolders(set, possibleMeetings)
   if (sets.some(({ kind }) => kind === 'notes'))
     for (const { isIndex, decided } of all)
-      if (isIndex) decided.leftOutBecause = 'This is only an index, so we left it out.'
+      if (isIndex) decided.leftOutBecause = t('This is only an index, so we left it out.')
   for (const { path, fact, source } of options.from ?? []) {
     const named = all.filter(({ file, decided }) => isWithinPath(file, path, decided.set))
     const message = `No text here has its ${fact} in “${source}”. A dry run lists the sets and their sources.`
-    if (named.length === 0) throw new UnreadableError(path, 'No text has this path. A dry run lists the sets.')
+    if (named.length === 0) throw new UnreadableError(path, t('No text has this path. A dry run lists the sets.'))
     if (!named.some((file) => chosenLineOf(file, fact, source))) throw new UnreadableError(path, message)
   }
   const decisions = new Map(all.map(({ file, decided }) => [file, decided]))
@@ -85,7 +86,8 @@ function attachOtherFilesInFolders(meetings: FileSet, sets: readonly FileSet[]):
   const beside = inside.filter((set) => hasOneFileName(set) && posix.dirname(set.path) === posix.dirname(meetings.path))
   const notes = maxBy(beside, ({ count }) => count)
   for (const set of meetings.isKindUncertain ? [] : inside.filter((one) => one !== notes))
-    for (const { decided } of set.files) decided.leftOutBecause = 'This seems to be a working file, so we left it out.'
+    for (const { decided } of set.files)
+      decided.leftOutBecause = t('This seems to be a working file, so we left it out.')
   if (!notes) return
   Object.assign(notes, { notesOf: meetings.path, isKindUncertain: false, facts: [], disagreements: [] })
   for (const file of notes.files) {

@@ -8,6 +8,7 @@ import { linksIn } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import { linkTargetPathOf } from '#lib/resources/mentions/view'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import type { ApiNotes, ApiTopic, ApiTopicDetails } from './api.ts'
 import { getTopic } from './queries.ts'
 import * as store from './store-read.ts'
@@ -24,7 +25,7 @@ export async function listNotesForApi(_actor: Actor, page: number): Promise<{ no
 /** An event's published notes in the API's format, without hidden comments. */
 export async function getNotesForApi(_actor: Actor, slug: string): Promise<Result<ApiNotes & { markdown: string }>> {
   const row = await store.readPublicNotes(db(), slug)
-  if (!row) return fail('not-found', 'no-notes', 'We can’t find those notes. They may not be published yet.')
+  if (!row) return fail('not-found', 'no-notes', t('We can’t find those notes. They may not be published yet.'))
   return ok({ ...toApiNotes(row), markdown: withoutHiddenComments(row) })
 }
 
@@ -36,7 +37,7 @@ export async function listTopicsForApi(_actor: Actor, page: number): Promise<{ t
 
 export async function getTopicForApi(actor: Actor, id: string): Promise<Result<ApiTopicDetails>> {
   const topic = await getTopic(actor, { id })
-  if (!topic) return fail('not-found', 'no-such-topic', 'We can’t find that topic.')
+  if (!topic) return fail('not-found', 'no-such-topic', t('We can’t find that topic.'))
   const links = linksIn(topic.tree).map((link) => ({ label: textOf(link), url: String(link.properties.href) }))
   return ok({
     ...toApiTopic(topic),

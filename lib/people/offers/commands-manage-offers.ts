@@ -5,6 +5,7 @@ import type { Offer } from '#lib/db/generated/client'
 import { enqueueMail } from '#lib/mail/outbox'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { readSite } from '#lib/site/store'
+import { t } from '#lib/translation/t'
 import {
   buildTalkMatchEmailTexts,
   checkMaySendOfferEmail,
@@ -24,7 +25,7 @@ async function withLockedOffer(
   id: string,
   work: (tx: Tx, offer: Offer, by: Member) => Promise<Result<null>>,
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('answer offers')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can answer offers.'))
   return transaction(async (tx) => {
     const offer = await store.lockOffer(tx, id)
     return offer?.confirmedAt ? work(tx, offer, actor) : noSuchOffer()
@@ -76,7 +77,7 @@ export async function publishTalkTopic(
       return fail(
         'conflict',
         'no-talk-wanted',
-        'You can publish a talk that’s planned for an event, or one that someone wants to hear.',
+        t('You can publish a talk that’s planned for an event, or one that someone wants to hear.'),
       )
     if (offer.publicTopic === topic) return ok(null)
     if (seen !== undefined && seen !== (offer.publicTopic ?? ''))
@@ -118,7 +119,7 @@ export async function emailTalkMatchToBothSides(
   actor: Actor,
   { learnId, explainId }: { learnId: string; explainId: string },
 ): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('answer offers')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can answer offers.'))
   return transaction(async (tx) => {
     const locked = new Map<string, Offer | null>()
     for (const id of [learnId, explainId].toSorted()) locked.set(id, await store.lockOffer(tx, id))

@@ -6,6 +6,7 @@ import { personBlockedError } from '#lib/people/rules'
 import { findPersonByEmail, lockPerson } from '#lib/people/store'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { maxOffersPerHour, offerTokenScope } from './rules.ts'
 import type { OfferInput } from './schema.ts'
 import * as store from './store.ts'
@@ -35,7 +36,7 @@ export async function submitOffer(actor: Actor, input: OfferInput): Promise<Resu
     if ((await lockPerson(tx, own.id))?.removedAt !== null) return personBlockedError()
     const now = await readDatabaseTime(tx)
     if ((await store.countOffersInLastHour(tx, email, now)) >= maxOffersPerHour)
-      return fail('limited', 'too-many', 'You’ve sent three offers this hour. Try again later.', {
+      return fail('limited', 'too-many', t('You’ve sent three offers this hour. Try again later.'), {
         retryAfter: 3600,
       })
     await notifyOrganizers(tx, await store.createOffer(tx, { ...offer, confirmedAt: now }))
@@ -60,7 +61,7 @@ export async function confirmOffer(text: string): Promise<Result<{ kind: OfferKi
   })
 }
 
-const badOfferLink = () => fail('not-found', 'bad-link', 'This link no longer works. Links work for 7 days.')
+const badOfferLink = () => fail('not-found', 'bad-link', t('This link no longer works. Links work for 7 days.'))
 
 /**
  * Tells organizers by email that an offer has arrived, without quoting it. Each organizer gets at most three such

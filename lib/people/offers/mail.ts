@@ -5,6 +5,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { offerConfirmationExpiryOf, offerTokenScope } from './rules.ts'
 import { countNewOffers, findOffer, findOfferMessage } from './store.ts'
 import { type OfferForm, type OfferKind, offerFormFor } from './view-forms.ts'
@@ -24,10 +25,10 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
       site,
       [
         { text: `Confirm to send your ${formOf(offer).noun}. We read it once you do.` },
-        { link: { label: 'Review and confirm', url: env().siteUrl + paths.offer(token) } },
-        { small: 'This link works for 7 days. Not you? Ignore this email, and nothing happens.' },
+        { link: { label: t('Review and confirm'), url: env().siteUrl + paths.offer(token) } },
+        { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
       ],
-      'You got this email because someone entered your email address on our site.',
+      t('You got this email because someone entered your email address on our site.'),
     )
   },
   'offer-arrived': async ({ offerId }) => {
@@ -38,22 +39,25 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const site = await getSite(visitor)
     if (waiting > 1 || offer.state !== 'new')
       return renderMail(
-        waiting === 1 ? 'New offer' : `${waiting} new offers`,
+        waiting === 1 ? t('New offer') : `${waiting} new offers`,
         site,
         [
-          { text: waiting === 1 ? 'A new offer is waiting for an answer.' : 'New offers are waiting for an answer.' },
-          { link: { label: 'Read and answer', url: env().siteUrl + paths.organizeOffers() } },
+          {
+            text:
+              waiting === 1 ? t('A new offer is waiting for an answer.') : t('New offers are waiting for an answer.'),
+          },
+          { link: { label: t('Read and answer'), url: env().siteUrl + paths.organizeOffers() } },
         ],
-        organizerFooter,
+        organizerFooter(),
       )
     return renderMail(
       `Someone ${formOf(offer).verb}`,
       site,
       [
         { text: `Someone ${formOf(offer).verb}. Read what they wrote and answer on the site.` },
-        { link: { label: 'Read and answer', url: env().siteUrl + paths.organizeOffer(offer.id) } },
+        { link: { label: t('Read and answer'), url: env().siteUrl + paths.organizeOffer(offer.id) } },
       ],
-      organizerFooter,
+      organizerFooter(),
     )
   },
   'offer-answered': async ({ offerId }) => {

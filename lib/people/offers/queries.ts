@@ -2,6 +2,7 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { checkToken, readToken } from '#lib/auth/token'
 import { isId } from '#lib/ids'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { noSuchOffer, offerTokenScope } from './rules.ts'
 import * as store from './store.ts'
 import { listOffers, type OfferListOptions } from './store-filtered-list.ts'
@@ -12,7 +13,7 @@ import type { OfferKind } from './view-forms.ts'
 
 /** A page of confirmed offers, for organizers. */
 export async function getOffers(actor: Actor, listQuery: OfferListOptions): Promise<Result<OfferPage>> {
-  return isOrganizer(actor) ? ok(await listOffers(listQuery)) : organizersOnly('see offers')
+  return isOrganizer(actor) ? ok(await listOffers(listQuery)) : organizersOnly(t('Only organizers can see offers.'))
 }
 
 /** The offers planned for an event. Empty unless the actor is an organizer. */
@@ -22,7 +23,7 @@ export async function getOffersForEvent(actor: Actor, eventId: string): Promise<
 
 /** One offer, for organizers. */
 export async function getOffer(actor: Actor, id: string): Promise<Result<OfferView>> {
-  if (!isOrganizer(actor)) return organizersOnly('see offers')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can see offers.'))
   const offer = isId(id) ? await store.readOffer(id) : null
   return offer ? ok(offer) : noSuchOffer()
 }

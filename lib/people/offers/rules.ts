@@ -1,5 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { editConflict, fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { offerStateOf, type StoredState } from './rules-states.ts'
 import { isTalkRequestForm } from './view-forms.ts'
 
@@ -18,11 +19,11 @@ export function offerConfirmationExpiryOf(createdAt: Date): Date {
 
 /** The refusal for an unknown or unconfirmed offer. */
 export function noSuchOffer(): ReturnType<typeof fail> {
-  return fail('not-found', 'no-such-offer', 'We can’t find that offer.')
+  return fail('not-found', 'no-such-offer', t('We can’t find that offer.'))
 }
 
 export function noSuchOfferEvent(): ReturnType<typeof fail> {
-  const message = 'We can’t find that event. Choose another one.'
+  const message = t('We can’t find that event. Choose another one.')
   return fail('not-found', 'no-such-event', message, { fields: { eventId: [message] } })
 }
 
@@ -40,7 +41,7 @@ export function checkMaySendOfferEmail(
   return fail(
     'conflict',
     'answered-meanwhile',
-    'Someone else has just emailed them. Read their email above. If yours still fits, send it again.',
+    t('Someone else has just emailed them. Read their email above. If yours still fits, send it again.'),
   )
 }
 
@@ -55,9 +56,9 @@ export function isTalkRequest({ kind, answers }: { kind: string; answers: unknow
 /** Checks that two offers are a talk request and a talk offer, and that both are still open. */
 export function checkTalkMatch(learn: Talk | null, explain: Talk | null): Result<null> {
   const fits = learn && explain && isTalkRequest(learn) && explain.kind === 'speaker' && !isTalkRequest(explain)
-  if (!fits) return fail('not-found', 'no-such-match', 'We can’t find both offers. Reload the page.')
+  if (!fits) return fail('not-found', 'no-such-match', t('We can’t find both offers. Reload the page.'))
   if (isOpen(learn) && isOpen(explain)) return ok(null)
-  return fail('conflict', 'match-closed', 'One of them is planned or closed now. Move it back to Talking first.')
+  return fail('conflict', 'match-closed', t('One of them is planned or closed now. Move it back to Talking first.'))
 }
 
 /** The email texts for both sides of a match. Neither side learns the other's name or email address. */
@@ -66,7 +67,7 @@ export function buildTalkMatchEmailTexts(
   explainTopic: string,
   readsReplies: boolean,
 ): { learn: string; explain: string } {
-  const reachUs = readsReplies ? 'Reply to this email' : 'Find an organizer at an event'
+  const reachUs = readsReplies ? t('Reply to this email') : t('Find an organizer at an event')
   return {
     learn: `You’d like to learn about “${learnTopic}”. Someone offered to explain “${explainTopic}”. Is that what you had in mind? ${reachUs} and tell us what you’d like to hear.`,
     explain: `You offered to explain “${explainTopic}”. Someone would like to learn about “${learnTopic}”. Would you explain it at one of our events? ${reachUs}, and we’ll plan it with you.`,
@@ -86,5 +87,5 @@ export function eventIdOfTalk(
 
 /** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */
 export function offerEditConflictError(did: string): ReturnType<typeof fail> {
-  return editConflict(did, 'Check their change, then try again.')
+  return editConflict(`Someone else just ${did}.`, t('Check their change, then try again.'))
 }

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { personName } from '#lib/people/schema'
 import { checkbox, emailAddress, id, label, linkToken, optional, optionalBoolean, pageNumber, prose } from '#lib/text'
+import { tField, tLater } from '#lib/translation/t'
 import { mapLegacyOfferStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'
@@ -12,12 +13,12 @@ const requiredLine = (what: string, max: number) =>
   prose(what, max, 'one').refine((text) => text !== '', `${what} is missing.`)
 
 const capacity = z
-  .string('The number is missing.')
+  .string({ error: tLater('The number is missing.') })
   .trim()
-  .regex(/^[1-9]\d{0,5}$/, 'Enter the number of people as a whole number.')
+  .regex(/^[1-9]\d{0,5}$/, { error: tLater('Enter the number of people as a whole number.') })
   .describe('How many people fit in the room. A whole number, sent as a string like the other fields.')
 
-const day = z.iso.date('Enter the date like 2027-03-31.')
+const day = z.iso.date({ error: tLater('Enter the date like 2027-03-31.') })
 
 export const offerBody = z.discriminatedUnion(
   'kind',
@@ -30,8 +31,10 @@ export const offerBody = z.discriminatedUnion(
     }),
     z.object({
       kind: z.literal('speaker'),
-      side: z.enum(talkSides, 'Choose whether you’d like to explain or to learn.').default('explain'),
-      topic: label('The topic', 140),
+      side: z
+        .enum(talkSides, { error: tLater('Choose whether you’d like to explain or to learn.') })
+        .default('explain'),
+      topic: label(tField('The topic'), 140),
       about: requiredText('What it is about', 2000),
       format: optional(requiredLine('The format', 200)),
       links: optional(requiredText('The links', 1000)),
@@ -40,8 +43,8 @@ export const offerBody = z.discriminatedUnion(
     z
       .object({
         kind: z.literal('host'),
-        venue: label('The room', 140),
-        city: label('The city', 80),
+        venue: label(tField('The room'), 140),
+        city: label(tField('The city'), 80),
         capacity,
         stepFree: optionalBoolean,
         restroom: optionalBoolean,
@@ -55,7 +58,7 @@ export const offerBody = z.discriminatedUnion(
       })
       .refine(({ from, until }) => !from || !until || from <= until, {
         path: ['until'],
-        error: 'The last day is before the first.',
+        error: tLater('The last day is before the first.'),
       }),
   ],
   'Choose what you’d like to offer.',
@@ -79,7 +82,10 @@ const seenState = z.enum(offerStates).optional()
 export const offerChange = z.object({
   id,
   seenState,
-  state: z.preprocess(mapLegacyOfferStateName, z.enum([...offerStates, 'open'], 'Choose where it stands.')),
+  state: z.preprocess(
+    mapLegacyOfferStateName,
+    z.enum([...offerStates, 'open'], { error: tLater('Choose where it stands.') }),
+  ),
 })
 
 export const offerPlan = z.object({ id, eventId: optional(id), seenState, seenEvent: seen })
@@ -87,7 +93,7 @@ export const offerPair = z.object({ learnId: id, explainId: id })
 export const offerTopic = z.discriminatedUnion(
   'intent',
   [
-    z.object({ id, seen, intent: z.literal('publish'), topic: label('The topic', 210) }),
+    z.object({ id, seen, intent: z.literal('publish'), topic: label(tField('The topic'), 210) }),
     z.object({ id, seen, intent: z.literal('withdraw') }),
   ],
   'Choose whether to publish it.',

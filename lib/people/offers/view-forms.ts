@@ -1,4 +1,6 @@
 import { formatDay, formatMonthAndDay } from '#lib/date-format'
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 export const offerKinds = ['volunteer', 'speaker', 'host'] as const
 export type OfferKind = (typeof offerKinds)[number]
@@ -32,107 +34,124 @@ export type OfferForm = {
   fields: readonly OfferField[]
 }
 
-const offerForms: Record<OfferKind, OfferForm> = {
-  volunteer: {
-    title: 'Volunteer',
-    lead: 'Greet people, keep time, take notes, spread the word. An hour a month helps.',
-    button: 'Offer to volunteer',
-    noun: 'offer to volunteer',
-    verb: 'offered to volunteer',
+const offerForms = perLanguage(
+  (): Record<OfferKind, OfferForm> => ({
+    volunteer: {
+      title: t('Volunteer'),
+      lead: t('Greet people, keep time, take notes, spread the word. An hour a month helps.'),
+      button: t('Offer to volunteer'),
+      noun: 'offer to volunteer',
+      verb: 'offered to volunteer',
+      fields: [
+        {
+          name: 'help',
+          label: t('What would you like to help with?'),
+          hint: t('Whatever you enjoy. “I don’t know yet” is fine, too.'),
+          long: true,
+          max: 2000,
+        },
+        {
+          name: 'when',
+          label: t('When are you free?'),
+          hint: t('Evenings, weekends, how often.'),
+          optional: true,
+          max: 200,
+        },
+      ],
+    },
+    speaker: {
+      title: t('Speak'),
+      lead: t(
+        'All you need is a question you’ve wrestled with. No experience or slides required. We’ll help with both.',
+      ),
+      button: t('Offer to speak'),
+      noun: 'offer to speak',
+      verb: 'offered to speak',
+      fields: [
+        { name: 'topic', label: t('What’s it about?'), hint: t('A working title.'), max: 140 },
+        {
+          name: 'about',
+          label: t('What should people take away?'),
+          hint: t('Two or three sentences.'),
+          long: true,
+          max: 2000,
+        },
+        {
+          name: 'format',
+          label: t('What format, and how long?'),
+          hint: t('Five minutes to start a discussion, twenty with slides, a code walkthrough.'),
+          optional: true,
+          max: 200,
+        },
+        {
+          name: 'links',
+          label: t('Links'),
+          hint: t('Slides, a post, an earlier talk. It’s fine to have none.'),
+          long: true,
+          optional: true,
+          max: 1000,
+        },
+      ],
+    },
+    host: {
+      title: t('Lend a room'),
+      lead: t('Any room with chairs, lights, and a door that opens will do. We can bring the coffee.'),
+      button: t('Offer a room'),
+      noun: 'offer to lend a room',
+      verb: 'offered to lend a room',
+      fields: [
+        { name: 'venue', label: t('Which room?'), hint: t('Its name, or whose it is.'), max: 140 },
+        { name: 'city', label: t('City'), max: 80 },
+        { name: 'capacity', label: t('How many people does it hold?'), count: true, max: 6 },
+        { name: 'stepFree', label: t('You can get in without steps'), checkbox: true, optional: true },
+        { name: 'restroom', label: t('There’s an accessible restroom'), checkbox: true, optional: true },
+        { name: 'hearingLoop', label: t('There’s a hearing loop'), checkbox: true, optional: true },
+        {
+          name: 'accessibility',
+          label: t('How accessible is it?'),
+          hint: t('Elevator, door width, parking, who lets people in.'),
+          long: true,
+          max: 1000,
+        },
+        { name: 'dates', label: t('When is it free?'), hint: t('Days and hours.'), max: 300 },
+        { name: 'from', label: t('Free from'), hint: t('Leave blank if it’s free now.'), day: true, optional: true },
+        { name: 'until', label: t('Free until'), hint: t('Leave blank if there’s no end.'), day: true, optional: true },
+        {
+          name: 'av',
+          label: t('What A/V equipment is there?'),
+          hint: t('Screen, speakers, microphone, Wi-Fi.'),
+          optional: true,
+          max: 300,
+        },
+      ],
+    },
+  }),
+)
+
+const talkRequestForm = perLanguage(
+  (): OfferForm => ({
+    title: t('Ask for a talk'),
+    lead: t('Tell us what you’d like to learn. We’ll look for someone who can explain it.'),
+    button: t('Ask for a talk'),
+    noun: 'request for a talk',
+    verb: 'asked for a talk',
     fields: [
       {
-        name: 'help',
-        label: 'What would you like to help with?',
-        hint: 'Whatever you enjoy. “I don’t know yet” is fine, too.',
-        long: true,
-        max: 2000,
+        name: 'topic',
+        label: t('What would you like to learn?'),
+        hint: t('A few words, like the title of a talk.'),
+        max: 140,
       },
-      { name: 'when', label: 'When are you free?', hint: 'Evenings, weekends, how often.', optional: true, max: 200 },
-    ],
-  },
-  speaker: {
-    title: 'Speak',
-    lead: 'All you need is a question you’ve wrestled with. No experience or slides required. We’ll help with both.',
-    button: 'Offer to speak',
-    noun: 'offer to speak',
-    verb: 'offered to speak',
-    fields: [
-      { name: 'topic', label: 'What’s it about?', hint: 'A working title.', max: 140 },
       {
         name: 'about',
-        label: 'What should people take away?',
-        hint: 'Two or three sentences.',
+        label: t('What would you like to know about it?'),
+        hint: t('A sentence or two helps us find the right person.'),
         long: true,
         max: 2000,
       },
-      {
-        name: 'format',
-        label: 'What format, and how long?',
-        hint: 'Five minutes to start a discussion, twenty with slides, a code walkthrough.',
-        optional: true,
-        max: 200,
-      },
-      {
-        name: 'links',
-        label: 'Links',
-        hint: 'Slides, a post, an earlier talk. It’s fine to have none.',
-        long: true,
-        optional: true,
-        max: 1000,
-      },
     ],
-  },
-  host: {
-    title: 'Lend a room',
-    lead: 'Any room with chairs, lights, and a door that opens will do. We can bring the coffee.',
-    button: 'Offer a room',
-    noun: 'offer to lend a room',
-    verb: 'offered to lend a room',
-    fields: [
-      { name: 'venue', label: 'Which room?', hint: 'Its name, or whose it is.', max: 140 },
-      { name: 'city', label: 'City', max: 80 },
-      { name: 'capacity', label: 'How many people does it hold?', count: true, max: 6 },
-      { name: 'stepFree', label: 'You can get in without steps', checkbox: true, optional: true },
-      { name: 'restroom', label: 'There’s an accessible restroom', checkbox: true, optional: true },
-      { name: 'hearingLoop', label: 'There’s a hearing loop', checkbox: true, optional: true },
-      {
-        name: 'accessibility',
-        label: 'How accessible is it?',
-        hint: 'Elevator, door width, parking, who lets people in.',
-        long: true,
-        max: 1000,
-      },
-      { name: 'dates', label: 'When is it free?', hint: 'Days and hours.', max: 300 },
-      { name: 'from', label: 'Free from', hint: 'Leave blank if it’s free now.', day: true, optional: true },
-      { name: 'until', label: 'Free until', hint: 'Leave blank if there’s no end.', day: true, optional: true },
-      {
-        name: 'av',
-        label: 'What A/V equipment is there?',
-        hint: 'Screen, speakers, microphone, Wi-Fi.',
-        optional: true,
-        max: 300,
-      },
-    ],
-  },
-}
-
-const talkRequestForm: OfferForm = {
-  title: 'Ask for a talk',
-  lead: 'Tell us what you’d like to learn. We’ll look for someone who can explain it.',
-  button: 'Ask for a talk',
-  noun: 'request for a talk',
-  verb: 'asked for a talk',
-  fields: [
-    { name: 'topic', label: 'What would you like to learn?', hint: 'A few words, like the title of a talk.', max: 140 },
-    {
-      name: 'about',
-      label: 'What would you like to know about it?',
-      hint: 'A sentence or two helps us find the right person.',
-      long: true,
-      max: 2000,
-    },
-  ],
-}
+  }),
+)
 
 /** The kind filters in the organizers' list. `speaker` shows talk offers, and `learn` shows talk requests. */
 export const offerFilters = ['all', 'volunteer', 'speaker', 'learn', 'host'] as const
@@ -146,7 +165,7 @@ export function isTalkRequestForm(kind: string, answers: { side?: unknown }): bo
 
 /** The form for a kind of offer. For a talk, `answers.side` chooses between the offer form and the request form. */
 export function offerFormFor(kind: OfferKind, answers: { side?: unknown } = {}): OfferForm {
-  return isTalkRequestForm(kind, answers) ? talkRequestForm : offerForms[kind]
+  return isTalkRequestForm(kind, answers) ? talkRequestForm() : offerForms()[kind]
 }
 
 export function isOfferKind(text: unknown): text is OfferKind {
@@ -158,7 +177,7 @@ export function labeledAnswersOf(kind: OfferKind, answers: Record<string, string
   return offerFormFor(kind, answers).fields.flatMap(({ name, label, day, checkbox: tick }) => {
     const value = answers[name]
     if (!value) return []
-    if (tick) return [{ label, value: 'Yes' }]
+    if (tick) return [{ label, value: t('Yes') }]
     return [{ label, value: day ? formatDateAnswer(value) : value }]
   })
 }

@@ -1,15 +1,19 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { OfferKind } from './view-forms.ts'
 
 export const offerStates = ['new', 'talking', 'planned', 'done', 'declined'] as const
 export type OfferState = (typeof offerStates)[number]
 
-export const offerStateNames: Readonly<Record<OfferState, string>> = {
-  new: 'New',
-  talking: 'Talking',
-  planned: 'Planned',
-  done: 'Done',
-  declined: 'Declined',
-}
+export const offerStateNames = perLanguage(
+  (): Readonly<Record<OfferState, string>> => ({
+    new: t('New'),
+    talking: t('Talking'),
+    planned: t('Planned'),
+    done: t('Done'),
+    declined: t('Declined'),
+  }),
+)
 
 export function isOfferState(value: unknown): value is OfferState {
   return offerStates.some((state) => state === value)

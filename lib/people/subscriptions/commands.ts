@@ -7,6 +7,7 @@ import { enqueueMail } from '#lib/mail/outbox'
 import { personBlockedError } from '#lib/people/rules'
 import { lockExistingPerson, lockPerson } from '#lib/people/store'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { badSubscriptionLink, canUndoUnsubscribe, subscribeRequestTokenScope, unsubscribeTokenScope } from './rules.ts'
 import type { SubscriptionAction } from './schema.ts'
 import * as store from './store.ts'
@@ -91,7 +92,7 @@ async function undoUnsubscribe(text: string): Promise<Result<null>> {
     const subscription = await store.lockSubscription(tx, id)
     if (subscription?.endedAt === null) return ok(null)
     if (!subscription || !canUndoUnsubscribe(subscription, await readDatabaseTime(tx)))
-      return fail('conflict', 'undo-expired', 'It’s too late to undo this. Sign up again instead.')
+      return fail('conflict', 'undo-expired', t('It’s too late to undo this. Sign up again instead.'))
     await store.restoreSubscription(tx, subscription.id)
     return ok(null)
   })
@@ -116,7 +117,7 @@ export async function setOwnSubscription(
 
 /** Unsubscribes someone, and deletes their email address and the proof of consent. Idempotent. */
 export async function removeSubscriber(actor: Actor, id: string): Promise<Result<null>> {
-  if (!isOrganizer(actor)) return organizersOnly('remove subscribers')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can remove subscribers.'))
   return transaction(async (tx) => {
     if (await store.deleteSubscription(tx, id))
       await recordAuditEntry(tx, actor, { act: 'subscriber-removed', subject: 'person' })

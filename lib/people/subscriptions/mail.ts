@@ -6,6 +6,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import {
   importedListFooter,
   importRequestDays,
@@ -29,7 +30,7 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),
-        { link: { label: 'Review and confirm', url: env().siteUrl + paths.subscribeLink(token) } },
+        { link: { label: t('Review and confirm'), url: env().siteUrl + paths.subscribeLink(token) } },
         {
           small: `This link works for ${importRequestDays} days. Not interested? Ignore this email, and nothing happens.`,
         },
@@ -51,10 +52,10 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
       site,
       [
         { text: `Would you like an email whenever ${isolateBidi(site.name)} announces a new event?` },
-        { link: { label: 'Review and confirm', url: env().siteUrl + paths.subscribeLink(token) } },
-        { small: 'This link works for 7 days. Not you? Ignore this email, and nothing happens.' },
+        { link: { label: t('Review and confirm'), url: env().siteUrl + paths.subscribeLink(token) } },
+        { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
       ],
-      'You got this email because someone entered your email address on our site.',
+      t('You got this email because someone entered your email address on our site.'),
     )
   },
 }

@@ -3,6 +3,7 @@ import { checkToken, makeToken, readToken } from '#lib/auth/token'
 import { db } from '#lib/db/client'
 import { findPerson } from '#lib/people/store'
 import { ok, organizersOnly, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   canUndoUnsubscribe,
   importedListFooter,
@@ -65,12 +66,16 @@ export async function getUnsubscribePageData(_actor: Actor, text: string): Promi
 }
 
 export async function getSubscribers(actor: Actor, listQuery: SubscribersQuery): Promise<Result<SubscribersPage>> {
-  return isOrganizer(actor) ? ok(await store.searchSubscribers(listQuery)) : organizersOnly('see subscribers')
+  return isOrganizer(actor)
+    ? ok(await store.searchSubscribers(listQuery))
+    : organizersOnly(t('Only organizers can see subscribers.'))
 }
 
 /** All subscriptions, also ended ones, for the CSV file. */
 export async function getAllSubscribers(actor: Actor): Promise<Result<Subscriber[]>> {
-  return isOrganizer(actor) ? ok(await store.listSubscribers()) : organizersOnly('see subscribers')
+  return isOrganizer(actor)
+    ? ok(await store.listSubscribers())
+    : organizersOnly(t('Only organizers can see subscribers.'))
 }
 
 /** Imported people who were asked to subscribe and have not confirmed. Empty unless the actor is an organizer. */
@@ -80,5 +85,5 @@ export async function getUnconfirmedImportedPeople(actor: Actor, search: string)
 
 export async function getSubscriberEmailFooter(subscriptionId: string): Promise<string> {
   const source = await store.findImportSource(subscriptionId)
-  return source ? importedListFooter(source) : 'You got this email because you asked to hear about future events.'
+  return source ? importedListFooter(source) : t('You got this email because you asked to hear about future events.')
 }

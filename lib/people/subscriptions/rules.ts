@@ -1,5 +1,6 @@
 import type { TokenScope } from '#lib/auth/token'
 import { fail } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Unconfirmed subscription requests are deleted after this many days. */
 export const confirmationDays = 7
@@ -38,7 +39,7 @@ export function canUndoUnsubscribe(subscription: { endedAt: Date | null; undeliv
 }
 
 export function badSubscriptionLink(): ReturnType<typeof fail> {
-  return fail('not-found', 'bad-link', 'This link no longer works, or part of it is missing.')
+  return fail('not-found', 'bad-link', t('This link no longer works, or part of it is missing.'))
 }
 
 export function importedListFooter(source: string): string {

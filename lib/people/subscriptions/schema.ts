@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { emailAddress, id, linkToken, pageNumber, searchText } from '#lib/text'
+import { tLater } from '#lib/translation/t'
 import { formSources, subscriberFilters } from './view.ts'
 
 export const subscribeBody = z.object({
@@ -12,7 +13,7 @@ export const subscribeBody = z.object({
 })
 
 export const subscriptionActionBody = z.object({
-  action: z.enum(['confirm', 'unsubscribe', 'undo'], 'Use one of the buttons.'),
+  action: z.enum(['confirm', 'unsubscribe', 'undo'], { error: tLater('Use one of the buttons.') }),
 })
 export type SubscriptionAction = z.output<typeof subscriptionActionBody>['action']
 

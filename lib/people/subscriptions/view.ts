@@ -1,3 +1,6 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
 /** The places on the site that have a form to subscribe to emails about future events. */
 export const formSources = ['home', 'footer', 'event', 'page'] as const
 export type FormSource = (typeof formSources)[number]
@@ -43,19 +46,21 @@ export type SubscribersPage = {
   unconfirmed: number
 }
 
-const sourceLabels: Record<SubscriptionSource, string> = {
-  home: 'Home page',
-  footer: 'Footer',
-  event: 'Past event',
-  page: 'Sign-up page',
-  rsvp: 'RSVP',
-  settings: 'Settings',
-  api: 'API',
-  import: 'Import, on an organizer’s word',
-  'import-confirmed': 'Import, confirmed by email',
-}
+const sourceLabels = perLanguage(
+  (): Record<SubscriptionSource, string> => ({
+    home: t('Home page'),
+    footer: t('Footer'),
+    event: t('Past event'),
+    page: t('Sign-up page'),
+    rsvp: t('RSVP'),
+    settings: t('Settings'),
+    api: 'API',
+    import: t('Import, on an organizer’s word'),
+    'import-confirmed': t('Import, confirmed by email'),
+  }),
+)
 
 /** The label for where someone subscribed. An unknown source is returned unchanged. */
 export function subscriptionOriginLabel(source: string): string {
-  return Object.hasOwn(sourceLabels, source) ? sourceLabels[source as SubscriptionSource] : source
+  return Object.hasOwn(sourceLabels(), source) ? sourceLabels()[source as SubscriptionSource] : source
 }

@@ -11,6 +11,7 @@ import type { LibraryItem } from '#lib/resources/view-library'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { getSiteTexts } from '#lib/site/queries'
 import type { SiteTexts } from '#lib/site/view'
+import { t } from '#lib/translation/t'
 import * as store from './store.ts'
 import { type BacklinkTarget, listBacklinks, listBrokenLinks } from './store-backlinks.ts'
 import { listLibraryItemsLinkedByTopic, listRelatedLibraryItems } from './store-related-items.ts'
@@ -112,7 +113,7 @@ export async function getResourcePage(actor: Actor, slug: string, page = 1): Pro
 
 /** The `[[links]]` in public texts that have no target, and whether there are more. Only for organizers. */
 export async function getBrokenLinks(actor: Actor): Promise<Result<{ links: BrokenLink[]; hasMore: boolean }>> {
-  if (!mayEditLibrary(actor)) return organizersOnly('see broken links')
+  if (!mayEditLibrary(actor)) return organizersOnly(t('Only organizers can see broken links.'))
   const links = await listBrokenLinks(db(), listLimits.broken + 1)
   return ok({ links: links.slice(0, listLimits.broken), hasMore: links.length > listLimits.broken })
 }

@@ -3,6 +3,7 @@ import type { Element, ElementContent, Root } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { replaceLinks, wikiNameOf } from '#lib/markdown/wiki'
 import { topicSlugOf } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 import { type LinkTarget, linkTargetPathOf } from './view.ts'
 
 /** Points a tree's `[[links]]` at their targets. A broken link becomes plain text, or is marked with `markBroken`. */
@@ -13,7 +14,7 @@ export function withLinkTargets(tree: Root, targets: ReadonlyMap<string, LinkTar
     const target = targets.get(name)
     if (target) return [{ ...link, properties: { href: linkTargetPathOf(target) + headingFragmentOf(link, target) } }]
     if (!markBroken) return link.children
-    return [{ ...link, tagName: 'span', properties: { className: ['broken-link'], title: 'Nothing has this name' } }]
+    return [{ ...link, tagName: 'span', properties: { className: ['broken-link'], title: t('Nothing has this name') } }]
   })
 }
 

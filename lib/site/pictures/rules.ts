@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 
 /** A stored picture, as pages and the API show it. `url` is a path on this site. */
@@ -28,7 +29,7 @@ export const maxPictureBytes = 25 * 1024 * 1024
 export const maxPicturePixels = 100_000_000
 
 /** The message for a file that is too large. The browser shows it before the upload, and the server after. */
-export const pictureTooLarge = 'That picture is over 25 MB. Choose a smaller one.'
+export const pictureTooLarge = () => t('That picture is over 25 MB. Choose a smaller one.')
 
 const startsWith = (bytes: Uint8Array, signature: readonly number[], at = 0) =>
   signature.every((byte, index) => bytes[at + index] === byte)
@@ -60,7 +61,7 @@ const refuse = (use: PictureUse, kind: 'invalid' | 'too-large', code: string, me
 /** Returns a picture's type. Refuses files that are too large or are not pictures. */
 export function checkPicture(bytes: Uint8Array, use: PictureUse): Result<PictureType> {
   if (bytes.length === 0) return noPictureChosenError(use)
-  if (bytes.length > maxPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge)
+  if (bytes.length > maxPictureBytes) return refuse(use, 'too-large', `${use}-too-large`, pictureTooLarge())
   const type = pictureTypeOf(bytes)
   if (type) return ok(type)
   // HEIC gets its own message: its codec is patented, so we cannot decode it.
@@ -69,13 +70,13 @@ export function checkPicture(bytes: Uint8Array, use: PictureUse): Result<Picture
         use,
         'invalid',
         `not-a-${use}`,
-        'We can’t read HEIC pictures. Save it as JPEG or PNG, then choose it again.',
+        t('We can’t read HEIC pictures. Save it as JPEG or PNG, then choose it again.'),
       )
-    : refuse(use, 'invalid', `not-a-${use}`, 'We can’t read that file. Choose a PNG, JPEG, or WebP picture.')
+    : refuse(use, 'invalid', `not-a-${use}`, t('We can’t read that file. Choose a PNG, JPEG, or WebP picture.'))
 }
 
 export function noPictureChosenError(use: PictureUse): Result<never> {
-  return refuse(use, 'invalid', `no-${use}`, 'Choose a picture first.')
+  return refuse(use, 'invalid', `no-${use}`, t('Choose a picture first.'))
 }
 
 export function unreadablePictureError(use: PictureUse): Result<never> {
@@ -83,7 +84,7 @@ export function unreadablePictureError(use: PictureUse): Result<never> {
     use,
     'invalid',
     `not-a-${use}`,
-    'That picture is damaged, so we can’t read it. Choose another PNG, JPEG, or WebP picture.',
+    t('That picture is damaged, so we can’t read it. Choose another PNG, JPEG, or WebP picture.'),
   )
 }
 
@@ -112,7 +113,7 @@ type Header = {
 export function checkPictureMemory(header: Header, free: number, use: PictureUse): Result<null> {
   const perPixel = decodingBytesPerPixel(header)
   if (perPixel === 0 || header.width * header.height * perPixel <= free) return ok(null)
-  const message = 'This server has too little memory for that picture. Make it smaller, then choose it again.'
+  const message = t('This server has too little memory for that picture. Make it smaller, then choose it again.')
   return refuse(use, 'too-large', `${use}-too-large`, message)
 }
 

@@ -11,6 +11,7 @@ import { log } from '#lib/log'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditSite } from '#lib/site/policy'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import {
   convertWebhookBody,
   deliveryOutcomeOf,
@@ -31,9 +32,9 @@ export async function addWebhook(
   actor: Actor,
   { url, kinds, format = 'standard' }: WebhookInput,
 ): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can manage webhooks.'))
   if (isPrivateHost(new URL(url).hostname) && !isAllowedHost(url, env().webhookHosts))
-    return wrongUrl('not-public', notPublicReason)
+    return wrongUrl('not-public', notPublicReason())
   return transaction(async (tx) => {
     if ((await store.listWebhooks(tx)).length >= maxWebhooks)
       return wrongUrl('too-many-webhooks', `You already have ${maxWebhooks} webhooks. Remove one first.`)
@@ -45,7 +46,7 @@ export async function addWebhook(
 
 /** Removes a webhook and its delivery log. Removing it a second time changes nothing. */
 export async function removeWebhook(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can manage webhooks.'))
   return transaction(async (tx) => {
     if (await store.deleteWebhook(tx, id))
       await recordAuditEntry(tx, actor, { act: 'webhook-removed', subject: 'site' })
@@ -55,7 +56,7 @@ export async function removeWebhook(actor: Actor, id: string): Promise<Result<nu
 
 /** Sends a test message to a webhook immediately. The result appears in the delivery log. */
 export async function testWebhook(actor: Actor, id: string): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can manage webhooks.'))
   const { name } = await getSite(actor)
   const text = `A test from ${name}. It works!`
   const body = webhookBody('webhook.test', new Date().toISOString(), {}, text)
@@ -64,17 +65,17 @@ export async function testWebhook(actor: Actor, id: string): Promise<Result<null
     if (added) await recordAuditEntry(tx, actor, { act: 'webhook-tested', subject: 'site' })
     return added
   })
-  if (!deliveryId) return fail('not-found', 'no-such-webhook', 'We can’t find that webhook.')
+  if (!deliveryId) return fail('not-found', 'no-such-webhook', t('We can’t find that webhook.'))
   await attemptDelivery(deliveryId, true)
   return ok(null)
 }
 
 /** Queues a failed message again. */
 export async function resendWebhookMessage(actor: Actor, deliveryId: string): Promise<Result<null>> {
-  if (!mayEditSite(actor)) return organizersOnly('manage webhooks')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can manage webhooks.'))
   return transaction(async (tx) => {
     if (!(await store.retryDelivery(tx, deliveryId)))
-      return fail('conflict', 'not-failed', 'That message arrived, or is still on its way.')
+      return fail('conflict', 'not-failed', t('That message arrived, or is still on its way.'))
     await recordAuditEntry(tx, actor, { act: 'webhook-sent-again', subject: 'site' })
     return ok(null)
   })

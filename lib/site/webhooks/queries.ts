@@ -3,6 +3,7 @@ import { webhookSecret } from '#lib/auth/webhook-key'
 import { db } from '#lib/db/client'
 import { ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditSite } from '#lib/site/policy'
+import { t } from '#lib/translation/t'
 import * as store from './store.ts'
 import { type DeliveryView, type WebhookView, webhookKinds } from './view.ts'
 
@@ -10,7 +11,7 @@ import { type DeliveryView, type WebhookView, webhookKinds } from './view.ts'
 export async function getWebhooks(
   actor: Actor,
 ): Promise<Result<{ webhooks: WebhookView[]; deliveries: DeliveryView[] }>> {
-  if (!mayEditSite(actor)) return organizersOnly('see this')
+  if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can see this.'))
   const [rows, deliveries] = await Promise.all([store.listWebhooks(db()), store.listDeliveries(20)])
   const webhooks = rows.map(({ id, url, kinds, format, stoppedAt }) => ({
     id,

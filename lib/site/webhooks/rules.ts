@@ -1,3 +1,5 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import type { WebhookFormat } from './view.ts'
 
 /** Whether a URL's host is in this allowlist. An entry without a port allows all ports. */
@@ -6,25 +8,27 @@ export function isAllowedHost(url: string, hosts: readonly string[]): boolean {
   return hosts.includes(hostname) || hosts.includes(`${hostname}:${port || (protocol === 'https:' ? 443 : 80)}`)
 }
 
-const allowHost = 'If it’s on your own network, ask whoever runs this site to add its host to WEBHOOK_HOSTS.'
+const allowHost = () => t('If it’s on your own network, ask whoever runs this site to add its host to WEBHOOK_HOSTS.')
 
-export const notPublicReason = `This address isn’t on the public internet. ${allowHost}`
+export const notPublicReason = () => `This address isn’t on the public internet. ${allowHost()}`
 
-const errorMessages: Record<string, string> = {
-  NOT_PUBLIC: notPublicReason,
-  ENOTFOUND: `We can’t find a server with that name. ${allowHost}`,
-  EAI_AGAIN: 'We can’t look up that name right now.',
-  ECONNREFUSED: 'The server refused the connection.',
-  ECONNRESET: 'The server closed the connection.',
-  ETIMEDOUT: 'The server took too long to answer.',
-  CERT_HAS_EXPIRED: 'The server’s certificate has expired.',
-}
+const errorMessages = perLanguage(
+  (): Record<string, string> => ({
+    NOT_PUBLIC: notPublicReason(),
+    ENOTFOUND: `We can’t find a server with that name. ${allowHost()}`,
+    EAI_AGAIN: t('We can’t look up that name right now.'),
+    ECONNREFUSED: t('The server refused the connection.'),
+    ECONNRESET: t('The server closed the connection.'),
+    ETIMEDOUT: t('The server took too long to answer.'),
+    CERT_HAS_EXPIRED: t('The server’s certificate has expired.'),
+  }),
+)
 
 /** Turns an error into a text that tells organizers why a webhook message did not arrive. */
 export function describeDeliveryError(error: unknown): string {
   const code = String((error as { code?: unknown }).code ?? '')
-  return Object.hasOwn(errorMessages, code)
-    ? (errorMessages[code] ?? code)
+  return Object.hasOwn(errorMessages(), code)
+    ? (errorMessages()[code] ?? code)
     : `The request failed${code ? ` (${code})` : ''}.`
 }
 
@@ -79,7 +83,7 @@ export function convertWebhookBody(body: string, format: WebhookFormat): string 
     version: '1.2',
     // Use a TextRun, because Teams would read the text of a TextBlock as Markdown.
     body: lines.map((line) => ({ type: 'RichTextBlock', inlines: [{ type: 'TextRun', text: line }] })),
-    actions: url ? [{ type: 'Action.OpenUrl', title: 'Open', url }] : [],
+    actions: url ? [{ type: t('Action.OpenUrl'), title: t('Open'), url }] : [],
   }
   const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content: card }
   return JSON.stringify({ type: 'message', attachments: [attachment] })

@@ -1,3 +1,6 @@
+import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
+
 export const webhookKinds = ['event.published', 'rsvp.changed', 'notes.published', 'event.changed'] as const
 export type WebhookKind = (typeof webhookKinds)[number]
 
@@ -5,11 +8,13 @@ export type WebhookKind = (typeof webhookKinds)[number]
 export const webhookFormats = ['standard', 'text', 'teams'] as const
 export type WebhookFormat = (typeof webhookFormats)[number]
 
-export const formatLabels: Record<WebhookFormat, string> = {
-  standard: 'Slack, Discord, or a program',
-  text: 'Mattermost (text only)',
-  teams: 'Microsoft Teams',
-}
+export const formatLabels = perLanguage(
+  (): Record<WebhookFormat, string> => ({
+    standard: t('Slack, Discord, or a program'),
+    text: t('Mattermost (text only)'),
+    teams: t('Microsoft Teams'),
+  }),
+)
 
 export const maxWebhooks = 20
 
@@ -33,16 +38,18 @@ export type DeliveryView = {
   lastError: string | null
 }
 
-const kindLabels: Record<string, string> = {
-  'event.published': 'Event published',
-  'event.changed': 'Event changed or canceled',
-  'rsvp.changed': 'RSVP changed',
-  'notes.published': 'Notes published',
-  'webhook.test': 'Test',
-}
+const kindLabels = perLanguage(
+  (): Record<string, string> => ({
+    'event.published': t('Event published'),
+    'event.changed': t('Event changed or canceled'),
+    'rsvp.changed': t('RSVP changed'),
+    'notes.published': t('Notes published'),
+    'webhook.test': t('Test'),
+  }),
+)
 
 export function webhookKindLabel(kind: string): string {
-  return Object.hasOwn(kindLabels, kind) ? (kindLabels[kind] ?? kind) : kind
+  return Object.hasOwn(kindLabels(), kind) ? (kindLabels()[kind] ?? kind) : kind
 }
 
 /** A webhook's URL, truncated for display, because many services put a secret at its end. */

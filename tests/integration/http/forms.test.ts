@@ -15,7 +15,7 @@ import { allowLog } from '#tests/support/strict-log'
 
 allowLog('a route failed')
 
-const body = z.object({ name: label('Your name', 20), code: z.string().optional(), topic: z.string().optional() })
+const body = z.object({ name: label(() => 'Your name', 20), code: z.string().optional(), topic: z.string().optional() })
 
 const usual = { path: '/api/x', method: 'POST', tag: 'a', summary: 'b', body, answers: {} } as const
 const taking = operation({ ...usual, form: true })

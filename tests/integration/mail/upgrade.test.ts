@@ -42,11 +42,11 @@ it('derives the cause of failures that 0.4.0 stored only as text', async () => {
   const refused = 'refused it with 451 at RCPT TO. It said: 451 at DATA. It said: no'
   const refusal = ['RCPT TO', '451 at DATA. It said: no']
   const rows = [
-    ...Object.entries(adviceByCause).flatMap(([cause, advice]) =>
+    ...Object.entries(adviceByCause()).flatMap(([cause, advice]) =>
       advice ? [[`${advice} The mail server ${refused}`, cause, main, ...refusal]] : [],
     ),
     [`The mail server in ${broadcast} ${refused}`, 'unknown', broadcast, ...refusal],
-    [`${adviceByCause.unreachable?.replace(main, broadcast)} (ECONNREFUSED)`, 'unreachable', broadcast, null, null],
+    [`${adviceByCause().unreachable?.replace(main, broadcast)} (ECONNREFUSED)`, 'unreachable', broadcast, null, null],
     ['It came back. The recipient’s server said: 550 5.5.0 No', null, null, null, '550 5.5.0 No'],
     ['The template failed.', null, null, null, null],
   ]

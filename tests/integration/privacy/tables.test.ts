@@ -52,7 +52,7 @@ async function columns(): Promise<string[]> {
 
 const tableOf = (column: string) => column.split('.')[0] ?? ''
 const personalColumns = async () => (await columns()).filter((column) => !impersonal.has(tableOf(column)))
-const staying = afterDeletion.flatMap(({ tables = [] }) => tables)
+const staying = afterDeletion().flatMap(({ tables = [] }) => tables)
 
 async function aPersonEverywhere() {
   const life = await aLife()
@@ -107,7 +107,7 @@ it('counts every table that refers to a person as personal', async () => {
 it('describes every stored column about a person on the privacy page', async () => {
   const tables = [...retentionRules.flatMap(({ table, dependents = [] }) => [table, ...dependents]), ...staying]
   const said = new Set([
-    ...storedUntilDeletion.flatMap((each) => each.columns),
+    ...storedUntilDeletion().flatMap((each) => each.columns),
     ...tables.map((table) => `${table}.*`),
     ...ties,
   ])
@@ -119,7 +119,11 @@ it('describes every stored column about a person on the privacy page', async () 
 it('lists only columns that exist', async () => {
   const all = await columns()
   const known = new Set([...all, ...all.map((column) => `${tableOf(column)}.*`)])
-  expect(storedUntilDeletion.flatMap((each) => each.columns).filter((column) => !known.has(column))).toEqual([])
+  expect(
+    storedUntilDeletion()
+      .flatMap((each) => each.columns)
+      .filter((column) => !known.has(column)),
+  ).toEqual([])
 })
 
 it('has every personal table in the download', async () => {

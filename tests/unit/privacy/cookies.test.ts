@@ -15,6 +15,6 @@ it('the privacy page lists every cookie that the code sets', () => {
       else if (!given.startsWith('name: ')) named.add(`unknown in ${path}: ${given}`)
     }
   }
-  const known = cookies.map(({ name }) => name)
+  const known = cookies().map(({ name }) => name)
   expect([...named].sort()).toEqual(known.toSorted())
 })

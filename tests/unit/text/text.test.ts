@@ -7,9 +7,9 @@ import { reportAnswer } from '#lib/people/schema-conduct-reports'
 import { siteSettings } from '#lib/site/schema'
 import { emailAddress, label, optional, prose, revisionNumber, webAddress } from '#lib/text'
 
-const name = label('Your name', 60)
-const text = prose('The text', 20_000)
-const line = prose('The line', 200, 'one')
+const name = label(() => 'Your name', 60)
+const text = prose(() => 'The text', 20_000)
+const line = prose(() => 'The line', 200, 'one')
 const accepts = (schema: { safeParse(value: unknown): { success: boolean } }, value: unknown) =>
   schema.safeParse(value).success
 
@@ -235,7 +235,7 @@ it.each([
 ])('reads the return path %j as %j', (typed, path) => expect(returnPath.parse(typed)).toBe(path))
 
 it('treats an empty field as missing', () => {
-  const field = optional(label('The topic', 140))
+  const field = optional(label(() => 'The topic', 140))
   expect(field.parse(' ')).toBeUndefined()
   expect(field.parse(undefined)).toBeUndefined()
   expect(field.parse('Leases')).toBe('Leases')

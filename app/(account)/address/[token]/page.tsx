@@ -8,8 +8,9 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getAddressChangePageData } from '#lib/people/queries-account'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Change your email address' }
+export const generateMetadata = (): Metadata => ({ title: t('Change your email address') })
 
 export default async function AddressPage({ params, searchParams }: PageProps<'/address/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
@@ -19,8 +20,8 @@ export default async function AddressPage({ params, searchParams }: PageProps<'/
   if (!link)
     return (
       <InvalidEmailLinkPage
-        lead="Part of it may be missing. Open it from the email again, or ask for a new one in Settings."
-        next={{ href: paths.settings(), label: 'Open Settings' }}
+        lead={t('Part of it may be missing. Open it from the email again, or ask for a new one in Settings.')}
+        next={{ href: paths.settings(), label: t('Open Settings') }}
       />
     )
   return (

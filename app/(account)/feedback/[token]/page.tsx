@@ -8,8 +8,9 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getEvent } from '#lib/events/queries'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getFeedbackPageData } from '#lib/notes/feedback'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Your feedback' }
+export const generateMetadata = (): Metadata => ({ title: t('Your feedback') })
 
 /** The feedback page, linked from a thank-you email. Opening it changes nothing, as email scanners open it too. */
 export default async function FeedbackPage({
@@ -22,11 +23,11 @@ export default async function FeedbackPage({
   const link = await getFeedbackPageData(actor, token)
   if (!link)
     return brokenLinkPage({
-      lead: 'Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.',
+      lead: t('Feedback links work for 90 days after the event. If yours is newer, part of it may be missing.'),
     })
   const draft = await currentFormDraft('feedback-link', (await searchParams).draft)
   const event = await getEvent(actor, link.slug)
-  const kicker = 'Thank you for coming'
+  const kicker = t('Thank you for coming')
   return (
     <Page width="narrow">
       {event ? <RsvpHeader kicker={kicker} event={event} /> : <PageHeader kicker={kicker} title={link.title} />}

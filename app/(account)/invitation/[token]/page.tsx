@@ -29,8 +29,9 @@ import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Your invitation' }
+export const generateMetadata = (): Metadata => ({ title: t('Your invitation') })
 
 /** The page behind “Save my seat” in an invitation email. Opening it saves nothing; only its form does (rule 5). */
 export default async function InvitationPage({
@@ -63,7 +64,7 @@ export default async function InvitationPage({
       <EventPageLayout
         event={event}
         compact
-        kicker={<p className="eyebrow">You’re invited</p>}
+        kicker={<p className="eyebrow">{t('You’re invited')}</p>}
         facts={
           <>
             <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
@@ -71,7 +72,7 @@ export default async function InvitationPage({
           </>
         }
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
-        aside={lastTime ? <TakeawaysCard heading="Last time" of={lastTime} /> : null}
+        aside={lastTime ? <TakeawaysCard heading={t('Last time')} of={lastTime} /> : null}
       >
         <JoinNow event={event} option={join} />
         <div className={cx(join && 'second-choice')}>
@@ -97,7 +98,7 @@ export default async function InvitationPage({
         {rules.length > 0 ? <LabeledDetailsList items={rules} /> : null}
         <WithList rows={event.with} />
         {event.summary ? (
-          <Section title="About this event">
+          <Section title={t('About this event')}>
             <Markdown tree={await resolveLinks(actor, event.summaryTree, { source: `event:${event.id}` })} />
           </Section>
         ) : null}

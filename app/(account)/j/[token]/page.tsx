@@ -10,20 +10,22 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getMeetingLinkPageData } from '#lib/events/meeting-links'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Join online' }
+export const generateMetadata = (): Metadata => ({ title: t('Join online') })
 
 /** A guest's page for joining the call. Only its button joins and records attendance: email scanners open it too. */
 export default async function JoinPage({ params, searchParams }: PageProps<'/j/[token]'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
   const { token } = await params
   const link = await getMeetingLinkPageData(await currentActor(), token)
-  if (!link) return brokenLinkPage({ lead: 'Part of it may be missing. Open it from our last email about the event.' })
+  if (!link)
+    return brokenLinkPage({ lead: t('Part of it may be missing. Open it from our last email about the event.') })
   const draft = await currentFormDraft('join-link', (await searchParams).draft)
   const { title, startsAt, endsAt, timeZone, readerZone, barrier } = link
   return (
     <Page width="narrow">
-      <PageHeader kicker="Join online" title={title} />
+      <PageHeader kicker={t('Join online')} title={title} />
       <DateTimeRow
         event={{ startsAt, endsAt, timeZone, hasTime: true }}
         past={barrier === 'over'}
@@ -35,7 +37,7 @@ export default async function JoinPage({ params, searchParams }: PageProps<'/j/[
         </JoinOnlineMeetingCard>
         {barrier === null || barrier === 'early' || barrier === 'no-address' ? (
           <ButtonLink href={paths.board(link.slug)} variant="secondary" wide>
-            {barrier === null ? 'Open the board' : 'See the topics'}
+            {barrier === null ? t('Open the board') : t('See the topics')}
           </ButtonLink>
         ) : null}
       </div>

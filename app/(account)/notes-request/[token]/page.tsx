@@ -12,8 +12,9 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getNotesRequestPageData } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Get the notes by email' }
+export const generateMetadata = (): Metadata => ({ title: t('Get the notes by email') })
 
 /** Asks to confirm a request for an event's notes by email. Opening the page changes nothing (rule 5). */
 export default async function NotesRequestPage({
@@ -25,9 +26,9 @@ export default async function NotesRequestPage({
   const link = await getNotesRequestPageData(await currentActor(), token)
   if (!link)
     return brokenLinkPage({
-      lead: 'Links work for 7 days. You can read published notes on the event’s page.',
+      lead: t('Links work for 7 days. You can read published notes on the event’s page.'),
       expires: true,
-      next: { href: paths.events(), label: 'See events' },
+      next: { href: paths.events(), label: t('See events') },
     })
   const { subscribe, confirmed, published, event } = link
   const draft = await currentFormDraft('notes-link', (await searchParams).draft)
@@ -40,25 +41,25 @@ export default async function NotesRequestPage({
   )
   return (
     <Page width="narrow">
-      <PageHeader title="Get the notes by email" kicker={event.title} />
+      <PageHeader title={t('Get the notes by email')} kicker={event.title} />
       <Card tone="act" as="section" className="grid gap-5">
         <FormErrors failure={draft?.failure} />
         {confirmed ? (
           <>
-            <Notice tone="success" title="You’re all set.">
+            <Notice tone="success" title={t('You’re all set.')}>
               <p>{promise}</p>
             </Notice>
             <ButtonLink href={published ? paths.notes(event.slug) : paths.events()} wide>
-              {published ? 'Read notes' : 'See upcoming events'}
+              {published ? t('Read notes') : t('See upcoming events')}
             </ButtonLink>
           </>
         ) : (
           <form method="post" action={paths.api.notesRequest(token)} className="grid gap-5">
             <p>
               {promise} {subscribe ? 'We keep a record of when and from where you confirmed. ' : null}
-              <TextLink href={paths.privacy()}>Privacy</TextLink>
+              <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </p>
-            <SubmitButton wide>Confirm</SubmitButton>
+            <SubmitButton wide>{t('Confirm')}</SubmitButton>
           </form>
         )}
       </Card>

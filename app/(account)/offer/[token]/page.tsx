@@ -12,8 +12,9 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getOfferConfirmationPageData } from '#lib/people/offers/queries'
 import { offerFormFor } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Your offer' }
+export const generateMetadata = (): Metadata => ({ title: t('Your offer') })
 
 /** Asks to confirm an offer to help before it goes to the organizers. Opening the page changes nothing (rule 5). */
 export default async function OfferLinkPage({ params, searchParams }: PageProps<'/offer/[token]'>): Promise<ReactNode> {
@@ -22,20 +23,20 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
   const offer = await getOfferConfirmationPageData(await currentActor(), token)
   if (!offer)
     return brokenLinkPage({
-      lead: 'Links work for 7 days, and part of this one may be missing. You can send your offer again.',
+      lead: t('Links work for 7 days, and part of this one may be missing. You can send your offer again.'),
       expires: true,
-      next: { href: paths.getInvolved(), label: 'Get involved' },
+      next: { href: paths.getInvolved(), label: t('Get involved') },
     })
   const draft = await currentFormDraft('offer-link', (await searchParams).draft)
   const { kind, name, email, answers, done } = offer
   return (
     <Page width="narrow">
-      <PageHeader kicker="Your offer" title={offerFormFor(kind, answers).title} />
+      <PageHeader kicker={t('Your offer')} title={offerFormFor(kind, answers).title} />
       <Card tone="act" as="section" className="grid gap-6">
         <FormErrors failure={draft?.failure} />
         {done ? (
-          <Notice tone="success" title="Thank you. The organizers have it.">
-            We’ll answer by email.
+          <Notice tone="success" title={t('Thank you. The organizers have it.')}>
+            {t('We’ll answer by email.')}
           </Notice>
         ) : (
           <p>
@@ -46,7 +47,7 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
         <OfferDetails kind={kind} answers={answers} />
         {done ? null : (
           <form method="post" action={paths.api.offer(token)}>
-            <SubmitButton wide>Confirm and send</SubmitButton>
+            <SubmitButton wide>{t('Confirm and send')}</SubmitButton>
           </form>
         )}
       </Card>

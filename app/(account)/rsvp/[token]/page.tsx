@@ -27,8 +27,9 @@ import { statusOf } from '#lib/http/handler/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Your RSVP' }
+export const generateMetadata = (): Metadata => ({ title: t('Your RSVP') })
 
 /** The page behind the link in an RSVP email. Opening it changes nothing; only its buttons do (rule 5). */
 export default async function RsvpPage({ params, searchParams }: PageProps<'/rsvp/[token]'>): Promise<ReactNode> {
@@ -61,7 +62,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
       : null
   return (
     <Page width="narrow">
-      <RsvpHeader kicker="Your RSVP" event={event}>
+      <RsvpHeader kicker={t('Your RSVP')} event={event}>
         <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
         {confirmed ? null : <LocationRow event={event} words={formatShortPlace(event)} map={false} />}
       </RsvpHeader>
@@ -111,11 +112,11 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
                 link.value.event.slug,
               ),
               ...(directions || photo
-                ? [{ label: 'Getting there', value: <Directions text={directions} photo={photo} /> }]
+                ? [{ label: t('Getting there'), value: <Directions text={directions} photo={photo} /> }]
                 : []),
-              ...(calendarLinks ? [{ label: 'Calendar', value: <AddToCalendar links={calendarLinks} /> }] : []),
+              ...(calendarLinks ? [{ label: t('Calendar'), value: <AddToCalendar links={calendarLinks} /> }] : []),
               {
-                label: 'You',
+                label: t('You'),
                 value: (
                   <>
                     {mayActForGuest ? <bdi className="block wrap-anywhere">{link.value.name}</bdi> : null}

@@ -11,9 +11,10 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { paths } from '#lib/paths'
 import { getAccountDeletionEligibility } from '#lib/privacy/queries'
+import { t } from '#lib/translation/t'
 import { deleteMe } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Delete my account', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Delete my account'), robots: { index: false } })
 
 export default async function DeletePage({ searchParams }: PageProps<'/settings/delete'>): Promise<ReactNode> {
   if ((await currentActor()).kind === 'visitor' && (await searchParams).done) return <AccountDeletedPage />
@@ -21,30 +22,39 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
   const { recent, lastOrganizer, isContact } = await getAccountDeletionEligibility(actor)
   return (
     <Page width="text">
-      <PageHeader title="Delete my account" kicker={<span className="wrap-anywhere">{actor.email}</span>} />
+      <PageHeader title={t('Delete my account')} kicker={<span className="wrap-anywhere">{actor.email}</span>} />
       <Prose>
-        <p>You can’t undo this. Here’s what happens right away:</p>
+        <p>{t('You can’t undo this. Here’s what happens right away:')}</p>
         <ul>
           <li>
-            We delete your name, email address, and settings, along with our records of every email to you. You’re
-            signed out everywhere.
+            {t(
+              'We delete your name, email address, and settings, along with our records of every email to you. You’re signed out everywhere.',
+            )}
           </li>
           {isContact ? (
             <li>
-              Your email address is this site’s contact address. We remove it, so an organizer has to enter a new one.
+              {t(
+                'Your email address is this site’s contact address. We remove it, so an organizer has to enter a new one.',
+              )}
             </li>
           ) : null}
-          <li>We cancel your RSVPs for upcoming events and take them off your calendar.</li>
+          <li>{t('We cancel your RSVPs for upcoming events and take them off your calendar.')}</li>
           <li>
-            Your topics, notes, and votes stay on their boards, but without your name. No one can tell they were yours.
+            {t(
+              'Your topics, notes, and votes stay on their boards, but without your name. No one can tell they were yours.',
+            )}
           </li>
-          <li>If others mentioned you by name, that stays. Ask the organizers to change it.</li>
+          <li>{t('If others mentioned you by name, that stays. Ask the organizers to change it.')}</li>
         </ul>
       </Prose>
       <div className="mt-8">
         {lastOrganizer ? (
-          <Notice tone="warning" title="You’re the only organizer.">
-            <p>Someone has to run this site. Make someone else an organizer first. Then you can delete your account.</p>
+          <Notice tone="warning" title={t('You’re the only organizer.')}>
+            <p>
+              {t(
+                'Someone has to run this site. Make someone else an organizer first. Then you can delete your account.',
+              )}
+            </p>
           </Notice>
         ) : recent ? (
           <Card>
@@ -53,12 +63,12 @@ export default async function DeletePage({ searchParams }: PageProps<'/settings/
         ) : (
           <Card>
             <p className="mb-5">
-              Please sign in again first, so no one else can delete your account from a browser you left open.
+              {t('Please sign in again first, so no one else can delete your account from a browser you left open.')}
             </p>
             <form method="post" action={paths.api.signIn()}>
               <input type="hidden" name="email" value={actor.email} />
               <input type="hidden" name="to" value={paths.forgetMe()} />
-              <SubmitButton>Email me a link</SubmitButton>
+              <SubmitButton>{t('Email me a link')}</SubmitButton>
             </form>
           </Card>
         )}
@@ -71,10 +81,10 @@ function AccountDeletedPage(): ReactNode {
   return (
     <Page width="narrow">
       <PageHeader
-        title="Your account is deleted"
-        lead="We’ll confirm it in one last email. Thanks for the coffee, and come back anytime."
+        title={t('Your account is deleted')}
+        lead={t('We’ll confirm it in one last email. Thanks for the coffee, and come back anytime.')}
       />
-      <ButtonLink href={paths.home()}>Go to the home page</ButtonLink>
+      <ButtonLink href={paths.home()}>{t('Go to the home page')}</ButtonLink>
     </Page>
   )
 }

@@ -12,8 +12,9 @@ import { env } from '#lib/env'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getSignInRequest } from '#lib/people/queries'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Enter your code' }
+export const generateMetadata = (): Metadata => ({ title: t('Enter your code') })
 
 export default async function SignInCodePage({ searchParams }: PageProps<'/sign-in/code'>): Promise<ReactNode> {
   setTokenPagePrivacyHeaders()
@@ -25,26 +26,28 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
     return (
       <Page width="narrow">
         <PageHeader
-          title="Signing in needs cookies"
-          lead="Your browser didn’t keep ours. Allow cookies for this site, then ask for a new email. You can read everything without signing in."
+          title={t('Signing in needs cookies')}
+          lead={t(
+            'Your browser didn’t keep ours. Allow cookies for this site, then ask for a new email. You can read everything without signing in.',
+          )}
         />
-        <ButtonLink href={paths.signIn()}>Try again</ButtonLink>
+        <ButtonLink href={paths.signIn()}>{t('Try again')}</ButtonLink>
       </Page>
     )
   if (!open)
     return (
       <Page width="narrow">
         <PageHeader
-          title="This code no longer works"
-          lead="Codes work for 10 minutes and 5 tries, in the browser you started in."
+          title={t('This code no longer works')}
+          lead={t('Codes work for 10 minutes and 5 tries, in the browser you started in.')}
         />
-        <ButtonLink href={paths.signIn()}>Get a new code</ButtonLink>
+        <ButtonLink href={paths.signIn()}>{t('Get a new code')}</ButtonLink>
       </Page>
     )
   return (
     <Page width="narrow">
       <PageHeader
-        title="Check your email"
+        title={t('Check your email')}
         lead={
           <>
             We emailed <strong className="wrap-anywhere">{open.email}</strong>. Open the link, or enter the code here.
@@ -57,8 +60,8 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
           <input type="hidden" name="request" value={String(request)} />
           <TextInput
             name="code"
-            label="Code"
-            hint="Six digits"
+            label={t('Code')}
+            hint={t('Six digits')}
             inputMode="numeric"
             autoComplete="one-time-code"
             maxLength={12}
@@ -69,7 +72,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
           {draft?.failure.code === 'name-needed' ? (
             <TextInput
               name="name"
-              label="Your name"
+              label={t('Your name')}
               autoComplete="name"
               maxLength={60}
               required
@@ -77,7 +80,7 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
               errors={draft.failure.fields?.name}
             />
           ) : null}
-          <SubmitButton wide>Sign in</SubmitButton>
+          <SubmitButton wide>{t('Sign in')}</SubmitButton>
         </form>
       </Card>
       {env().mode === 'local' ? (

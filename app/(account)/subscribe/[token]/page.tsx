@@ -13,8 +13,9 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getSubscribePageData } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Confirm your subscription' }
+export const generateMetadata = (): Metadata => ({ title: t('Confirm your subscription') })
 
 /** Asks to confirm a subscription to future events. Opening the page changes nothing (rule 5). */
 export default async function ConfirmPage({
@@ -26,27 +27,27 @@ export default async function ConfirmPage({
   const [link, site] = await Promise.all([getSubscribePageData(await currentActor(), token), currentSite()])
   if (!link)
     return brokenLinkPage({
-      lead: 'Links work for 7 days. Sign up again to get a new one.',
+      lead: t('Links work for 7 days. Sign up again to get a new one.'),
       expires: true,
-      next: { href: paths.subscribe(), label: 'Sign up again' },
+      next: { href: paths.subscribe(), label: t('Sign up again') },
     })
   const draft = await currentFormDraft('subscription-link', (await searchParams).draft)
   const email = <strong className="wrap-anywhere">{link.email}</strong>
   return (
     <Page width="narrow">
-      <PageHeader title="Invitations to future events" kicker={site.name} />
+      <PageHeader title={t('Invitations to future events')} kicker={site.name} />
       <Card tone="act" as="section" className="grid gap-5">
         <FormErrors failure={draft?.failure} />
         {link.unsubscribe ? (
           <>
-            <Notice tone="success" title="You’re on the list.">
+            <Notice tone="success" title={t('You’re on the list.')}>
               We’ll email {email} when we announce an event.
             </Notice>
             <ButtonLink href={paths.events()} wide>
-              See upcoming events
+              {t('See upcoming events')}
             </ButtonLink>
             <p className="text-fine text-muted">
-              Changed your mind? <TextLink href={paths.unsubscribe(link.unsubscribe)}>Unsubscribe</TextLink>
+              Changed your mind? <TextLink href={paths.unsubscribe(link.unsubscribe)}>{t('Unsubscribe')}</TextLink>
             </p>
           </>
         ) : (
@@ -54,9 +55,9 @@ export default async function ConfirmPage({
             <input type="hidden" name="action" value="confirm" />
             <p>
               We’ll email {email} when we announce an event, until you unsubscribe. We keep a record of when and from
-              where you confirmed. <TextLink href={paths.privacy()}>Privacy</TextLink>
+              where you confirmed. <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </p>
-            <SubmitButton wide>Confirm</SubmitButton>
+            <SubmitButton wide>{t('Confirm')}</SubmitButton>
           </form>
         )}
       </Card>

@@ -8,8 +8,9 @@ import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getUnsubscribePageData } from '#lib/people/subscriptions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Unsubscribe' }
+export const generateMetadata = (): Metadata => ({ title: t('Unsubscribe') })
 
 /** The unsubscribe page needs no sign-in. Only its button unsubscribes, as link scanners open the page too. */
 export default async function UnsubscribePage({
@@ -21,13 +22,13 @@ export default async function UnsubscribePage({
   const [link, site] = await Promise.all([getUnsubscribePageData(await currentActor(), token), currentSite()])
   if (!link)
     return brokenLinkPage({
-      lead: 'Part of it may be missing. Open it from the email again, or copy the whole address.',
-      next: { href: paths.home(), label: 'Go to the home page' },
+      lead: t('Part of it may be missing. Open it from the email again, or copy the whole address.'),
+      next: { href: paths.home(), label: t('Go to the home page') },
     })
   const draft = await currentFormDraft('subscription-link', (await searchParams).draft)
   return (
     <Page width="narrow">
-      <PageHeader title="Invitations to future events" kicker={site.name} />
+      <PageHeader title={t('Invitations to future events')} kicker={site.name} />
       <UnsubscribeCard token={token} link={link} failure={draft?.failure} />
     </Page>
   )

@@ -8,8 +8,9 @@ import { getSlugByJoinCode } from '#lib/board/queries'
 import { withCurrentQueryString } from '#lib/http/keep-query-string'
 import { setResponseStatus } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Join a board', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Join a board'), robots: { index: false } })
 
 /** Redirects from a board's join code to the board. For an unknown code, shows the form to enter it again. */
 export default async function JoinByCodePage({ params, searchParams }: PageProps<'/b/[code]'>): Promise<ReactNode> {
@@ -19,7 +20,7 @@ export default async function JoinByCodePage({ params, searchParams }: PageProps
   setResponseStatus(404)
   return (
     <Page width="text">
-      <PageHeader title="Join a board" />
+      <PageHeader title={t('Join a board')} />
       <FindBoardForm wrong />
     </Page>
   )

@@ -50,6 +50,7 @@ import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { cancelSeat, claim, giveBack, publishDraft, saveSeat, showName, undoCancel } from './actions.ts'
 
 type Props = PageProps<'/events/[slug]'>
@@ -62,7 +63,7 @@ const readEvent = cache(async (slug: string) => getEvent(await currentActor(), s
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const event = await readEvent((await params).slug)
-  if (!event) return { title: 'Not found' }
+  if (!event) return { title: t('Not found') }
   return {
     title: escapeTitle(event.title),
     description: eventDescriptionExcerptOf(event, 160),
@@ -84,14 +85,14 @@ function talkDetailRowsOf(talks: readonly string[]): { label: string; value: Rea
       {talk}
     </span>
   ))
-  return talks.length === 0 ? [] : [{ label: talks.length === 1 ? 'Talk' : 'Talks', value }]
+  return talks.length === 0 ? [] : [{ label: talks.length === 1 ? t('Talk') : t('Talks'), value }]
 }
 
 export default async function EventPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const { slug } = await params
   const found = await readEvent(slug)
-  if (!found) return notFoundPage('We can’t find that event. It may have moved or been removed.')
+  if (!found) return notFoundPage(t('We can’t find that event. It may have moved or been removed.'))
   if (found.slug !== slug) redirect(withCurrentQueryString(paths.event(found.slug), await searchParams))
   // Only organizers can load a draft event. They see it as guests will once it is published.
   const draftEvent = found.status === 'draft' ? await getEventWithGuestCounts(actor, found.id) : null
@@ -172,7 +173,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
   const shortcut =
     isNew && !sent && !formDraft && !againDraft
       ? { href: '#rsvp', plain: true, children: title }
-      : past && event.hasNotes && { href: paths.notes(event.slug), children: 'Read the notes' }
+      : past && event.hasNotes && { href: paths.notes(event.slug), children: t('Read the notes') }
   const facts = [
     ...guestAccessRowsOf(access && join ? { ...access, joinUrl: null } : access, event.slug),
     ...talkDetailRowsOf(talks),
@@ -180,7 +181,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
     ...(event.rsvpsUntil && !over
       ? [
           {
-            label: 'RSVP by',
+            label: t('RSVP by'),
             value: <Deadline until={event.rsvpsUntil} timeZone={event.timeZone} readerZone={timeZoneOfActor(actor)} />,
           },
         ]
@@ -206,18 +207,18 @@ export default async function EventPage({ params, searchParams }: Props): Promis
       <EventPageLayout
         event={event}
         compact={join !== null}
-        kicker={live ? <Badge tone="now">Live now</Badge> : null}
+        kicker={live ? <Badge tone="now">{t('Live now')}</Badge> : null}
         facts={
           <>
             {cancelled ? (
-              <Notice tone="warning" title="This event is canceled." className="basis-full">
+              <Notice tone="warning" title={t('This event is canceled.')} className="basis-full">
                 {event.cancelReason ? <CancelReason text={event.cancelReason} /> : null}
               </Notice>
             ) : null}
             <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)}>
               {over ? null : (
                 <a href={paths.eventCalendar(event.slug)} inert={inert}>
-                  Add to calendar
+                  {t('Add to calendar')}
                 </a>
               )}
             </DateTimeRow>
@@ -234,9 +235,9 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}
         aside={
           warmUp?.lastTime ? (
-            <TakeawaysCard heading="Last time" of={warmUp.lastTime} />
+            <TakeawaysCard heading={t('Last time')} of={warmUp.lastTime} />
           ) : highlights?.takeaways.length ? (
-            <TakeawaysCard heading="Takeaways" of={highlights} />
+            <TakeawaysCard heading={t('Takeaways')} of={highlights} />
           ) : null
         }
       >
@@ -266,7 +267,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
           ) : null}
           {!preview && (event.moderates || isOrganizer(actor)) ? (
             <ButtonLink href={paths.organizeEvent(event.id)} variant="secondary">
-              {past ? 'See who RSVP’d' : 'See who’s going'}
+              {past ? t('See who RSVP’d') : t('See who’s going')}
             </ButtonLink>
           ) : null}
         </div>
@@ -274,12 +275,12 @@ export default async function EventPage({ params, searchParams }: Props): Promis
         {highlights?.photo ? <UploadedPicture picture={highlights.photo} lazy /> : null}
         <TopicsSoFar board={board} slug={event.slug} past={over} waiting={warmUp?.waiting} />
         {directions || photo ? (
-          <Section title="Getting there">
+          <Section title={t('Getting there')}>
             <Directions text={directions} photo={photo} />
           </Section>
         ) : null}
         {roles.length > 0 ? (
-          <Section id="roles" title={roles.some(({ open }) => open > 0) ? 'Help out' : 'Who does what'}>
+          <Section id="roles" title={roles.some(({ open }) => open > 0) ? t('Help out') : t('Who does what')}>
             <RoleList
               event={event}
               roles={roles}
@@ -290,7 +291,7 @@ export default async function EventPage({ params, searchParams }: Props): Promis
           </Section>
         ) : null}
         {event.links.length > 0 ? (
-          <Section title="Links">
+          <Section title={t('Links')}>
             <ul className="grid gap-2">
               {event.links.map(({ label, url }) => (
                 <li key={url}>

@@ -11,17 +11,18 @@ import { currentActor, currentFormDraft, currentSentForm } from '#lib/auth/curre
 import { env } from '#lib/env'
 import { paths } from '#lib/paths'
 import { isOfferKind, isTalkRequestForm, offerFormFor } from '#lib/people/offers/view-forms'
+import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/get-involved/[kind]'>
 
 export async function generateMetadata({ params, searchParams }: Props): Promise<Metadata> {
   const { kind } = await params
-  return { title: isOfferKind(kind) ? offerFormFor(kind, await searchParams).title : 'Not found' }
+  return { title: isOfferKind(kind) ? offerFormFor(kind, await searchParams).title : t('Not found') }
 }
 
 export default async function OfferPage({ params, searchParams }: Props): Promise<ReactNode> {
   const { kind } = await params
-  if (!isOfferKind(kind)) return notFoundPage('We can’t find that page. You can volunteer, speak, or lend a room.')
+  if (!isOfferKind(kind)) return notFoundPage(t('We can’t find that page. You can volunteer, speak, or lend a room.'))
   const asked = await searchParams
   const { draft: draftId, said } = asked
   const side = isTalkRequestForm(kind, asked) ? 'learn' : undefined
@@ -31,7 +32,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
   const mailbox = env().mode === 'local' ? paths.localMail() : null
   return (
     <Page width="text">
-      <PageHeader kicker="Get involved" title={title} lead={lead} />
+      <PageHeader kicker={t('Get involved')} title={title} lead={lead} />
       {said === 'sent' ? (
         <ConfirmOfferByEmailNotice kind={kind} side={side} mailbox={mailbox} sentTo={await currentSentForm('offer')} />
       ) : null}
@@ -49,7 +50,7 @@ export default async function OfferPage({ params, searchParams }: Props): Promis
         </Card>
       )}
       <p className="mt-10">
-        <TextLink href={paths.getInvolved()}>See all ways to get involved</TextLink>
+        <TextLink href={paths.getInvolved()}>{t('See all ways to get involved')}</TextLink>
       </p>
     </Page>
   )

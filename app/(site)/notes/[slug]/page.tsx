@@ -23,6 +23,7 @@ import { paths } from '#lib/paths'
 import { getLinkedLibraryItems, getNextEventAcceptingTopics } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/notes/[slug]'>
 
@@ -30,7 +31,7 @@ const getCachedNotes = cache(async (slug: string) => getNotes(await currentActor
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const notes = await getCachedNotes((await params).slug)
-  if (!notes) return { title: 'Not found' }
+  if (!notes) return { title: t('Not found') }
   return {
     title: `Notes: ${escapeTitle(notes.event.title)}`,
     description: excerptOf(notes.tree, 160),
@@ -47,7 +48,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function NotesPage({ params, searchParams }: Props): Promise<ReactNode> {
   const { slug } = await params
   const notes = await getCachedNotes(slug)
-  if (!notes) return notFoundPage('We can’t find those notes. They may not be published yet.')
+  if (!notes) return notFoundPage(t('We can’t find those notes. They may not be published yet.'))
   if (notes.event.slug !== slug) redirect(paths.notes(notes.event.slug))
   const actor = await currentActor()
   const { event, extras, status, mayEdit } = notes
@@ -61,8 +62,8 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
   return (
     <Page>
       {status === 'draft' ? (
-        <Notice tone="warning" title="This is a draft." className="mb-8">
-          Only organizers and this event’s moderators and note-takers can see it.
+        <Notice tone="warning" title={t('This is a draft.')} className="mb-8">
+          {t('Only organizers and this event’s moderators and note-takers can see it.')}
         </Notice>
       ) : null}
       <div className="notes-page">
@@ -71,13 +72,13 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
         </div>
         <PageHeader
           className="mb-0! [grid-area:head]"
-          kicker={<BackLink to={[['Notes', paths.allNotes()]]} />}
+          kicker={<BackLink to={[[t('Notes'), paths.allNotes()]]} />}
           title={event.title}
           lead={<span className="-mt-2 block text-body">{formatDay(new Date(event.startsAt), event.timeZone)}</span>}
           actions={
             mayEdit ? (
               <ButtonLink href={paths.organizeNotes(event.id)} variant="secondary" size="small">
-                Edit notes
+                {t('Edit notes')}
               </ButtonLink>
             ) : null
           }

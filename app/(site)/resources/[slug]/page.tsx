@@ -25,6 +25,7 @@ import { libraryKinds } from '#lib/resources/view-library'
 import { entryKinds, minutesToRead, tableOfContentsOf } from '#lib/resources/view-library-page'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/resources/[slug]'>
 
@@ -33,7 +34,7 @@ const getCachedEntry = cache(async (slug: string) => getEntry(await currentActor
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const entry = await getCachedEntry((await params).slug)
-  if (!entry) return { title: 'Not found' }
+  if (!entry) return { title: t('Not found') }
   return {
     title: escapeTitle(entry.title),
     description: entry.description,
@@ -45,13 +46,13 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function EntryPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const entry = await getCachedEntry((await params).slug)
-  if (!entry) return notFoundPage('We can’t find that page in our library. It may have been taken down.')
+  if (!entry) return notFoundPage(t('We can’t find that page in our library. It may have been taken down.'))
   const { kind, title, description, author, day, words, status, tree, ideas, sources, newer, older } = entry
   const [next, backlinks] = await Promise.all([
     ideas.length > 0 ? getNextEventAcceptingTopics(actor) : null,
     getBacklinks(actor, { kind: 'page', id: entry.id }, pageNumber.parse((await searchParams).page)),
   ])
-  const facts = [entryKinds[kind], dayInWords(day), author, `${minutesToRead(words)}\u00a0min\u00a0to\u00a0read`]
+  const facts = [entryKinds()[kind], dayInWords(day), author, `${minutesToRead(words)}\u00a0min\u00a0to\u00a0read`]
   return (
     <Page>
       <article aria-labelledby="entry-title">
@@ -59,8 +60,8 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
           kicker={
             <BackLink
               to={[
-                ['Library', paths.resources()],
-                [libraryKinds.page.many, paths.resources('page')],
+                [t('Library'), paths.resources()],
+                [libraryKinds().page.many, paths.resources('page')],
               ]}
             />
           }
@@ -73,14 +74,14 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
           actions={
             entry.mayEdit ? (
               <ButtonLink href={paths.organizeEntry(entry.id)} variant="secondary">
-                Edit
+                {t('Edit')}
               </ButtonLink>
             ) : null
           }
         />
         {status === 'draft' ? (
-          <Notice tone="warning" title="This is a draft." className="mb-8">
-            Only organizers can see it.
+          <Notice tone="warning" title={t('This is a draft.')} className="mb-8">
+            {t('Only organizers can see it.')}
           </Notice>
         ) : null}
         <div className="entry-columns">
@@ -99,14 +100,14 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
         <JsonLd
           data={{
             '@context': 'https://schema.org',
-            '@type': 'Article',
+            '@type': t('Article'),
             headline: title,
             description,
             datePublished: day,
             dateModified: entry.updatedAt,
             wordCount: words,
-            ...(author && { author: { '@type': 'Person', name: author } }),
-            publisher: { '@type': 'Organization', name: (await currentSite()).name },
+            ...(author && { author: { '@type': t('Person'), name: author } }),
+            publisher: { '@type': t('Organization'), name: (await currentSite()).name },
             mainEntityOfPage: env().siteUrl + paths.entry(entry.slug),
           }}
         />

@@ -15,6 +15,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag, getTagPage } from '#lib/resources/tags'
+import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/tags/[tag]'>
 
@@ -23,7 +24,7 @@ const getCachedTag = cache(async (name: string) => getTag(await currentActor(), 
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const tag = await getCachedTag((await params).tag)
-  if (!tag) return { title: 'Not found' }
+  if (!tag) return { title: t('Not found') }
   return {
     title: escapeTitle(`Tag: ${tag.name}`),
     description: `Our discussions, talks, and reading on ${tag.name}.`,
@@ -34,7 +35,7 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function TagPage({ params, searchParams }: Props): Promise<ReactNode> {
   const actor = await currentActor()
   const tag = await getCachedTag((await params).tag)
-  if (!tag) return notFoundPage('Nothing in our library has that tag.')
+  if (!tag) return notFoundPage(t('Nothing in our library has that tag.'))
   const { discussions, shelves } = await getTagPage(actor, tag)
   const mayEdit = mayEditLibrary(actor)
   return (
@@ -44,8 +45,8 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
         kicker={
           <BackLink
             to={[
-              ['Library', paths.resources()],
-              ['Tags', paths.tags()],
+              [t('Library'), paths.resources()],
+              [t('Tags'), paths.tags()],
             ]}
           />
         }
@@ -53,7 +54,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
         actions={
           mayEdit ? (
             <ButtonLink href={paths.organizeTag(tag.key)} variant="secondary">
-              Edit
+              {t('Edit')}
             </ButtonLink>
           ) : null
         }
@@ -62,7 +63,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
         <TagDefinition tag={tag} />
         <div className="grid gap-4 md:row-span-2">
           <Card as="section">
-            <h2 className="eyebrow mb-3">Place on the adoption curve</h2>
+            <h2 className="eyebrow mb-3">{t('Place on the adoption curve')}</h2>
             <AdoptionStage stage={tag.stage} />
           </Card>
           {tag.uses > 0 ? (
@@ -73,7 +74,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
         </div>
         <div className="min-w-0">
           {discussions.length > 0 ? (
-            <Section title="Latest discussions">
+            <Section title={t('Latest discussions')}>
               <DiscussionList discussions={discussions} />
             </Section>
           ) : null}
@@ -83,7 +84,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
               {hasMore ? (
                 <p className="mt-4">
                   <TextLink href={paths.resources(kind, { tag: tag.key })}>
-                    {kind ? `See all ${kind}s` : 'See everything with this tag'}
+                    {kind ? `See all ${kind}s` : t('See everything with this tag')}
                   </TextLink>
                 </p>
               ) : null}

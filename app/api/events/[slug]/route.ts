@@ -3,8 +3,9 @@ import { getEvent } from '#lib/events/queries'
 import { toEventView } from '#lib/events/view'
 import { handle } from '#lib/http/handler/handle-json-route'
 import { fail, ok } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 export const GET = handle(readEvent, async ({ actor, params }) => {
   const event = await getEvent(actor, params.slug)
-  return event ? ok(toEventView(event)) : fail('not-found', 'no-such-event', 'We can’t find that event.')
+  return event ? ok(toEventView(event)) : fail('not-found', 'no-such-event', t('We can’t find that event.'))
 })

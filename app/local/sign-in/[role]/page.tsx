@@ -10,8 +10,9 @@ import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { getSamplePersonForSignIn } from '#lib/people/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Sign in' }
+export const generateMetadata = (): Metadata => ({ title: t('Sign in') })
 
 /** The page behind the sign-in links that `npm start` prints. Only in local mode, and only from localhost. */
 export default async function LocalSignInPage({ params }: PageProps<'/local/sign-in/[role]'>): Promise<ReactNode> {
@@ -25,8 +26,8 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
   return (
     <Page width="narrow">
       <PageHeader
-        kicker="Local mode"
-        title="Sign in"
+        kicker={t('Local mode')}
+        title={t('Sign in')}
         lead={
           <>
             You’ll be signed in as <strong dir="auto">{person.name}</strong>,{' '}
@@ -37,7 +38,7 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
       />
       <form method="post" action={paths.api.localSignIn()}>
         <input type="hidden" name="role" value={role} />
-        <SubmitButton>Sign in</SubmitButton>
+        <SubmitButton>{t('Sign in')}</SubmitButton>
       </form>
     </Page>
   )
@@ -52,15 +53,15 @@ function NoAccountYet({ role }: { role: 'organizer' | 'member' }): ReactNode {
   )
   const member = (
     <>
-      <TextLink href={paths.signIn()}>Sign in</TextLink> with any email address, then open the{' '}
+      <TextLink href={paths.signIn()}>{t('Sign in')}</TextLink> with any email address, then open the{' '}
       <TextLink href={paths.localMail()}>mailbox</TextLink>.
     </>
   )
   return (
     <Page width="narrow">
       <PageHeader
-        kicker="Local mode"
-        title={role === 'organizer' ? 'There’s no organizer yet' : 'There’s no member yet'}
+        kicker={t('Local mode')}
+        title={role === 'organizer' ? t('There’s no organizer yet') : t('There’s no member yet')}
         lead={role === 'organizer' ? organizer : member}
       />
     </Page>

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { announcementStatusText } from '#components/events/messages/announcement-texts.ts'
 import { env } from '#lib/env'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
+import { t } from '#lib/translation/t'
 
 type Props = { announcement: AnnouncementState; timeZone: string }
 
@@ -11,7 +12,7 @@ export function AnnouncementStatus({ announcement, timeZone }: Props): ReactNode
   if (env().mailUrl || announcement.state === 'closed') return status
   return (
     <>
-      {status} <strong>Until this site is online, invitations reach only the local mailbox.</strong>
+      {status} <strong>{t('Until this site is online, invitations reach only the local mailbox.')}</strong>
     </>
   )
 }

@@ -13,9 +13,10 @@ import { getEventWithGuestCounts } from '#lib/events/queries'
 import { eventUrl } from '#lib/events/queries-calendar'
 import { paths } from '#lib/paths'
 import { getOffersForEvent } from '#lib/people/offers/queries'
+import { t } from '#lib/translation/t'
 import { publish, remove, restore, withdraw } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: event', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: event'), robots: { index: false } })
 
 export default async function OrganizeEventPage({
   params,

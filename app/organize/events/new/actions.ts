@@ -12,6 +12,7 @@ import { parse } from '#lib/http/handler/parse-with-schema'
 import { runAction } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
 import { wrongField } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Saves a new event as a draft and opens it. If the event repeats, a series is created. */
 export async function saveNewEvent(_before: FormState, form: FormData): Promise<SeriesState> {
@@ -23,7 +24,7 @@ export async function saveNewEvent(_before: FormState, form: FormData): Promise<
   if (isRepeating(values)) {
     if (event.value.links.length > 0)
       return {
-        failure: wrongField('links', 'A series has no links. Add them to its events afterward.').failure,
+        failure: wrongField('links', t('A series has no links. Add them to its events afterward.')).failure,
         values,
       }
     const series = await previewOrCreateSeries(

@@ -15,13 +15,14 @@ import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { saveNewEvent } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: new event', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: new event'), robots: { index: false } })
 
 export default async function NewEventPage({ searchParams }: PageProps<'/organize/events/new'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeNewEvent())
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const { from } = await searchParams
   const copied = typeof from === 'string' && isId(from) ? await getEventWithGuestCounts(actor, from) : null
   const [site, last] = await Promise.all([currentSite(), getLatestEvent(actor)])
@@ -33,7 +34,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
       <OrganizeNav active="events" />
       <PageHeader
         kicker={copied?.ok ? `Copy of ${copied.value.title}` : null}
-        title="New event"
+        title={t('New event')}
         lead={copied?.ok ? inheritedPrivacyText(copied.value) : null}
       />
       <EventForm
@@ -42,8 +43,8 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
         values={values}
         extras={await getCoverAndVenue(actor, copied?.ok ? { of: 'event', id: copied.value.id } : null, values.place)}
         zones={zoneOptions()}
-        button="Save draft"
-        hint="Only organizers see it until you publish it."
+        button={t('Save draft')}
+        hint={t('Only organizers see it until you publish it.')}
       />
     </Page>
   )

@@ -16,10 +16,11 @@ import { getDeadLinkReport } from '#lib/resources/link-check'
 import { deadProblems } from '#lib/resources/view-link-check'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { formatCount, formatNumber } from '#lib/wording'
 import { switchCheck } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: dead links', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: dead links'), robots: { index: false } })
 
 export default async function DeadLinksPage({
   searchParams,
@@ -41,35 +42,35 @@ export default async function DeadLinksPage({
       <OrganizeNav active="dead-links" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        title="Dead links"
+        title={t('Dead links')}
         lead={lead}
         actions={
           <>
             {isRunning ? (
               <ButtonLink href={paths.organizeDeadLinks()} plain>
-                Refresh
+                {t('Refresh')}
               </ButtonLink>
             ) : null}
             <SingleButtonForm action={switchCheck} fields={{ to: isRunning ? 'stop' : 'start' }}>
               <SubmitButton variant={isRunning ? 'secondary' : 'primary'}>
-                {isRunning ? 'Stop checking' : 'Check all links'}
+                {isRunning ? t('Stop checking') : t('Check all links')}
               </SubmitButton>
             </SingleButtonForm>
           </>
         }
       />
-      {gone ? <DeadLinkTable caption="Dead links" links={gone} /> : null}
+      {gone ? <DeadLinkTable caption={t('Dead links')} links={gone} /> : null}
       {dead > 0 ? null : (
         <EmptyState>
           {total === 0
-            ? 'We can visit the web address of each resource, and list those that no longer work.'
+            ? t('We can visit the web address of each resource, and list those that no longer work.')
             : `We found no dead links${isRunning ? ' so far' : ''}.`}
         </EmptyState>
       )}
       {unknown ? (
-        <Section title="Couldn’t check">
-          <p className="mb-5">These links may still work. Open each one before you remove it.</p>
-          <DeadLinkTable caption="Links that we couldn’t check" links={unknown} />
+        <Section title={t('Couldn’t check')}>
+          <p className="mb-5">{t('These links may still work. Open each one before you remove it.')}</p>
+          <DeadLinkTable caption={t('Links that we couldn’t check')} links={unknown} />
         </Section>
       ) : null}
       <Pager page={page} pages={pages} href={paths.organizeDeadLinks} />

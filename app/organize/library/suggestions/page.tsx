@@ -14,9 +14,10 @@ import { getNewUrlsFromNotes } from '#lib/board/queries-urls-in-notes'
 import { paths } from '#lib/paths'
 import { folderDecision } from '#lib/resources/schema'
 import { getSuggestions } from '#lib/resources/suggestions'
+import { t } from '#lib/translation/t'
 import { approve, decideFolder, setAside } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: suggestions', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: suggestions'), robots: { index: false } })
 
 export default async function SuggestionsPage({
   searchParams,
@@ -34,7 +35,7 @@ export default async function SuggestionsPage({
       <Page className="group/organize">
         <OrganizeNav active="suggestions" />
         <SuccessNotice done={query.done} />
-        <BackLink to={[['Suggestions', paths.organizeSuggestions()]]} />
+        <BackLink to={[[t('Suggestions'), paths.organizeSuggestions()]]} />
         <PageHeader title={folder.name} />
         <div className="grid gap-6">
           <FolderButtons folder={folder.name} count={folder.count} decide={decideFolder} />
@@ -51,31 +52,31 @@ export default async function SuggestionsPage({
     <Page className="group/organize">
       <OrganizeNav active="suggestions" />
       <SuccessNotice done={query.done} />
-      <PageHeader title="Suggestions" />
+      <PageHeader title={t('Suggestions')} />
       <div>
         {waiting + imported + ofNotes.length + ofBoards.length === 0 ? (
           <EmptyState>
-            Nothing to review. Links that members suggest, or share in notes and on boards, show up here.
+            {t('Nothing to review. Links that members suggest, or share in notes and on boards, show up here.')}
           </EmptyState>
         ) : null}
         {waiting > 0 ? (
-          <Section title="From members" aside={waiting}>
+          <Section title={t('From members')} aside={waiting}>
             <SuggestionList suggestions={ofMembers} approve={approve} decline={setAside} />
           </Section>
         ) : null}
         {imported > 0 ? (
-          <Section title="From imports" aside={imported}>
+          <Section title={t('From imports')} aside={imported}>
             <SuggestionFolders folders={folders} total={imported} decide={decideFolder} />
             <SuggestionList suggestions={ofImports} approve={approve} decline={setAside} />
           </Section>
         ) : null}
         {ofNotes.length > 0 ? (
-          <Section title="Links from notes">
+          <Section title={t('Links from notes')}>
             <SuggestedLinksFromNotes links={ofNotes} decline={setAside} />
           </Section>
         ) : null}
         {ofBoards.length > 0 ? (
-          <Section title="Links from boards">
+          <Section title={t('Links from boards')}>
             <LinksFromBoardNotesTable addresses={ofBoards} decline={setAside} />
           </Section>
         ) : null}

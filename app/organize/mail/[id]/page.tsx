@@ -11,8 +11,9 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { env } from '#lib/env'
 import { getDeliveryStatus, getMailSenderSetup } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: email', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: email'), robots: { index: false } })
 
 export default async function DeliveryStatusPage({ params }: PageProps<'/organize/mail/[id]'>): Promise<ReactNode> {
   const { id } = await params
@@ -36,12 +37,12 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
       <DeliveryStatusNotice mail={mail.value} mailbox={env().mailUrl ? null : paths.localMail()} />
       {open ? <DeliveryStatusPoller href={paths.organizeMailStatus(id)} /> : null}
       {kind === 'test' ? (
-        <Section title="If it didn’t arrive">
+        <Section title={t('If it didn’t arrive')}>
           <SenderDnsRecords {...sender.value} />
         </Section>
       ) : null}
       <p className="mt-10">
-        <TextLink href={paths.organizeMail()}>Back to all emails</TextLink>
+        <TextLink href={paths.organizeMail()}>{t('Back to all emails')}</TextLink>
       </p>
     </Page>
   )

@@ -10,8 +10,12 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { getMessage } from '#lib/events/messages/queries'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: message to subscribers', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({
+  title: t('Organize: message to subscribers'),
+  robots: { index: false },
+})
 
 export default async function SubscriberMessagePage({
   params,
@@ -27,8 +31,8 @@ export default async function SubscriberMessagePage({
       <OrganizeNav active="subscribers" />
       <SuccessNotice done={done} />
       <PageHeader
-        title="Message to subscribers"
-        actions={<TextLink href={paths.organizeMessages(null)}>All messages</TextLink>}
+        title={t('Message to subscribers')}
+        actions={<TextLink href={paths.organizeMessages(null)}>{t('All messages')}</TextLink>}
       />
       <MessageEditor
         key={String(at)}

@@ -29,9 +29,10 @@ import { isTalkOffer } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { isTalkRequestForm } from '#lib/people/offers/view-forms'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { addWithRow, answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: offer', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: offer'), robots: { index: false } })
 
 export default async function OrganizeOfferPage({
   params,
@@ -89,7 +90,9 @@ export default async function OrganizeOfferPage({
       <OfferDetails kind={offer.kind} answers={offer.answers} />
       {matches.length > 0 ? (
         <Section
-          title={isTalkRequestForm(offer.kind, offer.answers) ? 'Who can explain this' : 'Who wants to learn this'}
+          title={
+            isTalkRequestForm(offer.kind, offer.answers) ? t('Who can explain this') : t('Who wants to learn this')
+          }
         >
           <TalkMatches matches={matches} fields={{ id }} zone={zone} action={match} />
         </Section>
@@ -106,7 +109,7 @@ export default async function OrganizeOfferPage({
           action={publish}
         />
       ) : null}
-      <Section title={offer.emails.length > 0 ? 'Emails' : 'Answer'}>
+      <Section title={offer.emails.length > 0 ? t('Emails') : t('Answer')}>
         <OfferMessages messages={offer.emails} zone={zone} />
         <OfferReplyForm
           key={`answer ${round}`}
@@ -117,18 +120,18 @@ export default async function OrganizeOfferPage({
           replyTo={site.contactEmail ?? env().mailFrom}
         />
       </Section>
-      <Section title="Notes">
+      <Section title={t('Notes')}>
         <OfferMessages messages={offer.notes} zone={zone}>
           {({ id: noteId }) => (
             <SingleButtonForm action={deleteNote} fields={{ id, noteId }}>
               <ConfirmButton
                 variant="quiet"
                 size="small"
-                question="Delete this note?"
-                text="It’s gone for all organizers."
-                yes="Delete note"
+                question={t('Delete this note?')}
+                text={t('It’s gone for all organizers.')}
+                yes={t('Delete note')}
               >
-                Delete
+                {t('Delete')}
               </ConfirmButton>
             </SingleButtonForm>
           )}

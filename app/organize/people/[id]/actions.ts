@@ -16,6 +16,7 @@ import { handoverBody, removalBody, tagsBody } from '#lib/people/schema-manage-p
 import { removeSubscriber } from '#lib/people/subscriptions/commands'
 import { subscriberIdBody } from '#lib/people/subscriptions/schema'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 
 /** Makes a person an organizer or a member. */
 export async function changeRole(_before: FormState, form: FormData): Promise<FormState> {
@@ -67,7 +68,7 @@ export async function changeTags(_before: FormState, form: FormData): Promise<Fo
       const theirs = await getPersonDetails(actor, personId)
       if (!theirs.ok) return null
       const { tags } = theirs.value
-      const saved = tags.length > 0 ? `The saved tags are: ${tags.join(', ')}.` : 'They removed all tags.'
+      const saved = tags.length > 0 ? `The saved tags are: ${tags.join(', ')}.` : t('They removed all tags.')
       return { fields: { tags: [saved] }, values: { seen: tags.join() } }
     },
   })

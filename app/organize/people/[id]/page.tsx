@@ -24,9 +24,10 @@ import { paths } from '#lib/paths'
 import { getAccountAndSubscription, getSuccessors } from '#lib/people/queries'
 import type { ManagedPerson } from '#lib/people/view-people-list'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { changeName, changeRole, changeTags, remove, removeSubscription, stepDown } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: person', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: person'), robots: { index: false } })
 
 export default async function PersonPage({
   params,
@@ -48,29 +49,31 @@ export default async function PersonPage({
       <OrganizeNav active="people" />
       <SuccessNotice done={done} />
       <PageHeader
-        kicker={<BackLink to={[['All people', paths.organizePeople()]]} />}
-        title={person?.name || subscriber?.name || 'No name yet'}
+        kicker={<BackLink to={[[t('All people'), paths.organizePeople()]]} />}
+        title={person?.name || subscriber?.name || t('No name yet')}
       />
       <LabeledDetailsList
         items={[
-          { label: 'Email', value: <span className="wrap-anywhere">{(person ?? subscriber)?.email}</span> },
-          ...(person ? accountDetails(person, zone) : [{ label: 'Account', value: 'None until they RSVP or sign in' }]),
+          { label: t('Email'), value: <span className="wrap-anywhere">{(person ?? subscriber)?.email}</span> },
+          ...(person
+            ? accountDetails(person, zone)
+            : [{ label: t('Account'), value: t('None until they RSVP or sign in') }]),
         ]}
       />
-      <Section title="Invitations">
+      <Section title={t('Invitations')}>
         {subscriber ? (
           <SubscriptionDetails subscriber={subscriber} zone={zone} remove={removeSubscription} />
         ) : (
-          <p className="text-muted">They aren’t subscribed.</p>
+          <p className="text-muted">{t('They aren’t subscribed.')}</p>
         )}
       </Section>
       {person ? (
-        <Section title="Upcoming RSVPs">
+        <Section title={t('Upcoming RSVPs')}>
           <UpcomingRsvps rsvps={rsvps} own={false} />
         </Section>
       ) : null}
       {past.length > 0 ? (
-        <Section title="Past events">
+        <Section title={t('Past events')}>
           <ul className="grid gap-3">
             {past.map((event) => (
               <li key={event.id} className="wrap-anywhere">
@@ -100,9 +103,9 @@ export default async function PersonPage({
 
 function accountDetails({ role, createdAt, removedAt }: ManagedPerson, zone: string) {
   return [
-    { label: 'Role', value: role === 'organizer' ? 'Organizer' : 'Member' },
-    { label: 'Member since', value: <Timestamp at={createdAt} zone={zone} hours={false} /> },
-    ...(removedAt ? [{ label: 'Blocked', value: <Timestamp at={removedAt} zone={zone} /> }] : []),
+    { label: t('Role'), value: role === 'organizer' ? t('Organizer') : t('Member') },
+    { label: t('Member since'), value: <Timestamp at={createdAt} zone={zone} hours={false} /> },
+    ...(removedAt ? [{ label: t('Blocked'), value: <Timestamp at={removedAt} zone={zone} /> }] : []),
   ]
 }
 
@@ -115,11 +118,11 @@ async function AccountForms({ actor, person, ahead, savedAt }: AccountFormsProps
   const removed = person.removedAt !== null
   return (
     <>
-      <Section title="Tags">
+      <Section title={t('Tags')}>
         <TagsForm key={savedAt} person={person} changeTags={changeTags} />
       </Section>
       {removed ? null : (
-        <Section title="Role">
+        <Section title={t('Role')}>
           {person.role === 'organizer' ? (
             <HandoverForm
               personId={id}
@@ -133,19 +136,21 @@ async function AccountForms({ actor, person, ahead, savedAt }: AccountFormsProps
           )}
         </Section>
       )}
-      <Section title="Name">
+      <Section title={t('Name')}>
         <HideNameForm person={person} changeName={changeName} />
       </Section>
-      <Section title={removed ? 'Unblock' : 'Block'}>
+      <Section title={removed ? t('Unblock') : t('Block')}>
         <BlockPersonForm action={remove} personId={id} removed={removed} self={actor.id === id} ahead={ahead} />
       </Section>
       {actor.id === id ? null : (
-        <Section title="Erase their data">
+        <Section title={t('Erase their data')}>
           <p className="mb-4 max-w-[34rem]">
-            If they ask you to delete their data, you can do it for them. They can come back later as a new member.
+            {t(
+              'If they ask you to delete their data, you can do it for them. They can come back later as a new member.',
+            )}
           </p>
           <ButtonLink href={paths.organizeErase(id)} variant="secondary">
-            Erase their data
+            {t('Erase their data')}
           </ButtonLink>
         </Section>
       )}

@@ -8,21 +8,22 @@ import { BackLink } from '#components/ui/back-link.tsx'
 import { isOrganizer } from '#lib/auth/actor'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { add } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: add someone', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: add someone'), robots: { index: false } })
 
 export default async function AddPersonPage(): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeAddPerson())
-  if (!isOrganizer(actor)) return forbiddenPage('Only organizers can add people.')
+  if (!isOrganizer(actor)) return forbiddenPage(t('Only organizers can add people.'))
   const site = await currentSite()
   return (
     <Page width="organize">
       <OrganizeNav active="people" />
       <PageHeader
-        kicker={<BackLink to={[['All people', paths.organizePeople()]]} />}
-        title="Add someone"
-        lead="They’ll get invitations to your events."
+        kicker={<BackLink to={[[t('All people'), paths.organizePeople()]]} />}
+        title={t('Add someone')}
+        lead={t('They’ll get invitations to your events.')}
       />
       <AddPersonForm
         action={add}

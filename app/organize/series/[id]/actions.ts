@@ -63,7 +63,7 @@ async function mergeWithSavedSeries(typed: FormValues, seriesId: string, failure
     failure,
     typed,
     { ...seriesToFormValues(found.value), ...extras.values },
-    seriesFieldLabels,
+    seriesFieldLabels(),
   )
 }
 

@@ -18,9 +18,10 @@ import { getSeriesForOrganizer } from '#lib/events/series/queries'
 import { describePattern, patternOf } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { end, publish, remove, restore, saveSeries, skip } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: series', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: series'), robots: { index: false } })
 
 export default async function SeriesPage({
   params,
@@ -38,8 +39,8 @@ export default async function SeriesPage({
     <Page className="group/organize">
       <OrganizeNav active="events" />
       <SuccessNotice done={done} />
-      <PageHeader kicker="Series" title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
-      <Section title="Upcoming dates">
+      <PageHeader kicker={t('Series')} title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
+      <Section title={t('Upcoming dates')}>
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />
         {series.dates.some(({ event }) => event && event.status !== 'cancelled') || !pattern.until ? (
@@ -48,9 +49,9 @@ export default async function SeriesPage({
           </div>
         ) : null}
       </Section>
-      <Section title="Edit series">
+      <Section title={t('Edit series')}>
         <p className="mb-6 max-w-[46rem] text-muted">
-          Upcoming events change with the series. What you changed on one event stays as it is.
+          {t('Upcoming events change with the series. What you changed on one event stays as it is.')}
         </p>
         <SeriesForm
           key={String(at)}
@@ -59,18 +60,20 @@ export default async function SeriesPage({
           values={seriesToFormValues(series)}
           extras={await getCoverAndVenue(actor, { of: 'series', id }, series.place)}
           zones={zoneOptions()}
-          button="Save series"
+          button={t('Save series')}
         />
       </Section>
       {series.hasRsvps ? null : (
         <SingleButtonForm action={remove} fields={{ id }} className="mt-12 grid justify-items-start gap-3">
           <ConfirmButton
             variant="quiet"
-            question="Delete this series?"
-            text="Its upcoming events are deleted too, except those with their own text, topics, roles, or emails. You can’t undo this."
-            yes="Delete series"
+            question={t('Delete this series?')}
+            text={t(
+              'Its upcoming events are deleted too, except those with their own text, topics, roles, or emails. You can’t undo this.',
+            )}
+            yes={t('Delete series')}
           >
-            Delete series
+            {t('Delete series')}
           </ConfirmButton>
         </SingleButtonForm>
       )}

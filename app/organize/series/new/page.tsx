@@ -13,13 +13,14 @@ import { getLatestEvent, getTitleForEventCopy } from '#lib/events/queries-lists'
 import { isId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { saveNewSeries } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: new series', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: new series'), robots: { index: false } })
 
 export default async function NewSeriesPage({ searchParams }: PageProps<'/organize/series/new'>): Promise<ReactNode> {
   const actor = await requireMember(paths.organizeNewSeries())
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const { from } = await searchParams
   const found = typeof from === 'string' && isId(from) ? await getEventWithGuestCounts(actor, from) : null
   const repeated = found?.ok
@@ -32,8 +33,10 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
       <OrganizeNav active="events" />
       <PageHeader
         kicker={repeated ? `Repeats ${repeated.title}` : null}
-        title="New series"
-        lead="For events that repeat. Each date becomes an event of its own, which you can change, move, or cancel."
+        title={t('New series')}
+        lead={t(
+          'For events that repeat. Each date becomes an event of its own, which you can change, move, or cancel.',
+        )}
       />
       <SeriesForm
         who={actor.id}
@@ -41,7 +44,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
         values={values}
         extras={await getCoverAndVenue(actor, repeated && { of: 'event', id: repeated.id }, values.place)}
         zones={zoneOptions()}
-        button="Create series"
+        button={t('Create series')}
       />
     </Page>
   )

@@ -42,7 +42,7 @@ it("goes by the key's position on non-Latin keyboards, and by its character othe
 })
 
 it('assigns each key once', () => {
-  const caps = shortcuts.map((key) => keyLabelsOf(key).join(' '))
+  const caps = shortcuts().map((key) => keyLabelsOf(key).join(' '))
   expect(new Set(caps).size).toBe(caps.length)
 })
 
@@ -60,7 +60,7 @@ function keysOnTheBoard(): string[] {
 
 it('has a button for each key, and a key for each button with one', () => {
   const walks = ['next-card', 'last-card']
-  const acts = [...new Set(shortcuts.flatMap(({ action: act }) => (act && !walks.includes(act) ? [act] : [])))]
+  const acts = [...new Set(shortcuts().flatMap(({ action: act }) => (act && !walks.includes(act) ? [act] : [])))]
   const there = [...new Set(keysOnTheBoard())]
   const fits = (name: string, act: string) => name === act || (name.endsWith('*') && act.startsWith(name.slice(0, -1)))
   expect(acts.filter((act) => !there.some((name) => fits(name, act)))).toEqual([])

@@ -11,8 +11,9 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
 import { getPersonBySignInLink } from '#lib/people/queries'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Sign in' }
+export const generateMetadata = (): Metadata => ({ title: t('Sign in') })
 
 export default async function SignInLinkPage({
   params,
@@ -29,14 +30,14 @@ export default async function SignInLinkPage({
     return (
       <InvalidEmailLinkPage
         expires
-        lead="Sign-in links work once, for 10 minutes. Get a new one below."
-        next={{ href: paths.signIn(), label: 'Get a new link' }}
+        lead={t('Sign-in links work once, for 10 minutes. Get a new one below.')}
+        next={{ href: paths.signIn(), label: t('Get a new link') }}
       />
     )
   return (
     <Page width="narrow">
       <PageHeader
-        title="Sign in"
+        title={t('Sign in')}
         lead={
           <>
             You’ll be signed in as <strong dir="auto">{link.name || 'a new member'}</strong>, with{' '}
@@ -52,8 +53,8 @@ export default async function SignInLinkPage({
           {link.name === null ? (
             <TextInput
               name="name"
-              label="Your name"
-              hint="Others here see this name."
+              label={t('Your name')}
+              hint={t('Others here see this name.')}
               autoComplete="name"
               maxLength={60}
               required
@@ -61,7 +62,7 @@ export default async function SignInLinkPage({
               errors={draft?.failure.fields?.name}
             />
           ) : null}
-          <SubmitButton wide>Sign in on this device</SubmitButton>
+          <SubmitButton wide>{t('Sign in on this device')}</SubmitButton>
           {actor.kind === 'member' ? (
             <p className="text-fine text-muted">
               You’re signed in as <bdi>{actor.name}</bdi> right now. This switches accounts.

@@ -29,6 +29,7 @@ import { isNoteTaker } from '#lib/notes/queries-edit-permission'
 import { getFrequentTopics } from '#lib/notes/queries-similar-topics'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import '../../../../../components/board/board.css'
 import { checkOff } from '#app/actions'
 import { escapeTitle } from '#components/layout/title-and-preview-metadata.ts'
@@ -40,7 +41,7 @@ const readEvent = cache(async (slug: string) => getEvent(await currentActor(), s
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const event = await readEvent((await params).slug)
-  return { title: event ? `Board: ${escapeTitle(event.title)}` : 'Not found', robots: { index: false } }
+  return { title: event ? `Board: ${escapeTitle(event.title)}` : t('Not found'), robots: { index: false } }
 }
 
 export default async function BoardPage({ params, searchParams }: Props): Promise<ReactNode> {
@@ -53,7 +54,7 @@ export default async function BoardPage({ params, searchParams }: Props): Promis
   if (!event || !claim || !board?.ok)
     return (
       <SiteShell actor={actor} site={await currentSite()} theme={await currentTheme()}>
-        {notFoundPage('We can’t find that board. Its event may have moved.')}
+        {notFoundPage(t('We can’t find that board. Its event may have moved.'))}
       </SiteShell>
     )
   const { me, kind, present, here: _here, now, going, checkedIn, joinCode, ...view } = board.value

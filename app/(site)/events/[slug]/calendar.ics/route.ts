@@ -2,6 +2,7 @@ import { actorOfCookieHeader } from '#lib/auth/session'
 import { getEventIcsFile } from '#lib/events/queries'
 import { outageResponse, plainTextResponse } from '#lib/http/feed-response'
 import { slugParams } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 
 type Context = { params: Promise<{ slug: string }> }
 
@@ -19,7 +20,7 @@ async function respondWithEventCalendarFile(request: Request, { params }: Contex
   const actor = await actorOfCookieHeader(request.headers.get('cookie'))
   const token = new URL(request.url).searchParams.get('rsvp') ?? undefined
   const file = parsed.success ? await getEventIcsFile(actor, parsed.data.slug, token) : null
-  if (!file) return plainTextResponse(404, 'We can’t find that event.')
+  if (!file) return plainTextResponse(404, t('We can’t find that event.'))
   return new Response(file.text, {
     headers: {
       'content-type': `text/calendar; charset=utf-8; method=${file.method}`,

@@ -19,6 +19,7 @@ import { paths } from '#lib/paths'
 import { getLinkedLibraryItems, getNextEventAcceptingTopics, getWikiLinkPath } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/notes/[slug]/[topic]'>
 
@@ -33,7 +34,7 @@ async function loadTopic({ params, searchParams }: Props) {
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
   const topic = await loadTopic(props)
-  if (!topic) return { title: 'Not found' }
+  if (!topic) return { title: t('Not found') }
   const { event } = topic
   return {
     title: escapeTitle(topic.title),
@@ -54,7 +55,11 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
     return notFoundPage(
       <>
         We can’t find that topic.{' '}
-        {notes ? <TextLink href={notes}>Read the notes of its event</TextLink> : 'Its notes may not be published yet.'}
+        {notes ? (
+          <TextLink href={notes}>{t('Read the notes of its event')}</TextLink>
+        ) : (
+          t('Its notes may not be published yet.')
+        )}
       </>,
     )
   }
@@ -67,7 +72,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
         kicker={
           <BackLink
             to={[
-              ['Notes', paths.allNotes()],
+              [t('Notes'), paths.allNotes()],
               [event.title, `${paths.notes(event.slug)}#${topicAnchorOf(slug)}`],
             ]}
           />
@@ -75,19 +80,19 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
         title={title}
       />
       <div className="grid items-start gap-x-10 gap-y-5 lg:grid-cols-[minmax(0,1fr)_20rem]">
-        <article aria-label="Notes on this topic" className="notes">
+        <article aria-label={t('Notes on this topic')} className="notes">
           <TopicNotesCard tree={tree} known={await getLinkedLibraryItems(actor, tree)} />
         </article>
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
           <p className="text-muted">We talked about this on {dayInWords(day)}.</p>
           <ProposeTopicLink title={title} next={next}>
-            Propose again
+            {t('Propose again')}
           </ProposeTopicLink>
         </Card>
       </div>
-      <TopicLinksSection title="Later discussions" topics={topic.later} />
-      <TopicLinksSection title="Earlier discussions" topics={topic.earlier} />
+      <TopicLinksSection title={t('Later discussions')} topics={topic.later} />
+      <TopicLinksSection title={t('Earlier discussions')} topics={topic.earlier} />
       <BacklinkSection backlinks={topic.backlinks} path={path} />
     </Page>
   )

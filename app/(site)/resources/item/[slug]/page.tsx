@@ -18,6 +18,7 @@ import { decodePathParam, paths } from '#lib/paths'
 import { getNextEventAcceptingTopics, getResourcePage } from '#lib/resources/mentions/queries'
 import { resourceKinds } from '#lib/resources/view'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Props = PageProps<'/resources/item/[slug]'>
@@ -30,17 +31,17 @@ async function loadResource({ params, searchParams }: Props) {
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
   const resource = await loadResource(props)
-  if (!resource) return { title: 'Not found' }
+  if (!resource) return { title: t('Not found') }
   return {
     title: escapeTitle(resource.title),
-    description: resource.line || `${resourceKinds[resource.kind].one} in our library.`,
+    description: resource.line || `${resourceKinds()[resource.kind].one} in our library.`,
     alternates: { canonical: paths.resource(resource.slug) },
   }
 }
 
 export default async function ResourcePage(props: Props): Promise<ReactNode> {
   const [resource, next] = await Promise.all([loadResource(props), getNextEventAcceptingTopics(await currentActor())])
-  if (!resource) return notFoundPage('We can’t find that in our library. It may have been removed.')
+  if (!resource) return notFoundPage(t('We can’t find that in our library. It may have been removed.'))
   const { id, slug, kind, title, author, year, line, url, tags, mentions, related } = resource
   if (slug !== decodePathParam((await props.params).slug)) redirect(paths.resource(slug))
   return (
@@ -49,8 +50,8 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
         kicker={
           <BackLink
             to={[
-              ['Library', paths.resources()],
-              [resourceKinds[kind].many, paths.resources(kind)],
+              [t('Library'), paths.resources()],
+              [resourceKinds()[kind].many, paths.resources(kind)],
             ]}
           />
         }
@@ -58,7 +59,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
         actions={
           resource.mayEdit ? (
             <ButtonLink href={paths.organizeResource(id)} variant="secondary">
-              Edit
+              {t('Edit')}
             </ButtonLink>
           ) : null
         }
@@ -69,7 +70,7 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
             <div className="flex items-center gap-4">
               <ItemKindIcon kind={kind} large />
               <div className="min-w-0 wrap-anywhere">
-                <p className="heading text-lead">{resourceKinds[kind].one}</p>
+                <p className="heading text-lead">{resourceKinds()[kind].one}</p>
                 <p className="text-muted">{[author, year, url && displayHostOf(url)].filter(Boolean).join(' · ')}</p>
               </div>
             </div>
@@ -91,16 +92,16 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
                 </ButtonLink>
               ) : null}
               <ProposeTopicLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>
-                Propose as a topic
+                {t('Propose as a topic')}
               </ProposeTopicLink>
             </div>
           </Card>
-          <BacklinkSection title="Where it came up" backlinks={mentions} path={paths.resource(slug)} />
+          <BacklinkSection title={t('Where it came up')} backlinks={mentions} path={paths.resource(slug)} />
           {mentions.items.length === 0 && mentions.page === 1 ? (
-            <p className="mt-10 text-muted">This hasn’t come up in our notes yet.</p>
+            <p className="mt-10 text-muted">{t('This hasn’t come up in our notes yet.')}</p>
           ) : null}
         </div>
-        <LibraryLinks title="Related" links={related} />
+        <LibraryLinks title={t('Related')} links={related} />
       </div>
     </Page>
   )

@@ -29,11 +29,12 @@ import {
 } from '#lib/people/rules-sign-in-providers'
 import { returnPath, signInBody } from '#lib/people/schema'
 import { type Failure, fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 /** Signs someone in with the email address that their provider has verified. */
 export const GET = handle(finishProviderSignIn, async ({ params, query, request, address }) => {
   const provider = findSignInProvider(params.provider)
-  if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
+  if (!provider) return fail('not-found', 'not-found', t('This site doesn’t offer that way to sign in.'))
   const cookies = request.headers.get('cookie')
   const browser = identifyBrowser(cookies)
   const pending = readPendingSignIn(cookies)

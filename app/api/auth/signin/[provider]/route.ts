@@ -5,13 +5,14 @@ import { paths } from '#lib/paths'
 import { startProviderSignIn } from '#lib/people/api'
 import { providerUnreachableError } from '#lib/people/rules-sign-in-providers'
 import { fail, ok } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 export const POST = handleForm(
   startProviderSignIn,
   { name: 'sign-in', back: (_params, { to }) => paths.signIn(to) },
   async ({ params, body, address }) => {
     const provider = findSignInProvider(params.provider)
-    if (!provider) return fail('not-found', 'not-found', 'This site doesn’t offer that way to sign in.')
+    if (!provider) return fail('not-found', 'not-found', t('This site doesn’t offer that way to sign in.'))
     const limited = await limitProviderSignIns(address)
     if (!limited.ok) return limited
     const started = await startOAuth(provider, body.to)

@@ -13,9 +13,10 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { announce } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: tell subscribers', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: tell subscribers'), robots: { index: false } })
 
 export default async function AnnouncePage({
   params,
@@ -32,10 +33,10 @@ export default async function AnnouncePage({
     <Page width="organize" className="group/organize">
       <OrganizeNav active="events" />
       <SuccessNotice done={(await searchParams).done} />
-      <PageHeader kicker="Tell subscribers" title={event.title} />
+      <PageHeader kicker={t('Tell subscribers')} title={event.title} />
       <p className="mb-6">
         <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
-        <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
+        <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
       </p>
       {announcement.state === 'open' && (announcement.sendsAt || announcement.held) ? (
         <SingleButtonForm
@@ -45,10 +46,10 @@ export default async function AnnouncePage({
           className="mb-6"
         >
           <SubmitButton variant="secondary">
-            {announcement.held ? 'Resume the schedule' : 'Hold the invitation'}
+            {announcement.held ? t('Resume the schedule') : t('Hold the invitation')}
           </SubmitButton>
           {announcement.held ? (
-            <p className="mt-2 text-fine text-muted">If its day has passed, it goes out within minutes.</p>
+            <p className="mt-2 text-fine text-muted">{t('If its day has passed, it goes out within minutes.')}</p>
           ) : null}
         </SingleButtonForm>
       ) : null}

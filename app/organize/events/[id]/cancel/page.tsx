@@ -11,28 +11,29 @@ import { previewEditOrStatusChange } from '#lib/events/changes/queries'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { cancel } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: cancel an event', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: cancel an event'), robots: { index: false } })
 
 export default async function CancelPage({ params }: PageProps<'/organize/events/[id]/cancel'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeCancel(id))
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
   const now = new Date()
   const possible = await previewEditOrStatusChange(actor, id, { action: 'cancel', reason: '' })
   const refusal =
-    event.status === 'cancelled' ? 'This event is already canceled.' : possible.ok ? null : possible.failure.message
+    event.status === 'cancelled' ? t('This event is already canceled.') : possible.ok ? null : possible.failure.message
   return (
     <Page width="organize">
       <OrganizeNav active="events" />
-      <PageHeader kicker="Cancel event" title={event.title} lead={<EventStatusLine event={event} now={now} />} />
+      <PageHeader kicker={t('Cancel event')} title={event.title} lead={<EventStatusLine event={event} now={now} />} />
       {refusal || !possible.ok ? (
         <Notice tone="warning" title={refusal}>
-          <TextLink href={paths.organizeEvent(id)}>Back to the event</TextLink>
+          <TextLink href={paths.organizeEvent(id)}>{t('Back to the event')}</TextLink>
         </Notice>
       ) : (
         <CancelForm who={actor.id} action={cancel} eventId={id} confirmation={possible.value} />

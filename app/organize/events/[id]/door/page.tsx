@@ -9,9 +9,10 @@ import { walkInsOpenAt } from '#lib/events/check-in/rules'
 import { mayEditEvents, maySeeGuests } from '#lib/events/policy'
 import { getCheckInEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { tick } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: check-in', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: check-in'), robots: { index: false } })
 
 /** A guest's QR code opens this page with `?guest=`. Only pressing a button checks the guest in. */
 export default async function DoorPage({

@@ -9,9 +9,10 @@ import { getCoverAndVenue } from '#lib/events/form/cover-venue'
 import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts, type ManagedEvent } from '#lib/events/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { saveEvent } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: edit an event', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: edit an event'), robots: { index: false } })
 
 export default async function EditEventPage({
   params,
@@ -19,7 +20,7 @@ export default async function EditEventPage({
 }: PageProps<'/organize/events/[id]/edit'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeEdit(id))
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can manage events.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can manage events.'))
   const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
   const event = found.value
@@ -34,7 +35,7 @@ export default async function EditEventPage({
         extras={await getCoverAndVenue(actor, { of: 'event', id }, place)}
         seriesId={event.seriesId}
         zones={zoneOptions()}
-        button="Save"
+        button={t('Save')}
         hint={saveButtonHintOf(event, event.overAt <= now)}
       />
     </OrganizeEventLayout>
@@ -42,8 +43,8 @@ export default async function EditEventPage({
 }
 
 function saveButtonHintOf(event: ManagedEvent, past: boolean): string {
-  if (event.status === 'draft') return 'It stays a draft.'
-  if (past) return 'This event is over, so no one gets an email.'
-  if (event.status === 'cancelled') return 'This event is canceled, so no one gets an email.'
-  return 'If a change affects anyone, you’ll see how first.'
+  if (event.status === 'draft') return t('It stays a draft.')
+  if (past) return t('This event is over, so no one gets an email.')
+  if (event.status === 'cancelled') return t('This event is canceled, so no one gets an email.')
+  return t('If a change affects anyone, you’ll see how first.')
 }

@@ -20,9 +20,10 @@ import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { peopleCountText } from '#lib/events/seats/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { add, approve, decline, remove, seat } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: guests', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: guests'), robots: { index: false } })
 
 /** Up to this many guests' email addresses can be copied from the page. Longer lists must be downloaded. */
 const maxCopiedAddresses = 500
@@ -93,17 +94,17 @@ export default async function GuestsPage({
             <div className="mt-6 grid justify-items-start gap-4">
               <div className="flex flex-wrap gap-3">
                 <ButtonLink href={paths.api.guestsFile(id, 'xlsx')} variant="secondary" size="small" plain>
-                  Download for Excel
+                  {t('Download for Excel')}
                 </ButtonLink>
                 <ButtonLink href={paths.api.guestsFile(id)} variant="secondary" size="small" plain>
-                  Download CSV
+                  {t('Download CSV')}
                 </ButtonLink>
               </div>
               {going.length > 0 ? (
                 <details className="fold w-full">
-                  <summary>Copy email addresses</summary>
+                  <summary>{t('Copy email addresses')}</summary>
                   <CopyableTextBox
-                    label="Names and email addresses of people going"
+                    label={t('Names and email addresses of people going')}
                     text={formatEmailRecipients(going)}
                   />
                 </details>
@@ -124,11 +125,11 @@ export default async function GuestsPage({
       ) : null}
       {edits && event.status === 'published' ? (
         <ButtonLink href={paths.organizeImport(id)} variant="secondary" size="small" className="mt-6">
-          Import guests
+          {t('Import guests')}
         </ButtonLink>
       ) : null}
       {mayChangeGuests ? (
-        <Section title="Add a guest" className="mt-12">
+        <Section title={t('Add a guest')} className="mt-12">
           <AddGuestForm action={add} eventId={id} separate={event.separateSeats} />
         </Section>
       ) : null}
@@ -137,6 +138,6 @@ export default async function GuestsPage({
 }
 
 function emptyGuestListText(status: string, past: boolean): string {
-  if (past || status === 'cancelled') return 'No one RSVP’d.'
-  return status === 'draft' ? 'Publish the event, and people can RSVP.' : 'No RSVPs yet. Share the event’s page.'
+  if (past || status === 'cancelled') return t('No one RSVP’d.')
+  return status === 'draft' ? t('Publish the event, and people can RSVP.') : t('No RSVPs yet. Share the event’s page.')
 }

@@ -20,10 +20,11 @@ import { getReminders } from '#lib/events/reminders/queries'
 import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { formatCount } from '#lib/wording'
 import { remind } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: emails to guests', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: emails to guests'), robots: { index: false } })
 
 export default async function MessagesPage({
   params,
@@ -33,7 +34,7 @@ export default async function MessagesPage({
   const actor = await requireMember(paths.organizeMessages(id))
   const found = await getEventWithGuestCounts(actor, id)
   if (!found.ok) return refusedPage(found.failure)
-  if (!mayEditEvents(actor)) return forbiddenPage('Only organizers can email guests.')
+  if (!mayEditEvents(actor)) return forbiddenPage(t('Only organizers can email guests.'))
   const event = found.value
   const { reminders, kept } = await getReminders(actor, event)
   const outdated = await getOutdatedMails(actor, id)
@@ -44,33 +45,35 @@ export default async function MessagesPage({
   return (
     <OrganizeEventLayout event={event} activePage="messages" edits now={new Date()} done={asked.done}>
       {announcement ? (
-        <Section title="Invitation">
+        <Section title={t('Invitation')}>
           <p>
             <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
             <TextLink href={paths.organizeAnnounce(id)}>
               {announcement.state === 'sent' && announcement.late > 0
                 ? `Invite ${subscriberCountText(announcement.late, 'new')}`
-                : 'Review the email'}
+                : t('Review the email')}
             </TextLink>
           </p>
         </Section>
       ) : null}
-      <Section title="Messages">
+      <Section title={t('Messages')}>
         <MessageList eventId={id} timeZone={event.timeZone} messages={await getMessages(actor, id)} nextId={newId()} />
       </Section>
-      <Section title="Automatic emails">
+      <Section title={t('Automatic emails')}>
         <ReminderSwitches reminders={reminders} event={event} action={remind} />
         {kept > 0 ? (
           <p className="mt-6">
             {formatCount(kept, 'guest has', 'guests have')} said they’re still coming.{' '}
-            <TextLink href={paths.organizeGuests(id, { show: 'going' })}>See who</TextLink>
+            <TextLink href={paths.organizeGuests(id, { show: 'going' })}>{t('See who')}</TextLink>
           </p>
         ) : null}
       </Section>
       {outdated.length > 0 ? (
-        <Section title="Not sent">
+        <Section title={t('Not sent')}>
           <p className="mb-3 max-w-[46rem] text-muted">
-            These emails were out of date when their turn came. The event was over, or something had changed since.
+            {t(
+              'These emails were out of date when their turn came. The event was over, or something had changed since.',
+            )}
           </p>
           <ul>
             {outdated.map(({ kind, count }) => (
@@ -82,7 +85,7 @@ export default async function MessagesPage({
         </Section>
       ) : null}
       {comments.length > 0 ? (
-        <Section title="Comments from guests">
+        <Section title={t('Comments from guests')}>
           <ul className="grid max-w-[46rem] gap-4">
             {comments.map((comment) => (
               <li key={comment} dir="auto" className="whitespace-pre-line wrap-anywhere">

@@ -7,9 +7,10 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getRoleHoldersAndOpenRoles } from '#lib/events/roles/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { assign, remove, uninvite } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: roles', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: roles'), robots: { index: false } })
 
 /** The page for all roles at an event. Its URL still says “moderators”, so that existing links keep working. */
 export default async function RolesPage({

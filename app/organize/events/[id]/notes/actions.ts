@@ -26,6 +26,7 @@ import { notesBody, notesIntent } from '#lib/notes/schema'
 import { paths } from '#lib/paths'
 import type { Failure } from '#lib/result'
 import { id } from '#lib/text'
+import { t } from '#lib/translation/t'
 
 const eventIdForm = z.object({ eventId: id })
 const commands = { draft: saveNotesDraft, save: saveNotes, publish: publishNotes, unpublish: unpublishNotes }
@@ -86,7 +87,7 @@ async function unpublishAfterFailedSave(
   const done = await runAction((actor) => unpublishNotes(actor, eventId, null))
   if (!done.ok) return { failure, values }
   refresh()
-  const message = 'The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.'
+  const message = t('The notes are unpublished, so only their editors can see them. Your changes aren’t saved yet.')
   const savedNotes = await getNotesForEditor(await currentActor(), eventId)
   return {
     failure: { ...failure, message },

@@ -15,20 +15,24 @@ import { mayEditEvents } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { getThankYouRecipientCount } from '#lib/events/reminders/queries'
 import { isPast } from '#lib/events/view'
+import { perLanguage } from '#lib/language'
 import { getTextHistory } from '#lib/notes/autosave-and-history'
 import { getBoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { begin, writeNotes } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: notes', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: notes'), robots: { index: false } })
 
-const confirmations: Record<string, string> = {
-  saved: 'Saved.',
-  discarded: 'Changes discarded.',
-  published: 'Published. Everyone can read them now.',
-  'taken-back': 'Unpublished. Only their editors can see them now.',
-}
+const confirmations = perLanguage(
+  (): Record<string, string> => ({
+    saved: t('Saved.'),
+    discarded: t('Changes discarded.'),
+    published: t('Published. Everyone can read them now.'),
+    'taken-back': t('Unpublished. Only their editors can see them now.'),
+  }),
+)
 
 export default async function EditNotesPage({
   params,
@@ -42,7 +46,7 @@ export default async function EditNotesPage({
   // Note-takers may not open the event's other Organize pages, so they get no navigation.
   const managesEvent = (await getEventWithGuestCounts(actor, id)).ok
   const { done, at } = await searchParams
-  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations, done) ? confirmations[done] : null
+  const confirmation = typeof done === 'string' && Object.hasOwn(confirmations(), done) ? confirmations()[done] : null
   return (
     <Page>
       {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
@@ -53,7 +57,7 @@ export default async function EditNotesPage({
         lead={
           notes ? (
             <Badge tone={notes.status === 'published' ? 'yes' : 'quiet'}>
-              {notes.status === 'published' ? 'Published' : 'Draft'}
+              {notes.status === 'published' ? t('Published') : t('Draft')}
             </Badge>
           ) : null
         }
@@ -61,7 +65,7 @@ export default async function EditNotesPage({
           <>
             {notes ? (
               <ButtonLink href={paths.notes(event.slug)} variant="secondary" size="small">
-                {notes.status === 'published' ? 'View published notes' : 'View draft'}
+                {notes.status === 'published' ? t('View published notes') : t('View draft')}
               </ButtonLink>
             ) : null}
             <ButtonLink
@@ -69,7 +73,7 @@ export default async function EditNotesPage({
               variant="secondary"
               size="small"
             >
-              Back to the event
+              {t('Back to the event')}
             </ButtonLink>
           </>
         }
@@ -77,7 +81,7 @@ export default async function EditNotesPage({
       {hiddenWords.length > 0 ? (
         <Notice
           tone="warning"
-          title="These notes quote something a moderator hid on the board. Remove it here, too, then save."
+          title={t('These notes quote something a moderator hid on the board. Remove it here, too, then save.')}
           className="mb-8"
         >
           <ul className="list-disc pl-5">
@@ -103,12 +107,12 @@ export default async function EditNotesPage({
       </ResetOnSave>
       {recap ? (
         <LinkedInPost
-          title="Post a recap on LinkedIn"
+          title={t('Post a recap on LinkedIn')}
           text={recap}
           slug={event.slug}
           // The revision in the URL stops browsers from showing a cached picture of older notes.
           picture={`${paths.notesPicture(event.slug)}?for=linkedin&v=${notes?.revision}`}
-          alt="The event’s title and date, with its first photo if it has one"
+          alt={t('The event’s title and date, with its first photo if it has one')}
           open={done === 'published'}
         />
       ) : null}

@@ -20,6 +20,7 @@ import { getEntryForEditor } from '#lib/resources/queries'
 import { entryBody, entryIntent } from '#lib/resources/schema'
 import type { Failure } from '#lib/result'
 import { revisionNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
 const done = { draft: 'saved', save: 'saved', publish: 'entry-published', withdraw: 'entry-withdrawn' }
 
@@ -70,7 +71,7 @@ async function unpublishAfterFailedSave(
   const done = await runAction((actor) => saveEntry(actor, { id: values.id ?? '', revision: 0 }, null, 'withdraw'))
   if (!done.ok) return { failure, values }
   refresh()
-  const message = 'The page is unpublished, so only organizers can see it. Your changes aren’t saved yet.'
+  const message = t('The page is unpublished, so only organizers can see it. Your changes aren’t saved yet.')
   const entry = await getEntryForEditor(await currentActor(), values.id ?? '')
   return {
     failure: { ...failure, message },

@@ -16,9 +16,10 @@ import { paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getEntryForEditor } from '#lib/resources/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import { writeEntry } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: library page', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: library page'), robots: { index: false } })
 
 export default async function EditEntryPage({
   params,
@@ -26,7 +27,7 @@ export default async function EditEntryPage({
 }: PageProps<'/organize/library/entries/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeEntry(id))
-  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
+  if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
   const { done, at } = await searchParams
   const history = await getTextHistory(actor, textRefOfLibraryPage(id))
   if (id === 'new') {
@@ -35,7 +36,10 @@ export default async function EditEntryPage({
       <Page>
         <OrganizeNav active="library" />
         <SuccessNotice done={done} />
-        <PageHeader title="New page" lead="Something longer to read: study notes, a topic page, an article." />
+        <PageHeader
+          title={t('New page')}
+          lead={t('Something longer to read: study notes, a topic page, an article.')}
+        />
         <ResetOnSave at={at}>
           <LibraryPageForm
             who={actor.id}
@@ -56,12 +60,12 @@ export default async function EditEntryPage({
       <OrganizeNav active="library" />
       <SuccessNotice done={done} />
       <PageHeader
-        kicker="Library"
+        kicker={t('Library')}
         title={title}
         lead={<Badge tone={status === 'published' ? 'yes' : 'quiet'}>{status}</Badge>}
         actions={
           <ButtonLink href={paths.entry(slug)} variant="secondary" size="small">
-            {status === 'published' ? 'View page' : 'View draft'}
+            {status === 'published' ? t('View page') : t('View draft')}
           </ButtonLink>
         }
       />

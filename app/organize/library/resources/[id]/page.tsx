@@ -19,9 +19,10 @@ import { getResourceForEditor } from '#lib/resources/queries'
 import { getPossibleDuplicates } from '#lib/resources/queries-library'
 import { lookUpUrlForSuggestionForm } from '#lib/resources/suggestions'
 import { searchText } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { mergeInto, takeAway, writeResource } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: resource', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: resource'), robots: { index: false } })
 
 export default async function EditResourcePage({
   params,
@@ -29,7 +30,7 @@ export default async function EditResourcePage({
 }: PageProps<'/organize/library/resources/[id]'>): Promise<ReactNode> {
   const { id } = await params
   const actor = await requireMember(paths.organizeResource(id))
-  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
+  if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
   const asked = await searchParams
   if (id === 'new') return <NewResourcePage actor={actor} url={asked.url} title={searchText.parse(asked.title)} />
   const resource = await getResourceForEditor(actor, id)
@@ -41,11 +42,11 @@ export default async function EditResourcePage({
       <OrganizeNav active="library" />
       <SuccessNotice done={asked.done} />
       <PageHeader
-        kicker="Library"
+        kicker={t('Library')}
         title={resource.value.title}
         actions={
           <ButtonLink href={paths.resource(resource.value.slug)} variant="secondary">
-            View page
+            {t('View page')}
           </ButtonLink>
         }
       />
@@ -54,11 +55,11 @@ export default async function EditResourcePage({
         who={actor.id}
         action={writeResource}
         values={resourceFormValuesOf(resource.value)}
-        button="Save"
+        button={t('Save')}
       />
-      <Section id="merge" title="Is it a duplicate?">
+      <Section id="merge" title={t('Is it a duplicate?')}>
         <ListSearchForm
-          label="Find the other one"
+          label={t('Find the other one')}
           typed={like}
           filter={null}
           action={`${paths.organizeResource(id)}#merge`}
@@ -66,16 +67,16 @@ export default async function EditResourcePage({
         />
         <ResourceMergeTargets id={id} others={lookalikes.ok ? lookalikes.value : []} merge={mergeInto} />
       </Section>
-      <Section title="Remove from library">
+      <Section title={t('Remove from library')}>
         <SingleButtonForm action={takeAway} fields={{ id }} className="grid justify-items-start gap-3">
-          <p className="text-muted">Pages that mention it don’t change.</p>
+          <p className="text-muted">{t('Pages that mention it don’t change.')}</p>
           <ConfirmButton
             variant="danger"
-            question="Remove this from the library?"
-            text="You can’t undo this. To bring it back, add it again."
-            yes="Remove"
+            question={t('Remove this from the library?')}
+            text={t('You can’t undo this. To bring it back, add it again.')}
+            yes={t('Remove')}
           >
-            Remove
+            {t('Remove')}
           </ConfirmButton>
         </SingleButtonForm>
       </Section>
@@ -92,14 +93,14 @@ async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode>
   const known = found?.ok && found.value.is === 'new' ? found.value.values : null
   const values = { id: 'new', kind: 'article', ...known, title: known?.title || title }
   const form = (
-    <ResourceForm key={typed} who={actor.id} action={writeResource} values={values} button="Add to library" />
+    <ResourceForm key={typed} who={actor.id} action={writeResource} values={values} button={t('Add to library')} />
   )
   return (
     <Page>
       <OrganizeNav active="library" />
       <PageHeader
-        title="Add a resource"
-        lead="A book, a talk, a tool: something that came up and is worth people’s time."
+        title={t('Add a resource')}
+        lead={t('A book, a talk, a tool: something that came up and is worth people’s time.')}
       />
       {found?.ok && !(known && title) ? <UrlLookupNotice found={found.value} /> : null}
       {known ? (
@@ -112,7 +113,7 @@ async function NewResourcePage({ actor, url, title }: Props): Promise<ReactNode>
             errors={found && !found.ok ? [found.failure.message] : undefined}
             variant="secondary"
           />
-          <Section title="Or enter it yourself">{form}</Section>
+          <Section title={t('Or enter it yourself')}>{form}</Section>
         </>
       )}
     </Page>

@@ -8,20 +8,21 @@ import { tagFormValuesOf } from '#components/resources/tag-form-values.ts'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag } from '#lib/resources/tags'
+import { t } from '#lib/translation/t'
 import { writeTag } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: tag', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: tag'), robots: { index: false } })
 
 export default async function EditTagPage({ params }: PageProps<'/organize/library/tags/[tag]'>): Promise<ReactNode> {
   const name = decodePathParam((await params).tag)
   const actor = await requireMember(paths.organizeTag(name))
-  if (!mayEditLibrary(actor)) return forbiddenPage('Only organizers can edit the library.')
+  if (!mayEditLibrary(actor)) return forbiddenPage(t('Only organizers can edit the library.'))
   const tag = await getTag(actor, name)
-  if (!tag) return notFoundPage('Nothing in the library has that tag.')
+  if (!tag) return notFoundPage(t('Nothing in the library has that tag.'))
   return (
     <Page>
       <OrganizeNav active="library" />
-      <PageHeader kicker="Tag" title={tag.name} />
+      <PageHeader kicker={t('Tag')} title={tag.name} />
       <TagForm who={actor.id} action={writeTag} values={tagFormValuesOf(tag)} />
     </Page>
   )

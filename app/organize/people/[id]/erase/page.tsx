@@ -8,9 +8,10 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { getPersonDetails } from '#lib/people/queries'
+import { t } from '#lib/translation/t'
 import { forget } from './actions.ts'
 
-export const metadata: Metadata = { title: 'Organize: erase data', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: erase data'), robots: { index: false } })
 
 export default async function ErasePage({ params }: PageProps<'/organize/people/[id]/erase'>): Promise<ReactNode> {
   const { id } = await params
@@ -22,19 +23,19 @@ export default async function ErasePage({ params }: PageProps<'/organize/people/
     <Page width="organize">
       <OrganizeNav active="people" />
       <PageHeader
-        kicker="Erase their data"
-        title={name || 'No name yet'}
+        kicker={t('Erase their data')}
+        title={name || t('No name yet')}
         lead={<span className="wrap-anywhere">{email}</span>}
       />
       {actor.id === id ? (
-        <Notice tone="warning" title="That’s you.">
-          <TextLink href={paths.forgetMe()}>Delete your account in Settings</TextLink>
+        <Notice tone="warning" title={t('That’s you.')}>
+          <TextLink href={paths.forgetMe()}>{t('Delete your account in Settings')}</TextLink>
         </Notice>
       ) : (
         <ErasePersonForm personId={id} forget={forget} />
       )}
       <p className="mt-10">
-        <TextLink href={paths.organizePerson(id)}>Back to this person</TextLink>
+        <TextLink href={paths.organizePerson(id)}>{t('Back to this person')}</TextLink>
       </p>
     </Page>
   )

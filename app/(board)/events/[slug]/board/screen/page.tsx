@@ -13,9 +13,10 @@ import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { getNextEventSlugAndTime } from '#lib/notes/email-requests'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import '../../../../../../components/board/wall/screen.css'
 
-export const metadata: Metadata = { title: 'Big screen', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Big screen'), robots: { index: false } })
 
 type Props = PageProps<'/events/[slug]/board/screen'>
 
@@ -30,7 +31,7 @@ export default async function WallScreenPage({ params, searchParams }: Props): P
   if (!event || !board?.ok)
     return (
       <SiteShell actor={await currentActor()} site={await currentSite()} theme={await currentTheme()}>
-        {notFoundPage('We can’t find that board. Its event may have moved.')}
+        {notFoundPage(t('We can’t find that board. Its event may have moved.'))}
       </SiteShell>
     )
   const {

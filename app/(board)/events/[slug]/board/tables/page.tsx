@@ -14,9 +14,10 @@ import { getEvent } from '#lib/events/queries'
 import { shareableSiteUrl } from '#lib/http/shareable-url'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
+import { t } from '#lib/translation/t'
 import '../../../../../../components/board/tables/table-cards.css'
 
-export const metadata: Metadata = { title: 'Table cards', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Table cards'), robots: { index: false } })
 
 /** The cards to print for a split room. Only a moderator's cards include the admission code. */
 export default async function TableCardsPage({ params }: PageProps<'/events/[slug]/board/tables'>): Promise<ReactNode> {
@@ -27,7 +28,7 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
   const board = event && (await getBoard(await readSessionAndGuestCookies(await currentCookies(), event.id), event.id))
   const shell = { actor, site: await currentSite(), theme: await currentTheme() }
   if (!event || !board?.ok)
-    return <SiteShell {...shell}>{notFoundPage('We can’t find that board. Its event may have moved.')}</SiteShell>
+    return <SiteShell {...shell}>{notFoundPage(t('We can’t find that board. Its event may have moved.'))}</SiteShell>
 
   const { tables, tableNames, joinCode, me } = board.value
   return (
@@ -35,15 +36,15 @@ export default async function TableCardsPage({ params }: PageProps<'/events/[slu
       <Page>
         <div className="mb-8 print:hidden">
           <PageHeader
-            title="Table cards"
+            title={t('Table cards')}
             lead={
               tables
-                ? 'Print this page, and put a card on each table.'
-                : 'This board isn’t split into tables. Once a moderator splits it, the cards show up here.'
+                ? t('Print this page, and put a card on each table.')
+                : t('This board isn’t split into tables. Once a moderator splits it, the cards show up here.')
             }
           />
           <ButtonLink href={paths.board(slug)} variant="secondary">
-            Open the board
+            {t('Open the board')}
           </ButtonLink>
         </div>
         {tables ? (

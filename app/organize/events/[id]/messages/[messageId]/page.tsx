@@ -8,8 +8,9 @@ import { getMessage } from '#lib/events/messages/queries'
 import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { pageNumber } from '#lib/text'
+import { t } from '#lib/translation/t'
 
-export const metadata: Metadata = { title: 'Organize: message to guests', robots: { index: false } }
+export const generateMetadata = (): Metadata => ({ title: t('Organize: message to guests'), robots: { index: false } })
 
 export default async function MessagePage({
   params,
