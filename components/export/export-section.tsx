@@ -2,11 +2,11 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 export function ExportSection(): ReactNode {
   return (
-    <CollapsibleFields title={t('Export')} summary={t('Take everything with you')}>
+    <CollapsibleFields title={tIn('noun', 'Export')} summary={t('Take everything with you')}>
       <p>
         {t(
           'One ZIP file with your events, notes and library as a website that opens in any browser. Another Quorum site can import it.',

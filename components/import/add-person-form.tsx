@@ -10,6 +10,9 @@ import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { t } from '#lib/translation/t'
 import { ConsentQuestion } from './email-consent-fields.tsx'
 
+// Not translated: a key in the browser's storage.
+const draftName = 'new person'
+
 /** Adds one subscriber. `message` is the suggested text of the email that asks them first. */
 export function AddPersonForm({
   action,
@@ -26,7 +29,7 @@ export function AddPersonForm({
   return (
     <form action={submit} className="group grid max-w-[28rem] gap-5">
       <ErrorSummary failure={failure} scope="field" />
-      <UnsavedDraft who={who} name="new person" answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <TextInput {...field('name')} label={t('Their name')} autoComplete="off" maxLength={60} optional />
       <TextInput {...field('email')} type="email" label={t('Their email')} autoComplete="off" required />
       <ConsentQuestion radioProps={(value) => ({ defaultChecked: typed.consent === value })} />

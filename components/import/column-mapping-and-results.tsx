@@ -34,7 +34,7 @@ export function ColumnMappingFields({ report: { headers, columns }, chosen, onCh
           {kind === 'email' ? null : <option value={0}>{t('None')}</option>}
           {numbered.map(({ header, column }) => (
             <option key={column} value={column}>
-              {header || `Column ${column}`}
+              {header || t('Column {column}', { column })}
             </option>
           ))}
         </Select>
@@ -67,7 +67,7 @@ export function PeopleByImportResult({ report: { counts, rows, problems } }: { r
               .filter((row) => row.outcome === outcome)
               .map(({ key, line, name, email, note }) => (
                 <li key={key} className="flex gap-3">
-                  <span className="min-w-14 shrink-0 text-muted">Line {line}</span>
+                  <span className="min-w-14 shrink-0 text-muted">{t('Line {line}', { line })}</span>
                   <span className="flex min-w-0 flex-wrap gap-x-3 wrap-anywhere">
                     {name ? <bdi className="font-semibold">{name}</bdi> : null}
                     {email ? <span>{email}</span> : null}
@@ -76,7 +76,7 @@ export function PeopleByImportResult({ report: { counts, rows, problems } }: { r
                 </li>
               ))}
             {counts[outcome] > maxListedRows ? (
-              <li className="text-muted">These are the first {maxListedRows}.</li>
+              <li className="text-muted">{t('These are the first {count}.', { count: maxListedRows })}</li>
             ) : null}
           </CollapsibleList>
         ))}

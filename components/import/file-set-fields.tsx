@@ -8,7 +8,6 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Report, SetRow } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { options: ImportOptions; onChange: (part: ImportOptions) => void }
@@ -25,28 +24,28 @@ const kindLabels = perLanguage(
 const factNames = perLanguage(
   (): Record<Fact, string> => ({ day: t('Day'), time: t('Time'), title: t('Title'), place: t('Place') }),
 )
-const weekdays = perLanguage(() => [
-  t('Sundays'),
-  t('Mondays'),
-  t('Tuesdays'),
-  t('Wednesdays'),
-  t('Thursdays'),
-  t('Fridays'),
-  t('Saturdays'),
+const usualWeekdayLabels = perLanguage(() => [
+  t('mostly Sundays'),
+  t('mostly Mondays'),
+  t('mostly Tuesdays'),
+  t('mostly Wednesdays'),
+  t('mostly Thursdays'),
+  t('mostly Fridays'),
+  t('mostly Saturdays'),
 ])
 const maxOpenSets = 3
 
 function labelOfSource(source: string): string {
-  const [kind = '', name] = source.split(/:(.*)/)
+  const [kind = '', name = ''] = source.split(/:(.*)/)
   const labels: Record<string, string> = {
     name: t('File name'),
     title: t('Title'),
     subtitle: t('Second heading'),
     text: t('First date in the text'),
     none: t('None'),
-    field: `Field “${name}”`,
-    label: `Line “${name}”`,
-    heading: `Under “${name}”`,
+    field: t('Field “{name}”', { name }),
+    label: t('Line “{name}”', { name }),
+    heading: t('Under “{name}”', { name }),
   }
   return labels[kind] ?? source
 }
@@ -97,8 +96,8 @@ function FileSet({ set, id, options, onChange }: Props & { set: SetRow; id: stri
             <bdi>{path}</bdi>
           </label>
           <span id={`${id}-hint`} className="block text-fine text-muted">
-            {formatCount(count, 'file')}
-            {weekday === null ? '' : `, mostly ${weekdays()[weekday]}`}
+            {t('{count, plural, one {# file} other {# files}}', { count })}
+            {weekday === null ? '' : `, ${usualWeekdayLabels()[weekday]}`}
             {isKindUncertain ? (
               <strong className="block text-ink">{t('They have dates. Are they meetings or pages?')}</strong>
             ) : null}
@@ -158,11 +157,13 @@ function SourceFields({ set, id, options: { from = [] }, onChange }: Props & { s
               onChange={({ target }) => choose(set.path, fact, target.value)}
             >
               <option value="">
-                {used && !chosen(set.path, fact) ? `${labelOfSource(used)} (our guess)` : t('Our guess')}
+                {used && !chosen(set.path, fact)
+                  ? t('{source} (our guess)', { source: labelOfSource(used) })
+                  : t('Our guess')}
               </option>
               {options.map(({ source, count, examples }) => (
                 <option key={source} value={source}>
-                  {labelOfSource(source)}, in {count} of {set.count}:{' '}
+                  {t('{source}, in {count} of {total}', { source: labelOfSource(source), count, total: set.count })}:{' '}
                   {examples.map((text) => [...text].slice(0, 24).join('')).join(' · ')}
                 </option>
               ))}

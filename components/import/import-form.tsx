@@ -4,10 +4,9 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatAddedCounts, formatPeopleCount, type Progress, type Report } from '#lib/import/view'
+import { formatAddedCounts, type Progress, type Report } from '#lib/import/view'
 import type { Failure } from '#lib/result'
-import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 import { FileSetFields, isSetOf } from './file-set-fields.tsx'
 import {
   DetectedValueOverrideFields,
@@ -110,8 +109,7 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
       >
         <fieldset disabled={busy === 'import'} className="grid min-w-0 gap-6">
           <h2 ref={focus} tabIndex={-1} className="heading text-lead outline-none">
-            We found{' '}
-            {isPeople ? formatPeopleCount(report.found.people) : formatAddedCounts(report.added) || 'nothing new'}
+            {previewHeadingOf(report)}
           </h2>
           {isPeople ? (
             <PeoplePreview {...fields} errors={failure?.fields} separateSeats={separateSeats} onText={updateOptions} />
@@ -135,9 +133,7 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
           <div className="flex flex-wrap gap-3">
             {hasNew ? (
               <Button type="submit" disabled={busy !== null}>
-                {isPeople
-                  ? `${options.consent === 'ask' ? 'Email' : 'Import'} ${formatPeopleCount(report.counts.new)}`
-                  : t('Import')}
+                {isPeople ? peopleButtonLabelOf(report.counts.new, options) : tIn('verb', 'Import')}
               </Button>
             ) : null}
             <Button variant="secondary" onClick={returnToUpload}>
@@ -158,12 +154,26 @@ export function ImportForm({ eventId, separateSeats, timeZone, zones }: Props): 
       {shown ? renderPreview(shown) : null}
       {busy ? (
         <label className="sticky bottom-4 card card-small grid gap-2">
-          {progress
-            ? `${progress.reading ? 'Reading' : 'Saving'} ${formatNumber(progress.done)} of ${formatNumber(progress.total)}…`
-            : t('Reading…')}
+          {progress ? progressLabelOf(progress) : t('Reading…')}
           <progress className="w-full accent-rim" value={progress?.done} max={progress?.total} />
         </label>
       ) : null}
     </div>
   )
 }
+
+function previewHeadingOf({ items, found, added }: Report): string {
+  if (items.length === 0) return t('We found {count, plural, one {# person} other {# people}}', { count: found.people })
+  const counts = formatAddedCounts(added)
+  return counts ? t('We found {counts}', { counts }) : t('We found nothing new')
+}
+
+const peopleButtonLabelOf = (count: number, { consent }: ImportOptions) =>
+  consent === 'ask'
+    ? t('Email {count, plural, one {# person} other {# people}}', { count })
+    : t('Import {count, plural, one {# person} other {# people}}', { count })
+
+const progressLabelOf = ({ reading, done, total }: Progress) =>
+  reading
+    ? t('Reading {done, number} of {total, number}…', { done, total })
+    : t('Saving {done, number} of {total, number}…', { done, total })

@@ -29,7 +29,7 @@ export function ImportQuestionFields({
           name="dates"
           required
           label={dates.message}
-          hint={`It’s in ${formatFileAndLine(dates)}. Your answer counts for all files.`}
+          hint={t('It’s in {file}. Your answer counts for all files.', { file: formatFileAndLine(dates) })}
           value={options.dates ?? ''}
           onChange={({ target }) => onChange({ dates: target.value as ImportOptions['dates'] })}
         >
@@ -44,7 +44,7 @@ export function ImportQuestionFields({
         <Select
           name="timeZone"
           label={zone.message}
-          hint={`It’s in ${formatFileAndLine(zone)}. Your answer counts for all files.`}
+          hint={t('It’s in {file}. Your answer counts for all files.', { file: formatFileAndLine(zone) })}
           value={options.timeZone}
           onChange={({ target }) => onChange({ timeZone: target.value })}
         >
@@ -199,7 +199,7 @@ export function PublicLinkFields({
               <Checkbox
                 name={`room-${at}`}
                 label={url}
-                hint={`It’s near the top of ${count} notes.`}
+                hint={t('It’s near the top of {count, plural, one {{count} note} other {{count} notes}}.', { count })}
                 checked={publicUrls.includes(url)}
                 onChange={({ target }) =>
                   onChange({

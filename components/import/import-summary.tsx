@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatAddedCounts, formatPeopleCount, type Report } from '#lib/import/view'
+import { formatAddedCounts, type Report } from '#lib/import/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { PeopleByImportResult } from './column-mapping-and-results.tsx'
@@ -11,7 +11,7 @@ import { SkippedItemsAndWarnings } from './new-and-skipped-item-lists.tsx'
 type Props = { report: Report; options: ImportOptions }
 
 export function ImportSummary({ report, options: { consent, eventId, publicLinks } }: Props): ReactNode {
-  const { added, counts, items, boards } = report
+  const { added, items, boards } = report
   const isPeople = items.length === 0
   const asks = isPeople && consent === 'ask'
   const hasSuggestions = added.resource > 0 && report.unconfirmedLinkCount > 0 && !publicLinks
@@ -27,12 +27,9 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
   ].filter((link) => link !== false)
   return (
     <>
-      <Notice
-        tone="success"
-        title={`${asks ? 'We’re emailing' : 'Imported'} ${isPeople ? formatPeopleCount(counts.new) : formatAddedCounts(added) || 'what was new'}.`}
-      >
+      <Notice tone="success" title={titleOf(report, asks)}>
         {asks ? t('They join the list when they confirm.') : t('We didn’t send any email.')}
-        {hasSuggestions ? ' Bookmarks and tables of links wait under Suggestions.' : null}
+        {hasSuggestions ? ` ${t('Bookmarks and tables of links wait under Suggestions.')}` : null}
       </Notice>
       <div className="flex flex-wrap gap-3">
         {links.map(({ label, href }, at) => (
@@ -50,4 +47,11 @@ export function ImportSummary({ report, options: { consent, eventId, publicLinks
       )}
     </>
   )
+}
+
+function titleOf({ added, counts: { new: count }, items }: Report, asks: boolean): string {
+  if (asks) return t('We’re emailing {count, plural, one {# person} other {# people}}.', { count })
+  if (items.length === 0) return t('Imported {count, plural, one {# person} other {# people}}.', { count })
+  const counts = formatAddedCounts(added)
+  return counts ? t('Imported {counts}.', { counts }) : t('Imported what was new.')
 }

@@ -38,7 +38,7 @@ function ItemDetails({ item }: { item: ReportItem }): ReactNode {
   return (
     <span className="block text-muted">
       {[item.detail, item.note].filter(Boolean).join(' · ')}
-      <span className="block">From {formatFileAndLine(item)}</span>
+      <span className="block">{t('From {file}', { file: formatFileAndLine(item) })}</span>
     </span>
   )
 }
@@ -91,6 +91,18 @@ export function countSelectedItemsByKind({ added, items }: Report, skip: readonl
   return chosen
 }
 
+function formatChosenCount(chosen: number, count: number, kind: ReportItem['kind']): string {
+  return {
+    text: t('{chosen} of {count, plural, one {# site text} other {# site texts}}', { chosen, count }),
+    series: t('{chosen} of {count, plural, one {# series} other {# series}}', { chosen, count }),
+    event: t('{chosen} of {count, plural, one {# event} other {# events}}', { chosen, count }),
+    entry: t('{chosen} of {count, plural, one {# page} other {# pages}}', { chosen, count }),
+    resource: t('{chosen} of {count, plural, one {# resource} other {# resources}}', { chosen, count }),
+    tag: t('{chosen} of {count, plural, one {# tag} other {# tags}}', { chosen, count }),
+    topic: t('{chosen} of {count, plural, one {# topic} other {# topics}}', { chosen, count }),
+  }[kind]
+}
+
 type NewItemsProps = { report: Report; skip: string[] | undefined; onSkip: (skip: string[]) => void }
 
 export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsProps): ReactNode {
@@ -106,7 +118,7 @@ export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsPr
     return (
       <CollapsibleList
         key={kind}
-        title={(chosen[kind] < all ? `${chosen[kind]} of ` : '') + formatItemCount(all, kind)}
+        title={chosen[kind] < all ? formatChosenCount(chosen[kind], all, kind) : formatItemCount(all, kind)}
         open={kinds.length === 1 && report.sets.length === 0}
       >
         {all > 1 ? (
@@ -125,7 +137,9 @@ export function ItemsToImportChecklist({ report, skip = [], onSkip }: NewItemsPr
             item={item}
           />
         ))}
-        {all > maxListedRows ? <li className="text-muted">These are the first {maxListedRows}.</li> : null}
+        {all > maxListedRows ? (
+          <li className="text-muted">{t('These are the first {count}.', { count: maxListedRows })}</li>
+        ) : null}
       </CollapsibleList>
     )
   })
@@ -165,7 +179,9 @@ export function SkippedItemsAndWarnings({ report: { items, counts, problems, set
               {problem.message}
               {problem.others && problem.others.length > 2 ? (
                 <details className="fold text-muted">
-                  <summary>{problem.count} times</summary>
+                  <summary>
+                    {t('{count, plural, one {{count} time} other {{count} times}}', { count: problem.count ?? 0 })}
+                  </summary>
                   {[problem, ...problem.others].map(formatFileAndLine).join(' · ')}
                 </details>
               ) : (

@@ -17,6 +17,7 @@ const cannotOpen = () => fail('invalid', 'unreadable-file', t('We couldn’t ope
 async function zipOf(files: readonly File[]): Promise<File> {
   const { zipSync } = await import('fflate')
   // Files of the same name each get a folder, so that none replaces another.
+  // Not translated: a path can be part of an item's key.
   const pathOf = ({ name }: File, at: number) =>
     files.findIndex((file) => file.name === name) < at ? `copy ${at}/${name}` : name
   const entries = await Promise.all(

@@ -10,10 +10,10 @@ import {
 } from '#lib/import/people/view-status-meanings'
 import { formatPeopleCount } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const others = perLanguage(() => ({ unconfirmed: t('Only if asked first'), no: t('Leave out') }))
-const subscriberLabels = perLanguage(() => ({ yes: t('Import'), ...others() }))
+const subscriberLabels = perLanguage(() => ({ yes: tIn('verb', 'Import'), ...others() }))
 const guestLabels = perLanguage(() => ({
   yes: t('Going'),
   waitlist: t('Waitlist'),
@@ -21,11 +21,14 @@ const guestLabels = perLanguage(() => ({
   ...others(),
 }))
 
-const valueLabels = new Map([
-  ['', 'Empty'],
-  [anyDate, 'A date'],
-  [anyOther, 'Anything else'],
-])
+const valueLabels = perLanguage(
+  () =>
+    new Map([
+      ['', tIn('cell', 'Empty')],
+      [anyDate, t('A date')],
+      [anyOther, t('Anything else')],
+    ]),
+)
 
 const hasUnknown = ({ values }: StatusColumn) => values.some(({ known }) => !known)
 
@@ -81,7 +84,7 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
         <div key={one.column} className="card card-small min-w-0">
           <fieldset className="grid min-w-0 gap-3">
             <legend className="mb-3 font-semibold wrap-anywhere">
-              <bdi>{one.header || `Column ${one.column}`}</bdi>
+              <bdi>{one.header || t('Column {column}', { column: one.column })}</bdi>
             </legend>
             <div className="grid items-end gap-3 sm:grid-cols-2 md:grid-cols-3">
               {one.values.map((value, at) => (
@@ -90,7 +93,7 @@ export function StatusMappingFields({ columns, decisions = [], forGuests, onChan
                   name={`meaning-${one.column}-${at}`}
                   label={
                     <span className="wrap-anywhere">
-                      <bdi>{valueLabels.get(value.value) ?? `“${value.value}”`}</bdi>{' '}
+                      <bdi>{valueLabels().get(value.value) ?? `“${value.value}”`}</bdi>{' '}
                       <span className="font-normal whitespace-nowrap text-muted">{formatPeopleCount(value.count)}</span>
                     </span>
                   }

@@ -15,6 +15,9 @@ const anyFiles = perLanguage(() => ({
   multiple: true,
 }))
 
+// Not translated: names and addresses.
+const exampleAddresses = 'Ana Lima <ana@example.org>\nbo@example.org'
+
 type Props = { onlyPeople: boolean; isBusy: boolean; onFiles: (files: File[]) => Promise<void> }
 
 export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode {
@@ -26,6 +29,7 @@ export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode 
     <div className="grid gap-6">
       <DropZone
         name="file"
+        // Not translated: the key of a prompt.
         what={onlyPeople ? 'a file' : 'files'}
         disabled={!ready}
         label={t('Upload a file')}
@@ -41,7 +45,7 @@ export function UploadFields({ onlyPeople, isBusy, onFiles }: Props): ReactNode 
         name="text"
         label={t('Or paste email addresses')}
         hint={t('From a spreadsheet, or the To line of an email.')}
-        placeholder={'Ana Lima <ana@example.org>\nbo@example.org'}
+        placeholder={exampleAddresses}
         rows={6}
         spellCheck={false}
         autoCapitalize="none"

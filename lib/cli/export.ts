@@ -16,7 +16,7 @@ await runCommand(async (lifecycle) => {
   const folder = resolve((home === root && process.env.INIT_CWD) || home, name)
   requireExistingSite(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
-  await connectAndMigrateDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle, { translates: true })
   const { exportToFolder } = await import('#lib/export/community/commands')
   const stopped = new AbortController()
   // On SIGINT or SIGTERM, abort the export and wait until it has removed its partial files.

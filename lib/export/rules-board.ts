@@ -2,7 +2,6 @@ import { authorsAreHidden, closingRoundTitle, isHiddenUntilVoting } from '#lib/b
 import { withOwnSecretTopics } from '#lib/board/view/fill-in-own-secret-topics'
 import { maskIfHidden } from '#lib/board/view/hidden-texts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
-import { perLanguage } from '#lib/language'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { t } from '#lib/translation/t'
@@ -115,13 +114,16 @@ export function boardToCsv({ topics, closing }: BoardCopy): string {
   })
   const last = closing ? [{ details: closingRoundTitle(), takeaways: closing.map(({ text }) => text).join('\n') }] : []
   const wasSplit = topics.some(({ table }) => table)
-  return toSpreadsheetSafeCsv([...rows, ...last], wasSplit ? [...columns(), 'table', 'table name'] : columns())
+  return toSpreadsheetSafeCsv([...rows, ...last], wasSplit ? [...columns, ...tableColumns] : columns)
 }
 
-const columns = perLanguage(() => [
+// Not translated: CSV columns.
+const columns = [
   ...['topic', 'details', 'proposed by', 'votes', 'status', 'order', 'minutes', 'extensions'],
   ...[...Object.values(columnByLineKind), 'merged into', 'introduced by'],
-])
+]
+// Not translated: CSV columns.
+const tableColumns = ['table', 'table name']
 
 /** A note with its owner and due date, such as "Measure it (Ana, 2026-12-01)". */
 function formatNoteWithOwnerAndDate({ text, owner, due }: TopicCopy['lines'][number]): string {
@@ -150,7 +152,11 @@ export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCop
 /** A list of the named tables, since each topic gives only its table's number. Empty if none has a name. */
 function tableNamesMarkdownOf(topics: readonly TopicCopy[]): string {
   const named = topics.filter(({ tableName }) => tableName).toSorted((a, b) => (a.table ?? 0) - (b.table ?? 0))
-  const items = new Set(named.map(({ table, tableName = '' }) => `- Table ${table}: ${escapeMarkdown(tableName)}\n`))
+  const items = new Set(
+    named.map(
+      ({ table = 0, tableName = '' }) => `- ${t('Table {number}', { number: table })}: ${escapeMarkdown(tableName)}\n`,
+    ),
+  )
   return items.size > 0 ? `\n${[...items].join('')}` : ''
 }
 

@@ -1,46 +1,37 @@
 import type { RsvpState } from '#lib/events/guests/rules'
 import type { ManagedGuest } from '#lib/events/guests/view'
 import { type Answer, answerTo, hasCurrentOrFormerText, type Question } from '#lib/events/rules-rsvp-questions'
-import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { spreadsheetTime } from './rules-csv.ts'
 
-export const rsvpStateLabels = perLanguage(
-  (): Record<RsvpState, string> => ({
-    going: 'going',
-    offered: 'offered',
-    waitlisted: 'waitlist',
-    'to-approve': 'to approve',
-    cancelled: 'canceled',
-    declined: 'declined',
-    removed: 'removed',
-    blocked: 'blocked',
-  }),
-)
+// Not translated in this file: the columns and states, which imports read.
 
-const fixedColumns = perLanguage(() => [
+export const rsvpStateLabels: Record<RsvpState, string> = {
+  going: 'going',
+  offered: 'offered',
+  waitlisted: 'waitlist',
+  'to-approve': 'to approve',
+  cancelled: 'canceled',
+  declined: 'declined',
+  removed: 'removed',
+  blocked: 'blocked',
+}
+
+const fixedColumns = [
   'name',
   'email',
   'status',
   'joins',
   'brings',
-  t('RSVP’d at (UTC)'),
+  'RSVP’d at (UTC)',
   'checked in at (UTC)',
   'answers',
   'state',
-])
+]
 
-const shortColumns = perLanguage(() => [
-  'name',
-  'email',
-  'state',
-  'joins',
-  'brings',
-  t('RSVP’d at (UTC)'),
-  'checked in at (UTC)',
-])
+const shortColumns = ['name', 'email', 'state', 'joins', 'brings', 'RSVP’d at (UTC)', 'checked in at (UTC)']
 
-const noRsvp = () => 'no RSVP'
+const noRsvp = 'no RSVP'
 
 /** An event's guests, and those who came without an RSVP or email address. */
 export type GuestList = {
@@ -61,7 +52,7 @@ function questionColumns({ questions, guests }: GuestList): Map<string, Question
   const columns = new Map<string, Question>()
   for (const question of [...known, ...forgotten]) {
     let name = question.text
-    while (fixedColumns().includes(name) || columns.has(name)) name += ' (question)'
+    while (fixedColumns.includes(name) || columns.has(name)) name += ' (question)'
     columns.set(name, question)
   }
   return columns
@@ -71,7 +62,9 @@ function questionColumns({ questions, guests }: GuestList): Map<string, Question
 function answerCell(question: Question, answers: readonly Answer[]): string {
   const given = answerTo(question, answers)
   if (!given) return ''
-  return given.question === question.text ? given.answer : `${given.answer} (asked as “${given.question}”)`
+  return given.question === question.text
+    ? given.answer
+    : t('{answer} (asked as “{question}”)', { answer: given.answer, question: given.question })
 }
 
 /** The spreadsheet rows of a guest list: one per RSVP, then one per walk-in. */
@@ -84,8 +77,8 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
     name,
     email,
     // `status` keeps its few values, because other programs read it. The column `state` has the more detailed ones.
-    status: rsvpStateLabels()[state === 'to-approve' ? state : status],
-    state: rsvpStateLabels()[state],
+    status: rsvpStateLabels[state === 'to-approve' ? state : status],
+    state: rsvpStateLabels[state],
     joins: mode ?? '',
     brings: plusOnes,
     answers: answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
@@ -95,8 +88,8 @@ export function guestRows(list: GuestList): Record<string, unknown>[] {
   }))
   const others = walkIns.map(({ name, cameAt }) => ({
     name,
-    status: noRsvp(),
-    state: rsvpStateLabels().going,
+    status: noRsvp,
+    state: rsvpStateLabels.going,
     ...cellsOf([]),
     'checked in at (UTC)': spreadsheetTime(cameAt),
   }))
@@ -109,9 +102,6 @@ export type GuestColumns = 'all' | 'short'
 export function guestListRowsAndColumns(list: GuestList, which: GuestColumns): [Record<string, unknown>[], string[]] {
   const rows = guestRows(list)
   const questions = [...questionColumns(list).keys()]
-  if (which === 'all') return [rows, [...fixedColumns(), ...questions]]
-  return [
-    rows.map((row) => (row.status === noRsvp() ? { ...row, state: noRsvp() } : row)),
-    [...shortColumns(), ...questions],
-  ]
+  if (which === 'all') return [rows, [...fixedColumns, ...questions]]
+  return [rows.map((row) => (row.status === noRsvp ? { ...row, state: noRsvp } : row)), [...shortColumns, ...questions]]
 }

@@ -1,11 +1,12 @@
-import { perLanguage } from '#lib/language'
 import { type Subscriber, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
 import { spreadsheetTime, toSpreadsheetSafeCsv } from './rules-csv.ts'
 
-const columns = perLanguage(() => [
+// Not translated in this file: CSV columns.
+
+const columns = [
   ...['email', 'state', 'asked at (UTC)', 'through'],
   ...['confirmed at (UTC)', 'confirmed from', 'ended at (UTC)', 'name', 'imported from'],
-])
+]
 
 const stateOf = ({ endedAt, undeliverable }: Subscriber) =>
   endedAt === null ? 'subscribed' : undeliverable ? 'undeliverable' : 'unsubscribed'
@@ -23,5 +24,5 @@ export function subscribersCsv(subscribers: readonly Subscriber[]): string {
     name: one.name,
     'imported from': one.importedFrom,
   }))
-  return toSpreadsheetSafeCsv(rows, columns())
+  return toSpreadsheetSafeCsv(rows, columns)
 }

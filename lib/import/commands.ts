@@ -66,7 +66,7 @@ export async function importOpenedFiles(
     plan.problems.push({
       file: zone.file,
       line: zone.line,
-      message: `We took times without a zone for ${site.timeZone}.`,
+      message: t('We took times without a zone for {timeZone}.', { timeZone: site.timeZone }),
     })
   }
   const ready = options.dryRun ? ok(null) : plan.people ? checkConsent(options) : checkNoOpenImportQuestions(plan)

@@ -2,6 +2,7 @@ import * as chrono from 'chrono-node'
 import { Temporal } from 'temporal-polyfill'
 import { formatDate, formatMonth } from '#lib/date-format'
 import { isTimeZone, isValidDateString, parseTimeZoneInput } from '#lib/dates'
+import { t } from '#lib/translation/t'
 import type { FoundDate, PlannedEvent, ReaderContext } from './planned-item-types.ts'
 
 export type EventTime = Pick<PlannedEvent, 'date' | 'startTime' | 'endTime' | 'timeZone'>
@@ -84,6 +85,7 @@ export function findDateWithoutYear(line: string, year: number): FoundDate | nul
   return found ? { text: found.text, dates: [toIsoDate(year, found.month, found.day)].filter(isValidDateString) } : null
 }
 
+// Not translated: codes.
 const otherLocales = 'bg ca cs da el fi hu id nb pl ro ru sk sv tr uk'.split(' ')
 /** English month names by those of further languages, in the form that follows a day. */
 const englishMonths = new Map(
@@ -166,7 +168,7 @@ export function resolveDate(
 ): string | null {
   const [monthFirst, dayFirst] = written.dates
   if (!monthFirst) {
-    reading.warn(line, `“${written.text}” isn’t a date. Correct it, and import the file again.`)
+    reading.warn(line, t('“{text}” isn’t a date. Correct it, and import the file again.', { text: written.text }))
     return null
   }
   if (!dayFirst) return monthFirst

@@ -38,7 +38,13 @@ export type Fact = (typeof facts)[number]
 export type Link = { label: string; url: string }
 
 /** `key` identifies an item, whichever file it is in. An item whose key was imported before is not imported again. */
-type Planned<Kind extends string> = Origin & { kind: Kind; key: string; title: string }
+type Planned<Kind extends string> = Origin & {
+  kind: Kind
+  key: string
+  title: string
+  /** If we made the title: its American English, since keys must not follow the site's language. */
+  keyTitle?: string | undefined
+}
 
 /** An imported site text, such as About, or a text setting, such as the community's name. */
 export type PlannedText = Planned<'text'> & {

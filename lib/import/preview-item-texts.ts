@@ -19,12 +19,16 @@ export function createPreviewTextLister(): (item: Item) => ReportText[] {
       if (!written) return []
       const markdown = written.replace(
         picturePlaceholder,
-        (_, _alt, path: string) => `*Picture: ${escapeMarkdown(decode(path))}*`,
+        (_, _alt, path: string) => `*${t('Picture')}: ${escapeMarkdown(decode(path))}*`,
       )
       left -= markdown.length
       return left >= 0 || markdown.length <= excerptLength
         ? { label, markdown, kind }
-        : { label: `${label} (the beginning)`, markdown: `${truncateText(markdown, excerptLength)}…`, kind }
+        : {
+            label: t('{label} (the beginning)', { label }),
+            markdown: `${truncateText(markdown, excerptLength)}…`,
+            kind,
+          }
     })
 }
 

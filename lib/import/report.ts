@@ -3,7 +3,6 @@ import type { ExportRow } from '#lib/import/community/view'
 import { countPeopleWithUnmappedStatus, type PersonEntry } from '#lib/import/people/rules'
 import { entryKinds } from '#lib/resources/view-library-page'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { formatLongDate } from './find-dates-and-times.ts'
 import type { Item, ItemKind, Problem, Verdict } from './planned-item-types.ts'
 import { outcomes } from './planned-item-types.ts'
@@ -37,6 +36,10 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
   const problems = joinEqualRemarks(all)
   const textsOf = createPreviewTextLister()
   const more = problems.length - maxProblems
+  const moreRemarks = t(
+    'We left {count, plural, one {{count} more remark} other {{count} more remarks}} out of this list.',
+    { count: more },
+  )
   return {
     found: {
       people:
@@ -49,9 +52,7 @@ export function reportOf(plan: Plan, compared: Comparison = {}): Report {
     },
     problems: [
       ...problems.slice(0, maxProblems),
-      ...(more > 0
-        ? [{ file: plan.source.name ?? file, line: null, message: `We left ${more} more remarks out of this list.` }]
-        : []),
+      ...(more > 0 ? [{ file: plan.source.name ?? file, line: null, message: moreRemarks }] : []),
       ...entriesWith('unusable').map(({ line, note }) => ({ file, line, message: note })),
     ],
     questions: plan.questions,
@@ -139,6 +140,6 @@ function previewDetailsOfItem(item: Item): (string | false | undefined)[] {
     case 'tag':
       return [t('With its definition')]
     case 'topic':
-      return [item.list, item.votes > 0 && formatCount(item.votes, 'vote')]
+      return [item.list, item.votes > 0 && t('{count, plural, one {# vote} other {# votes}}', { count: item.votes })]
   }
 }

@@ -26,7 +26,9 @@ export const importOptions = z.object({
           .min(1, { error: tLater('Columns count from 1.') })
           .max(16_384),
         value: z.string().max(longestValue).optional(),
-        means: z.enum(meanings, `A value means one of: ${meanings.join(', ')}.`),
+        means: z.enum(meanings, {
+          error: tLater('A value means one of: {choices}.', { choices: meanings.join(', ') }),
+        }),
       }),
     )
     .max(1000)
@@ -40,7 +42,9 @@ export const importOptions = z.object({
     .array(
       z.object({
         path: z.string().max(1000),
-        kind: z.enum(textKinds, `Read a text as one of: ${textKinds.join(', ')}.`),
+        kind: z.enum(textKinds, {
+          error: tLater('Read a text as one of: {choices}.', { choices: textKinds.join(', ') }),
+        }),
       }),
     )
     .max(1000)
@@ -49,7 +53,9 @@ export const importOptions = z.object({
     .array(
       z.object({
         path: z.string().max(1000).default(''),
-        fact: z.enum(facts, `Choose the source of one of: ${facts.join(', ')}.`),
+        fact: z.enum(facts, {
+          error: tLater('Choose the source of one of: {choices}.', { choices: facts.join(', ') }),
+        }),
         source: z.string().toLowerCase().max(400),
       }),
     )

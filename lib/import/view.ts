@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { formatCount, joinWithAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
 import type { importReport } from './schema-report.ts'
 
@@ -15,7 +15,7 @@ export const tooManyBytes = () =>
   )
 export const saveAsAdvice = () =>
   t('Save a list of people or links as CSV in UTF-8, and a text as Markdown or plain text.')
-export const unsupportedFormatMessage = () => `We can’t read this kind of file. ${saveAsAdvice()}`
+export const unsupportedFormatMessage = () => `${t('We can’t read this kind of file.')} ${saveAsAdvice()}`
 
 /** The limits of one import. */
 export const limits = {
@@ -50,18 +50,7 @@ export const textKindLabels = perLanguage(
 )
 
 /** The kinds of items, in the order of the preview. */
-export const kindNames = perLanguage(
-  (): Record<ItemKind, { one: string; many: string }> => ({
-    text: { one: 'site text', many: 'site texts' },
-    series: { one: 'series', many: 'series' },
-    event: { one: 'event', many: 'events' },
-    entry: { one: 'page', many: 'pages' },
-    resource: { one: 'resource', many: 'resources' },
-    tag: { one: 'tag', many: 'tags' },
-    topic: { one: 'topic', many: 'topics' },
-  }),
-)
-export const itemKinds = Object.keys(kindNames()) as ItemKind[]
+export const itemKinds: ItemKind[] = ['text', 'series', 'event', 'entry', 'resource', 'tag', 'topic']
 
 export const textLabels = perLanguage(
   (): Record<PlannedText['field'], string> => ({
@@ -123,11 +112,19 @@ export type Progress = { done: number; total: number; reading?: true }
 export const progressType = 'application/x-ndjson'
 
 export function formatPeopleCount(count: number): string {
-  return formatCount(count, 'person', 'people')
+  return t('{count, plural, one {# person} other {# people}}', { count })
 }
 
 export function formatItemCount(count: number, kind: ItemKind): string {
-  return formatCount(count, kindNames()[kind].one, kindNames()[kind].many)
+  return {
+    text: t('{count, plural, one {# site text} other {# site texts}}', { count }),
+    series: t('{count, plural, one {# series} other {# series}}', { count }),
+    event: t('{count, plural, one {# event} other {# events}}', { count }),
+    entry: t('{count, plural, one {# page} other {# pages}}', { count }),
+    resource: t('{count, plural, one {# resource} other {# resources}}', { count }),
+    tag: t('{count, plural, one {# tag} other {# tags}}', { count }),
+    topic: t('{count, plural, one {# topic} other {# topics}}', { count }),
+  }[kind]
 }
 
 /** Formats counts like "3 events, 1 page, and 12 resources"; empty if all are zero. */
@@ -136,9 +133,9 @@ export function formatAddedCounts(added: Report['added']): string {
 }
 
 export function formatFileAndLine({ file, line }: Origin): string {
-  return line === null ? file : file ? `${file}, line ${line}` : `Line ${line}`
+  return line === null ? file : file ? t('{file}, line {line}', { file, line }) : t('Line {line}', { line })
 }
 
 export function formatMegabytes(bytes: number): string {
-  return `${bytes / 1_000_000} MB`
+  return t('{size} MB', { size: bytes / 1_000_000 })
 }

@@ -11,7 +11,7 @@ import { getEventWithGuestCounts } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly } from '#lib/result'
 import { currentSite } from '#lib/site/cached-settings'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: import'), robots: { index: false } })
 
@@ -27,10 +27,10 @@ export default async function ImportPage({ searchParams }: PageProps<'/organize/
     <Page className="group/organize">
       <OrganizeNav active={event ? 'events' : 'import'} />
       <PageHeader
-        title={event ? t('Import guests') : t('Import')}
+        title={event ? t('Import guests') : tIn('noun', 'Import')}
         lead={
           event
-            ? `Add people to “${event.title}”.`
+            ? t('Add people to “{title}”.', { title: event.title })
             : t('Bring your people and your past. We send no email unless you ask.')
         }
       />

@@ -7,6 +7,7 @@ import { log } from '#lib/log'
 import { ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
 import { slugFrom } from '#lib/slugs'
+import { t } from '#lib/translation/t'
 import { privateFiles } from './private-files.ts'
 import { publicFiles } from './public-files.ts'
 import { saveFilesToFolder } from './save-to-folder.ts'
@@ -20,7 +21,7 @@ const recordExport = (actor: Actor | null) =>
 /** The whole community as a ZIP file, for organizers. */
 export async function exportAsZip(actor: Actor): Promise<Result<{ name: string; body: ReadableStream }>> {
   if (actor.kind === 'visitor') return signInFirst()
-  if (!isOrganizer(actor)) return organizersOnly('Only organizers can export the community.')
+  if (!isOrganizer(actor)) return organizersOnly(t('Only organizers can export the community.'))
   const community = slugFrom((await getSite(actor)).name, 40) || 'community'
   await recordExport(actor)
   const name = `${community}-${new Date().toISOString().slice(0, 10)}.zip`

@@ -1,15 +1,15 @@
 import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { isProcessWithSignatureAlive, processSignature } from '#lib/db/embedded/processes'
-import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
-import { t } from '#lib/translation/t'
 import type { SaveFile } from './view-export-files.ts'
+
+// Not translated in this file: only the command prints these messages.
 
 /** The temporary subfolder that holds the files until the export is complete. */
 const stagingFolder = '.unfinished-export'
 /** Files that don't count when checking that a folder is empty: ours, and those that operating systems create. */
-const ignoredFiles = perLanguage(() => [stagingFolder, '.DS_Store', t('Thumbs.db'), 'desktop.ini', 'lost+found'])
+const ignoredFiles = [stagingFolder, '.DS_Store', 'Thumbs.db', 'desktop.ini', 'lost+found']
 
 const folderUnusable = (message: string) => fail('conflict', 'folder-unusable', message)
 
@@ -21,7 +21,7 @@ export async function saveFilesToFolder(
 ): Promise<Result<number>> {
   try {
     await mkdir(folder, { recursive: true })
-    if ((await readdir(folder)).some((name) => !ignoredFiles().includes(name)))
+    if ((await readdir(folder)).some((name) => !ignoredFiles.includes(name)))
       return folderUnusable(`${folder} is not empty. Name a new or empty folder, so that nothing is overwritten.`)
     const stagingPath = join(folder, stagingFolder)
     const owner = await readFile(join(stagingPath, 'owner'), 'utf8').catch(() => null)

@@ -16,6 +16,7 @@ import { boardRules } from '#lib/site/schema-board-defaults'
 import { siteTextKeys } from '#lib/site/view'
 import { storedSlug } from '#lib/slugs'
 import { emailAddress as email, id, storableText, storableUrl as url } from '#lib/text'
+import { tLater } from '#lib/translation/t'
 
 // Schemas of the files in private/, which an import reads back. Fields are named like their database columns, and
 // people are identified by email address. The limits are wider than in forms, since older data must pass too.
@@ -33,7 +34,7 @@ const count = z.int32().min(0)
 const instant = z.iso.datetime({ offset: true }).regex(/^[1-3]/)
 const day = z.iso.date().regex(/^[12]/)
 const time = z.iso.time({ precision: -1 })
-const timeZone = shortText.refine(isTimeZone, 'We don’t know this time zone.')
+const timeZone = shortText.refine(isTimeZone, { error: tLater('We don’t know this time zone.') })
 const status = z.enum(['draft', 'published'])
 const rsvpStatus = z.enum(['going', 'waitlisted', 'cancelled'])
 /** The targets of a text's `[[links]]`: maps each normalized name to the id of a page, resource, event or topic. */
@@ -333,6 +334,7 @@ export const listNames = Object.keys(recordSchemas) as ListName[]
 /** The JSON lists that exports of earlier releases lack. */
 export const optionalLists: readonly ListName[] = ['retired-emails']
 
+// Not translated: SQL.
 export const sqlTables = {
   texts: 'SiteText',
   people: 'Person',

@@ -2,7 +2,6 @@ import type { Root } from 'hast'
 import type { Tx } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { locallyInvitedSql } from '#lib/db/local-invitations-sql'
-import { perLanguage } from '#lib/language'
 import { formerKeyRank, mergedKeyRank } from '#lib/resources/mentions/rules'
 import { type ListName, type RecordOf, recordSchemas, type SiteRecord, siteRecord, sqlTables } from './schema.ts'
 import { queryInBatches } from './store.ts'
@@ -48,96 +47,88 @@ const subscriberName = `coalesce((SELECT nullif(p."name", '') FROM "Person" p WH
 // An invitation that only reached the local mailbox doesn't count, so the site that imports this can still send it.
 const reallyInvitedTo = `ARRAY(SELECT e FROM unnest(t."invitedTo") e WHERE e <> ALL(coalesce(unsent."eventIds", '{}')))`
 
-const listQueries = perLanguage(
-  (): Record<ListName, ListQuery> => ({
-    texts: {
-      order: '"key"',
-      rest: `WHERE "markdown" <> ''`,
-      fields: { boundLinks: boundLinks('site', 'key') },
-      tree: ['markdown', 'tree'],
+const listQueries: Record<ListName, ListQuery> = {
+  texts: {
+    order: '"key"',
+    rest: `WHERE "markdown" <> ''`,
+    fields: { boundLinks: boundLinks('site', 'key') },
+    tree: ['markdown', 'tree'],
+  },
+  people: { order: byEmail },
+  subscribers: {
+    order: byEmail,
+    fields: { name: subscriberName, invitedTo: reallyInvitedTo },
+    // Not translated: SQL.
+    rest: `LEFT JOIN (${locallyInvitedSql}) unsent USING ("email")`,
+  },
+  'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
+  'retired-emails': { order: 't."hash"', fields: { hash: `encode("hash", 'hex')` } },
+  bounces: { order: byEmail },
+  venues: { order: '"place" COLLATE "C"' },
+  series: { order: '"id"' },
+  regulars: queryWithPersonEmail('"seriesId"'),
+  events: {
+    order: '"startsAt", "id"',
+    fields: {
+      boundLinks: boundLinks('event', 'id'),
+      formerSlugs:
+        'ARRAY(SELECT f."slug" FROM "FormerSlug" f WHERE f."eventId" = t."id" ORDER BY f."slug" COLLATE "C")',
     },
-    people: { order: byEmail },
-    subscribers: {
-      order: byEmail,
-      fields: { name: subscriberName, invitedTo: reallyInvitedTo },
-      rest: `LEFT JOIN (${locallyInvitedSql}) unsent USING ("email")`,
-    },
-    'opt-outs': { order: 't."emailHash"', fields: { emailHash: `encode("emailHash", 'hex')` } },
-    'retired-emails': { order: 't."hash"', fields: { hash: `encode("hash", 'hex')` } },
-    bounces: { order: byEmail },
-    venues: { order: '"place" COLLATE "C"' },
-    series: { order: '"id"' },
-    regulars: queryWithPersonEmail('"seriesId"'),
-    events: {
-      order: '"startsAt", "id"',
-      fields: {
-        boundLinks: boundLinks('event', 'id'),
-        formerSlugs:
-          'ARRAY(SELECT f."slug" FROM "FormerSlug" f WHERE f."eventId" = t."id" ORDER BY f."slug" COLLATE "C")',
-      },
-      tree: ['summary', 'summaryTree'],
-    },
-    notes: {
-      order: '"eventId"',
-      fields: { boundLinks: boundLinks('notes', 'eventId'), topics: notesTopics },
-      tree: ['markdown', 'tree'],
-    },
-    rsvps: queryWithPersonEmail('"eventId", "queuedAt"', {
-      heldTopics: `CASE WHEN ${eventColumnSql('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
-    }),
-    'walk-ins': { order: '"eventId", "cameAt", "id"' },
-    moderators: queryWithPersonEmail('"eventId"'),
-    roles: queryWithPersonEmail('"eventId", t."role"'),
-    boards: {
-      order: '"id"',
-      fields: {
-        eventId: '"id"',
-        chathamHouse: eventColumnSql('chathamHouse', 'id'),
-        notesHidden: eventColumnSql('notesHidden', 'id'),
-      },
-    },
-    topics: {
-      order: 't."boardId", t."position"',
-      rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsVisibleSql('t')}`,
-      fields: {
-        eventId: 't."boardId"',
-        // Under the Chatham House Rule, hide when a topic was proposed. Matching that time with the RSVP times would
-        // reveal the topic's author.
-        proposedAt: `CASE WHEN ${eventColumnSql('chathamHouse', 'boardId')} THEN ${eventColumnSql('createdAt', 'boardId')} ELSE t."proposedAt" END`,
-        status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
-        // Votes cast before the meeting are exported as `interest`. The export doesn't say who voted, so after an import
-        // those people can vote again, and as `votes` they would count twice.
-        votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
-        interest: `t."interest" - CASE WHEN ${votesAreHiddenSql} THEN t."sealedInterest" ELSE 0 END
-        + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
-      },
-    },
-    'board-notes': {
-      order: 't."boardId", t."position"',
-      rest: `LEFT JOIN "Topic" topic ON topic."boardId" = t."boardId" AND topic."id" = t."topicId"
-      WHERE NOT t."hidden" AND NOT t."removed" AND ${topicIsVisibleSql('topic')}`,
-      fields: { eventId: 't."boardId"' },
-    },
-    resources: {
-      order: '"slug" COLLATE "C"',
-      fields: {
-        formerKeys: libraryKeysSql(formerKeyRank),
-        mergedKeys: libraryKeysSql(mergedKeyRank),
-      },
-    },
-    pages: {
-      order: '"slug" COLLATE "C"',
-      fields: { boundLinks: boundLinks('page', 'id') },
-      tree: ['markdown', 'tree'],
-    },
-    tags: {
-      order: '"key" COLLATE "C"',
-      rest: `WHERE "definition" <> '' OR "stage" IS NOT NULL OR "source" IS NOT NULL`,
-    },
-    'declined-links': { order: '"url" COLLATE "C"' },
-    pictures: { order: '"id"' },
+    tree: ['summary', 'summaryTree'],
+  },
+  notes: {
+    order: '"eventId"',
+    fields: { boundLinks: boundLinks('notes', 'eventId'), topics: notesTopics },
+    tree: ['markdown', 'tree'],
+  },
+  rsvps: queryWithPersonEmail('"eventId", "queuedAt"', {
+    heldTopics: `CASE WHEN ${eventColumnSql('chathamHouse', 'eventId')} THEN '{}' ELSE t."heldTopics" END`,
   }),
-)
+  'walk-ins': { order: '"eventId", "cameAt", "id"' },
+  moderators: queryWithPersonEmail('"eventId"'),
+  roles: queryWithPersonEmail('"eventId", t."role"'),
+  boards: {
+    order: '"id"',
+    fields: {
+      eventId: '"id"',
+      chathamHouse: eventColumnSql('chathamHouse', 'id'),
+      notesHidden: eventColumnSql('notesHidden', 'id'),
+    },
+  },
+  topics: {
+    order: 't."boardId", t."position"',
+    rest: `JOIN "Board" b ON b."id" = t."boardId" WHERE ${topicIsVisibleSql('t')}`,
+    fields: {
+      eventId: 't."boardId"',
+      // Under the Chatham House Rule, hide when a topic was proposed. Matching that time with the RSVP times would
+      // reveal the topic's author.
+      proposedAt: `CASE WHEN ${eventColumnSql('chathamHouse', 'boardId')} THEN ${eventColumnSql('createdAt', 'boardId')} ELSE t."proposedAt" END`,
+      status: `CASE t."status" WHEN 'discussing' THEN 'discussed' ELSE t."status" END`,
+      // Votes cast before the meeting are exported as `interest`. The export doesn't say who voted, so after an import
+      // those people can vote again, and as `votes` they would count twice.
+      votes: `CASE b."stage" WHEN 'before' THEN 0 ELSE ${votes} END`,
+      interest: `t."interest" - CASE WHEN ${votesAreHiddenSql} THEN t."sealedInterest" ELSE 0 END
+        + CASE b."stage" WHEN 'before' THEN ${votes} ELSE 0 END`,
+    },
+  },
+  'board-notes': {
+    order: 't."boardId", t."position"',
+    rest: `LEFT JOIN "Topic" topic ON topic."boardId" = t."boardId" AND topic."id" = t."topicId"
+      WHERE NOT t."hidden" AND NOT t."removed" AND ${topicIsVisibleSql('topic')}`,
+    fields: { eventId: 't."boardId"' },
+  },
+  resources: {
+    order: '"slug" COLLATE "C"',
+    fields: {
+      formerKeys: libraryKeysSql(formerKeyRank),
+      mergedKeys: libraryKeysSql(mergedKeyRank),
+    },
+  },
+  pages: { order: '"slug" COLLATE "C"', fields: { boundLinks: boundLinks('page', 'id') }, tree: ['markdown', 'tree'] },
+  tags: { order: '"key" COLLATE "C"', rest: `WHERE "definition" <> '' OR "stage" IS NOT NULL OR "source" IS NOT NULL` },
+  'declined-links': { order: '"url" COLLATE "C"' },
+  pictures: { order: '"id"' },
+}
 
 /** An exported record. If its Markdown may contain a hidden comment, `shown` has that field's name and parsed tree. */
 export type RecordRow<Name extends ListName> = RecordOf<Name> & { shown?: { field: string; tree: Root } | null }
@@ -148,9 +139,9 @@ export function readTableInBatches<Name extends ListName>(
   name: Name,
   came = Prisma.sql`NULL`,
 ): AsyncGenerator<RecordRow<Name>[]> {
-  const { order, rest = '', tree } = listQueries()[name]
+  const { order, rest = '', tree } = listQueries[name]
   const fields: ListQuery['fields'] = {
-    ...listQueries()[name].fields,
+    ...listQueries[name].fields,
     ...(name === 'boards' && { came: `(SELECT ${came.sql} FROM "Event" e WHERE e."id" = t."id")` }),
   }
   const columns = Object.keys(recordSchemas[name].shape).map(

@@ -1,3 +1,5 @@
+import { t } from '#lib/translation/t'
+
 /** A file of an export. Its path uses forward slashes. Long files are streamed in chunks. */
 export type ExportFile = { path: string; content: string | Uint8Array | AsyncIterable<string> }
 
@@ -5,16 +7,16 @@ export type ExportFile = { path: string; content: string | Uint8Array | AsyncIte
 export type SaveFile = (file: ExportFile) => Promise<void>
 
 /** The README.txt of an export, for someone who finds the export years later. */
-export const readme = () => `This is an export of a community's website, made by Quorum.
+export const readme = (): string => `${t("This is an export of a community's website, made by Quorum.")}
 
-public/   The website as files. Open index.html in a browser, or put the folder on any web server.
-          Each page is also there as Markdown, and calendar.ics has the events.
+public/   ${t('The website as files. Open index.html in a browser, or put the folder on any web server.')}
+          ${t('Each page is also there as Markdown, and calendar.ics has the events.')}
 
-private/  Personal data and drafts. Don't publish this folder.
-          people.csv, subscribers.csv and rsvps.csv open in a spreadsheet. Mind the column "state" before you email anyone.
-          drafts/ has what was not published. The JSON files have everything, for programs.
+private/  ${t("Personal data and drafts. Don't publish this folder.")}
+          ${t('people.csv, subscribers.csv and rsvps.csv open in a spreadsheet. Mind the column "state" before you email anyone.')}
+          ${t('drafts/ has what was not published. The JSON files have everything, for programs.')}
 
-To bring the community into another Quorum site, import this folder or its ZIP file there, or only private/.
+${t('To bring the community into another Quorum site, import this folder or its ZIP file there, or only private/.')}
 `
 
 export function logoFileNameOf(type: string): string {

@@ -2,10 +2,10 @@ import { guestState } from '#lib/events/guests/rules'
 import { spreadsheetTime, toSpreadsheetSafeCsv } from '#lib/export/rules-csv'
 import { rsvpStateLabels } from '#lib/export/rules-guests'
 import { subscribersCsv } from '#lib/export/rules-subscribers'
-import { perLanguage } from '#lib/language'
 import type { Subscriber } from '#lib/people/subscriptions/view'
-import { t } from '#lib/translation/t'
 import type { RecordOf } from './schema.ts'
+
+// Not translated in this file: CSV columns.
 
 export type PersonRow = Pick<RecordOf<'people'>, 'email' | 'name' | 'role' | 'tags' | 'createdAt' | 'removedAt'> & {
   unsubscribed: boolean
@@ -55,17 +55,17 @@ export function subscriptionsCsv(subscribers: readonly RecordOf<'subscribers'>[]
   )
 }
 
-const rsvpColumns = perLanguage(() => [
+const rsvpColumns = [
   ...['event', 'date', 'slug', 'name', 'email', 'state', 'joins', 'brings'],
-  ...[t('RSVP’d at (UTC)'), 'checked in at (UTC)', 'answers'],
-])
+  ...['RSVP’d at (UTC)', 'checked in at (UTC)', 'answers'],
+]
 
 export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
   const rows = rsvps.map((rsvp) => ({
     ...rsvp,
     event: rsvp.title,
     state:
-      rsvpStateLabels()[
+      rsvpStateLabels[
         guestState({ ...rsvp, offeredUntil: dateOf(rsvp.offeredUntil) }, { removedAt: dateOf(rsvp.removedAt) })
       ],
     joins: rsvp.mode,
@@ -74,5 +74,5 @@ export function rsvpsCsv(rsvps: readonly RsvpRow[]): string {
     'checked in at (UTC)': timeCellOf(rsvp.cameAt),
     answers: rsvp.answers.map(({ question, answer }) => `${question} ${answer}`).join('\n'),
   }))
-  return toSpreadsheetSafeCsv(rows, rsvpColumns())
+  return toSpreadsheetSafeCsv(rows, rsvpColumns)
 }

@@ -8,7 +8,7 @@ import { entryKinds } from '#lib/resources/view-library-page'
 import { curveStages } from '#lib/resources/view-tags'
 import type { SiteTextKey, SiteTexts, SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { formatCount, formatNumber } from '#lib/wording'
+import { formatNumber } from '#lib/wording'
 import type { RecordOf } from './schema.ts'
 
 // The content of the static site's pages. Each page becomes an HTML file and a Markdown file.
@@ -93,7 +93,12 @@ function paginate<Row>(
     return {
       path: pathOf(at),
       title,
-      lead: length > 1 ? `Page ${at + 1} of ${length}` : rows.length > 0 ? '' : t('Nothing here yet.'),
+      lead:
+        length > 1
+          ? t('Page {page} of {total}', { page: at + 1, total: length })
+          : rows.length > 0
+            ? ''
+            : t('Nothing here yet.'),
       sections: [...sectionsOf(rows.slice(at * itemsPerPage, (at + 1) * itemsPerPage)), { heading: t('More'), items }],
     }
   })
@@ -174,11 +179,11 @@ export function staticEventPage(event: EventRow, hourCycle: HourCycle): StaticPa
   return {
     path: eventPath(event),
     title,
-    lead: event.status === 'cancelled' ? `This event was canceled. ${event.cancelReason ?? ''}`.trim() : '',
+    lead: event.status === 'cancelled' ? `${t('This event was canceled.')} ${event.cancelReason ?? ''}`.trim() : '',
     facts: [
       [t('When'), formatEventTime(times, hourCycle, true)],
       [t('Where'), formatShortPlace(event)],
-      [t('Came'), came === null ? null : formatCount(came, 'person', 'people')],
+      [t('Came'), came === null ? null : t('{count, plural, one {# person} other {# people}}', { count: came })],
     ],
     data: { date },
     cover: coverId === null ? null : { id: coverId, alt: event.coverAlt || event.title },
@@ -221,7 +226,12 @@ function listItemOfResource({ id, title, url, author, year, line, tags }: Resour
 }
 
 function listItemOfTag({ name, definition, source, stage }: TagRow): Item {
-  return { title: name, url: source, facts: stage ? `Adoption: ${curveStages()[stage].name}` : '', line: definition }
+  return {
+    title: name,
+    url: source,
+    facts: stage ? t('Adoption: {stage}', { stage: curveStages()[stage].name }) : '',
+    line: definition,
+  }
 }
 
 /** The static library's index pages: an overview, and lists of pages, of each kind of resource, and of tags. */

@@ -54,7 +54,7 @@ export function makeEventBuilder(
     (url) => url?.startsWith('http') && url !== where.joinUrl && !where.joinDetails?.includes(url),
   )
   const isPrivate = isPrivateEntry(event)
-  if (isPrivate) reading.warn(line, `“${title}” is private in this calendar, so it becomes a draft.`)
+  if (isPrivate) reading.warn(line, t('“{title}” is private in this calendar, so it becomes a draft.', { title }))
   const status = isPrivate ? 'draft' : /cancel/i.test(propertyText(event, 'status')) ? 'cancelled' : undefined
 
   const [end] = calendarTimesOf(event, 'dtend')
@@ -62,7 +62,10 @@ export function makeEventBuilder(
   const length = end ? zones.instantOf(end, line) - zones.instantOf(first, line) : 1000 * (duration?.toSeconds() ?? 0)
   const isLong = first.time === null ? length > dayMs : length >= dayMs
   if (isLong)
-    reading.warn(line, `“${title}” lasts several days. It goes on its first day, and its text names the last.`)
+    reading.warn(
+      line,
+      t('“{title}” lasts several days. It goes on its first day, and its text names the last.', { title }),
+    )
 
   return (start, key) => {
     const timeZone = zones.displayZoneOf(start)
@@ -72,7 +75,7 @@ export function makeEventBuilder(
     return {
       ...{ kind: 'event', key, file: reading.file, line, title, status, timeZone, fromCalendar: true },
       ...where,
-      ...(isLong && { summary: `Until ${formatLongDate(to.date)}.\n\n${where.summary}`.trim() }),
+      ...(isLong && { summary: `${t('Until {date}.', { date: formatLongDate(to.date) })}\n\n${where.summary}`.trim() }),
       ...(start.time !== null && {
         startTime: from.time,
         endTime: isLong ? '23:59' : length > 0 ? to.time : undefined,

@@ -3,7 +3,7 @@ import { recurrenceDays } from '#lib/calendar/recurrence'
 import { monthlyPatternOf, type Pattern, recurrenceRuleOf } from '#lib/events/series/rules'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
-import { formatNumber } from '#lib/wording'
+import { t } from '#lib/translation/t'
 
 class EndlessRuleError extends Error {}
 
@@ -19,17 +19,17 @@ class BoundedIterator extends ical.RecurIterator {
 
 /**
  * Lists a recurrence rule's days, up to its COUNT or else up to `last`. `goesOn` is true if more days follow `last`.
- * For an unsupported rule, returns the reason as a string.
+ * For an unsupported rule, returns a remark about the event `title`.
  */
 export async function expandRecurrence(
   written: ical.Recur,
   first: string,
   last: string,
+  title: string,
 ): Promise<{ days: string[]; goesOn: boolean } | string> {
   const { BYHOUR: hours = [], BYMINUTE: minutes = [] } = written.parts
   if (!/^(?:DAI|WEEK|MONTH|YEAR)LY$/.test(written.freq) || hours.length > 1 || minutes.length > 1)
-    return 'repeats more often than daily'
-  const tooMany = `has more than ${formatNumber(limits.dates)} dates`
+    return t('“{title}” repeats more often than daily, so we left it out.', { title })
   const rule = written.clone()
   for (const part of ['BYHOUR', 'BYMINUTE', 'BYSECOND'] as const) delete rule.parts[part]
   rule.interval = Math.min(rule.interval, 1000)
@@ -41,12 +41,14 @@ export async function expandRecurrence(
     for (let day = iterator.next(); day; day = iterator.next()) {
       if (day.toString() > last && !rule.count) return { days: [...days], goesOn: true }
       if (days.size === rule.count) break
-      if (days.add(day.toString()).size > limits.dates) return tooMany
+      if (days.add(day.toString()).size > limits.dates)
+        return t('“{title}” has more than {most, number} dates, so we left it out.', { title, most: limits.dates })
       iterator.steps = 0
       await yieldIfBusy()
     }
   } catch (error) {
-    if (!(error instanceof EndlessRuleError)) return 'has a rule for repeating that we can’t read'
+    if (!(error instanceof EndlessRuleError))
+      return t('“{title}” has a rule for repeating that we can’t read, so we left it out.', { title })
   }
   return { days: [...days], goesOn: false }
 }

@@ -5,6 +5,7 @@ import { formatLongDate } from '#lib/import/find-dates-and-times'
 import type { Item, PlannedEvent, PlannedSeries, ReaderContext } from '#lib/import/planned-item-types'
 import { seriesEventsAhead } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { type CalendarEntry, makeEventBuilder, propertyText } from './entry-to-event.ts'
 import { expandRecurrence, findSeriesPattern } from './recurrence.ts'
 import { type CalendarTime, type CalendarZones, calendarTimesOf } from './times.ts'
@@ -35,10 +36,10 @@ export async function readRecurringEntry(
   const horizon = addDays(start.date.localeCompare(today) > 0 ? start.date : today, 366)
   const endsSooner = until !== undefined && until < horizon
   const dates = rule
-    ? await expandRecurrence(rule, start.date, endsSooner ? addDays(until.slice(0, 10), 1) : horizon)
+    ? await expandRecurrence(rule, start.date, endsSooner ? addDays(until.slice(0, 10), 1) : horizon, title)
     : { days: [start.date], goesOn: false }
   if (typeof dates === 'string') {
-    reading.warn(line, `“${title}” ${dates}, so we left it out.`)
+    reading.warn(line, dates)
     return []
   }
   const goesOn = dates.goesOn && !endsSooner
@@ -46,7 +47,7 @@ export async function readRecurringEntry(
     !until ||
     (until.endsWith('Z') && moment.time ? zones.instantOf(moment, line) <= Date.parse(until) : moment.date <= until)
   if (!isBeforeRuleEnd(start))
-    reading.warn(line, `“${title}” stops repeating before it starts. We kept its first date.`)
+    reading.warn(line, t('“{title}” stops repeating before it starts. We kept its first date.', { title }))
   const starts = [
     ...dates.days.map((date) => ({ ...start, date })).filter((moment, at) => at === 0 || isBeforeRuleEnd(moment)),
     ...calendarTimesOf(event, 'rdate'),
@@ -88,7 +89,13 @@ export async function readRecurringEntry(
   )
   if (!series) {
     if (goesOn)
-      reading.warn(line, `A series can’t repeat like “${title}”, so we made events up to ${formatLongDate(horizon)}.`)
+      reading.warn(
+        line,
+        t('A series can’t repeat like “{title}”, so we made events up to {date}.', {
+          title,
+          date: formatLongDate(horizon),
+        }),
+      )
     return [...occurrences.flatMap(({ actual }) => actual ?? []), ...unmatchedChanges]
   }
   const later = new Set(upcoming.filter(({ planned, actual }) => actual === planned).slice(seriesEventsAhead))

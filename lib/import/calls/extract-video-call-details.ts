@@ -4,7 +4,7 @@ import { eventModeIn } from '#lib/import/formats/event-location'
 import type { Item, PlannedEvent, PlannedSeries, Problem, Remark } from '#lib/import/planned-item-types'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { classifyUrl } from './classify-video-call-url.ts'
 import {
   type CallClues,
@@ -85,18 +85,27 @@ function extractVideoCallFromItem(item: Item, setting: CallContext): Remark | nu
   if (item.kind === 'entry' && !search.findings.some(({ isSure }) => isSure)) {
     item.status = 'draft'
     return {
-      message: `It becomes a draft, since this may be the way into a call: ${quoteFoundCallDetails(search.findings)}`,
+      message: t('It becomes a draft, since this may be the way into a call: {quotes}', {
+        quotes: quoteFoundCallDetails(search.findings),
+      }),
     }
   }
   Object.assign(item, changes)
-  return { message: `We left out what looks like the way into a call: ${quoteFoundCallDetails(search.findings)}` }
+  return {
+    message: t('We left out what looks like the way into a call: {quotes}', {
+      quotes: quoteFoundCallDetails(search.findings),
+    }),
+  }
 }
 
 function publicFieldsWithoutCall(
   item: Exclude<Item, PlannedEvent | PlannedSeries>,
   search: CallExtractor,
 ): Partial<Item> {
-  const title = () => search.line(item.title) || t('Call')
+  const titleFields = () => {
+    const title = search.line(item.title)
+    return title ? { title } : { title: tIn('video call', 'Call'), keyTitle: 'call' }
+  }
   switch (item.kind) {
     case 'text':
       return { text: search.text(item.text) }
@@ -104,16 +113,16 @@ function publicFieldsWithoutCall(
       return {
         markdown: search.text(item.markdown),
         description: search.text(item.description, { isInvitation: true }),
-        title: title(),
+        ...titleFields(),
         sources: search.links(item.sources),
         ideas: item.ideas.filter((idea) => search.text(idea) === idea),
       }
     case 'resource':
-      return { description: search.text(item.description), title: title() }
+      return { description: search.text(item.description), ...titleFields() }
     case 'tag':
       return { definition: search.text(item.definition) }
     case 'topic':
-      return { details: search.text(item.details), title: title() }
+      return { details: search.text(item.details), ...titleFields() }
   }
 }
 
@@ -158,14 +167,17 @@ function moveVideoCallToGuestFields(
   if (all.some(indicatesCall) || eventModeIn(place ?? '') === 'online')
     item.mode = where || item.mode === 'hybrid' ? 'hybrid' : 'online'
   // Drop the passcode. It must not be public, and an event that isn't online has no guests-only field to put it in.
-  else if (!isOnline) return { message: `We left out what looks like a passcode: ${quoteFoundCallDetails(findings)}` }
+  else if (!isOnline)
+    return {
+      message: t('We left out what looks like a passcode: {quotes}', { quotes: quoteFoundCallDetails(findings) }),
+    }
   item.joinDetails = [...new Set([item.joinDetails, ...findings.map(({ text }) => text)])]
     .filter((text) => text && text !== joinUrl)
     .join('\n')
   const unsure = all.filter(({ isSure }) => !isSure)
   const message =
     unsure.length > 0
-      ? `This may be the way into a call, so only guests see it: ${quoteFoundCallDetails(unsure)}`
+      ? t('This may be the way into a call, so only guests see it: {quotes}', { quotes: quoteFoundCallDetails(unsure) })
       : t('Only guests see the link and the passcode of its call.')
   return { message, code: 'guests-only' }
 }
@@ -173,5 +185,8 @@ function moveVideoCallToGuestFields(
 function quoteFoundCallDetails(findings: readonly CallFinding[]): string {
   const texts = [...new Set(findings.map(({ text }) => text))]
   const shown = texts.slice(0, 3).map((text) => `“${text.slice(0, 200).toWellFormed()}”`)
-  return shown.join(', ') + (texts.length > 3 ? `, and ${texts.length - 3} more.` : '')
+  const [quotes, count] = [shown.join(', '), texts.length - 3]
+  return count > 0
+    ? t('{quotes}, and {count, plural, one {{count} more} other {{count} more}}.', { quotes, count })
+    : quotes
 }

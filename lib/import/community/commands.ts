@@ -20,6 +20,8 @@ import * as store from './store.ts'
 import { type CommunityPlan, type ExportPlan, importKeyOf } from './view.ts'
 import { writeEvents } from './write-events-and-boards.ts'
 
+// Not translated in this file: the names of SQL tables.
+
 type OnProgress = (progress: Progress) => void
 
 /**
@@ -76,7 +78,7 @@ async function insertCommunityRecords(
   }
   const pictures = await writePictures(tx, community.pictures, advance)
   if (!pictures.ok) return pictures
-  if (community.site && isNew(importKeyOf().site)) {
+  if (community.site && isNew(importKeyOf.site)) {
     const logo = await readLogoFile(community.logo)
     if (!logo.ok) return logo
     const { logo: _file, ...settings } = community.site
@@ -110,18 +112,18 @@ async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPla
   const sameAddress = await findExistingResources(tx, lists.resources)
   const isPresent = ({ id }: { id: string }) => present.has(id)
   const found = [
-    ...lists.series.filter(isPresent).map(importKeyOf().series),
-    ...lists.events.filter(isPresent).map(importKeyOf().event),
-    ...lists.pages.filter(isPresent).map(importKeyOf().page),
-    ...lists.resources.filter((resource, at) => isPresent(resource) || sameAddress[at]).map(importKeyOf().resource),
+    ...lists.series.filter(isPresent).map(importKeyOf.series),
+    ...lists.events.filter(isPresent).map(importKeyOf.event),
+    ...lists.pages.filter(isPresent).map(importKeyOf.page),
+    ...lists.resources.filter((resource, at) => isPresent(resource) || sameAddress[at]).map(importKeyOf.resource),
   ]
   for (const key of found) known.add(key)
   for (const topic of lists.topics)
-    if (known.has(importKeyOf().event({ id: topic.eventId }))) known.add(importKeyOf().topic(topic))
+    if (known.has(importKeyOf.event({ id: topic.eventId }))) known.add(importKeyOf.topic(topic))
   if (await store.isSiteEmpty(tx)) return known
   const texts = await readSiteTexts(tx)
-  for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(importKeyOf().text(text))
-  return known.add(importKeyOf().site)
+  for (const text of lists.texts) if (texts[text.key].markdown !== '') known.add(importKeyOf.text(text))
+  return known.add(importKeyOf.site)
 }
 
 /**
@@ -130,18 +132,18 @@ async function findExistingKeys(tx: Tx, { rows, peopleKey, lists }: CommunityPla
  */
 function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
   const ofNewEvents = <Row extends { eventId: string }>(rows: Row[]) =>
-    rows.filter(({ eventId: id }) => isNew(importKeyOf().event({ id })))
-  const hasNewTopic = (eventId: string, id: string | null) => id === null || isNew(importKeyOf().topic({ eventId, id }))
+    rows.filter(({ eventId: id }) => isNew(importKeyOf.event({ id })))
+  const hasNewTopic = (eventId: string, id: string | null) => id === null || isNew(importKeyOf.topic({ eventId, id }))
   const topics = ofNewEvents(lists.topics).filter(
     ({ eventId, id, mergedInto }) => hasNewTopic(eventId, id) && hasNewTopic(eventId, mergedInto),
   )
-  const topicKeys = new Set(topics.map(importKeyOf().topic))
+  const topicKeys = new Set(topics.map(importKeyOf.topic))
   return {
     ...lists,
-    texts: lists.texts.filter((text) => isNew(importKeyOf().text(text))),
-    series: lists.series.filter((series) => isNew(importKeyOf().series(series))),
-    regulars: lists.regulars.filter(({ seriesId: id }) => isNew(importKeyOf().series({ id }))),
-    events: lists.events.filter((event) => isNew(importKeyOf().event(event))),
+    texts: lists.texts.filter((text) => isNew(importKeyOf.text(text))),
+    series: lists.series.filter((series) => isNew(importKeyOf.series(series))),
+    regulars: lists.regulars.filter(({ seriesId: id }) => isNew(importKeyOf.series({ id }))),
+    events: lists.events.filter((event) => isNew(importKeyOf.event(event))),
     notes: ofNewEvents(lists.notes),
     rsvps: ofNewEvents(lists.rsvps),
     'walk-ins': ofNewEvents(lists['walk-ins']),
@@ -150,11 +152,11 @@ function onlyNewRecords(lists: Lists, isNew: (key: string) => boolean): Lists {
     boards: ofNewEvents(lists.boards),
     topics,
     'board-notes': ofNewEvents(lists['board-notes']).filter(
-      ({ eventId, topicId: id }) => id === null || topicKeys.has(importKeyOf().topic({ eventId, id })),
+      ({ eventId, topicId: id }) => id === null || topicKeys.has(importKeyOf.topic({ eventId, id })),
     ),
-    resources: lists.resources.filter((resource) => isNew(importKeyOf().resource(resource))),
-    pages: lists.pages.filter((page) => isNew(importKeyOf().page(page))),
-    tags: lists.tags.filter((tag) => isNew(importKeyOf().tag(tag))),
+    resources: lists.resources.filter((resource) => isNew(importKeyOf.resource(resource))),
+    pages: lists.pages.filter((page) => isNew(importKeyOf.page(page))),
+    tags: lists.tags.filter((tag) => isNew(importKeyOf.tag(tag))),
   }
 }
 

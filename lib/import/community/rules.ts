@@ -2,7 +2,7 @@ import { describePattern, patternOf } from '#lib/events/series/rules'
 import type { ListName, Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
 import { dayInWords } from '#lib/export/community/view-static-pages'
 import type { ItemKind, Origin, Problem } from '#lib/import/planned-item-types'
-import { formatPeopleCount, textLabels } from '#lib/import/view'
+import { textLabels } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import { type ExportRow, importKeyOf } from './view.ts'
@@ -36,21 +36,21 @@ export function previewRowsOf(
     ...(site
       ? [
           {
-            ...previewRow('text', importKeyOf().site, t('Name, logo, and settings'), site.name),
+            ...previewRow('text', importKeyOf.site, t('Name, logo, and settings'), site.name),
             ...originOf('site', 0),
           },
         ]
       : []),
-    ...rows('texts', (text) => previewRow('text', importKeyOf().text(text), textLabels()[text.key])),
+    ...rows('texts', (text) => previewRow('text', importKeyOf.text(text), textLabels()[text.key])),
     ...rows('series', (series) =>
-      previewRow('series', importKeyOf().series(series), series.title, describePattern(patternOf(series.rule))),
+      previewRow('series', importKeyOf.series(series), series.title, describePattern(patternOf(series.rule))),
     ),
     ...rows('events', ({ id, title, date, status }) => {
       const hasNotes = withNotes.has(id)
       return {
         ...previewRow(
           'event',
-          importKeyOf().event({ id }),
+          importKeyOf.event({ id }),
           title,
           dayInWords(date),
           hasNotes && t('With notes'),
@@ -61,16 +61,16 @@ export function previewRowsOf(
     }),
     ...rows('topics', (topic) =>
       ahead.has(topic.eventId) && topic.status === 'open'
-        ? previewRow('topic', importKeyOf().topic(topic), topic.title)
+        ? previewRow('topic', importKeyOf.topic(topic), topic.title)
         : null,
     ),
     ...rows('resources', (resource) =>
-      previewRow('resource', importKeyOf().resource(resource), resource.title, resource.url),
+      previewRow('resource', importKeyOf.resource(resource), resource.title, resource.url),
     ),
     ...rows('pages', (page) =>
-      previewRow('entry', importKeyOf().page(page), page.title, dayInWords(page.day), statusWords()[page.status]),
+      previewRow('entry', importKeyOf.page(page), page.title, dayInWords(page.day), statusWords()[page.status]),
     ),
-    ...rows('tags', (tag) => previewRow('tag', importKeyOf().tag(tag), tag.name)),
+    ...rows('tags', (tag) => previewRow('tag', importKeyOf.tag(tag), tag.name)),
   ]
 }
 
@@ -91,14 +91,23 @@ export function peopleWarningsOf(lists: Lists, retired: number, file: string): P
   const { size } = emailsIn(lists)
   const organizers = lists.people.filter(({ role }) => role === 'organizer').map(({ email }) => email)
   return [
-    size > 0 && `This also brings ${formatPeopleCount(size)}, with their RSVPs and subscriptions.`,
-    retired > 0 && `We leave out ${formatPeopleCount(retired)} who deleted their data or changed their address here.`,
-    organizers.length > 0 && `Unless they have an account here, these become organizers: ${organizers.join(', ')}.`,
+    size > 0 &&
+      t('This also brings {count, plural, one {# person} other {# people}}, with their RSVPs and subscriptions.', {
+        count: size,
+      }),
+    retired > 0 &&
+      t(
+        'We leave out {count, plural, one {# person} other {# people}} who deleted their data or changed their address here.',
+        { count: retired },
+      ),
+    organizers.length > 0 &&
+      t('Unless they have an account here, these become organizers: {emails}.', { emails: organizers.join(', ') }),
   ].flatMap((message) => (message ? { file, line: null, message } : []))
 }
 
 /** The unique keys of each list in an export. The fields of a compound key are separated by spaces. */
-const uniqueKeys = perLanguage((): [ListName, string][] => [
+// Not translated: field names.
+const uniqueKeys: [ListName, string][] = [
   ['people', 'email'],
   ['subscribers', 'email'],
   ['subscribers', 'id'],
@@ -118,10 +127,11 @@ const uniqueKeys = perLanguage((): [ListName, string][] => [
   ['resources', 'slug'],
   ['pages', 'id'],
   ['pages', 'slug'],
-])
+]
 
 /** The foreign keys: `fields` in the lists `from` must match the fields `by` of a record in the list `to`. */
-const foreignKeys = perLanguage((): [from: ListName[], fields: string, to: ListName, by: string][] => [
+// Not translated: field names.
+const foreignKeys: [from: ListName[], fields: string, to: ListName, by: string][] = [
   [['series', 'events'], 'coverId', 'pictures', 'id'],
   [['venues'], 'photoId', 'pictures', 'id'],
   [['events', 'regulars'], 'seriesId', 'series', 'id'],
@@ -130,7 +140,7 @@ const foreignKeys = perLanguage((): [from: ListName[], fields: string, to: ListN
   [['topics', 'board-notes'], 'eventId', 'boards', 'eventId'],
   [['topics'], 'eventId mergedInto', 'topics', 'eventId id'],
   [['board-notes'], 'eventId topicId', 'topics', 'eventId id'],
-])
+]
 
 /** Finds the first duplicate record or broken reference; null if the lists are consistent. */
 export function findIntegrityError(lists: Lists): { list: ListName; at: number; cause: string } | null {
@@ -140,16 +150,18 @@ export function findIntegrityError(lists: Lists): { list: ListName; at: number; 
       return values.includes(null) ? null : values.join(' ')
     })
   const last = (fields: string) => fields.split(' ').at(-1)
-  for (const [list, fields] of uniqueKeys()) {
+  for (const [list, fields] of uniqueKeys) {
     const seen = new Set<string>()
     const at = valuesOf(list, fields).findIndex((value) => value !== null && seen.size === seen.add(value).size)
-    if (at >= 0) return { list, at, cause: `An earlier record has the same “${last(fields)}”.` }
+    if (at >= 0)
+      return { list, at, cause: t('An earlier record has the same “{field}”.', { field: last(fields) ?? '' }) }
   }
-  for (const [from, fields, to, by] of foreignKeys()) {
+  for (const [from, fields, to, by] of foreignKeys) {
     const known = new Set([null, ...valuesOf(to, by)])
     for (const list of from) {
       const at = valuesOf(list, fields).findIndex((value) => !known.has(value))
-      if (at >= 0) return { list, at, cause: `Its “${last(fields)}” is not in ${to}.json.` }
+      if (at >= 0)
+        return { list, at, cause: t('Its “{field}” is not in {list}.json.', { field: last(fields) ?? '', list: to }) }
     }
   }
   return null

@@ -1,6 +1,5 @@
 import type { Lists, RecordOf, SiteRecord } from '#lib/export/community/schema'
 import type { ExportedItem, Problem, SourceFile, Verdict } from '#lib/import/planned-item-types'
-import { perLanguage } from '#lib/language'
 
 /** A row of an export's preview. `detail` is a short description, such as a date or URL. */
 export type ExportRow = ExportedItem & { detail: string }
@@ -26,7 +25,8 @@ export type CommunityPlan = {
 }
 
 /** Builds the key that marks an exported record as imported. Exports keep ids, so it is the same on every site. */
-export const importKeyOf = perLanguage(() => ({
+// Not translated: keys.
+export const importKeyOf = {
   site: 'quorum site',
   text: ({ key }: RecordOf<'texts'>): string => `quorum text ${key}`,
   series: ({ id }: { id: string }): string => `quorum series ${id}`,
@@ -35,4 +35,4 @@ export const importKeyOf = perLanguage(() => ({
   resource: ({ id }: { id: string }): string => `quorum resource ${id}`,
   page: ({ id }: { id: string }): string => `quorum page ${id}`,
   tag: ({ name }: RecordOf<'tags'>): string => `quorum tag ${name}`,
-}))
+}

@@ -10,6 +10,8 @@ import { renderExportedText, toRowBatches } from './render-exported-text.ts'
 import { withUniqueSlugs } from './rules.ts'
 import { insertRows, readJoinCodes, readPersonIds, readSeriesIds, readSlugs } from './store.ts'
 
+// Not translated in this file: the names of SQL tables.
+
 /** Writes new series and events, with their notes, guests and boards. */
 export async function writeEvents(tx: Tx, lists: Lists, advance: (count: number) => void): Promise<void> {
   await insertRows(tx, 'Venue', lists.venues)

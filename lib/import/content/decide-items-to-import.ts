@@ -1,7 +1,7 @@
 import { extractCallDetails } from '#lib/import/calls/extract-video-call-details'
 import type { ExportedItem, Item, PlannedEvent, Verdict } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatFileAndLine, kindNames } from '#lib/import/view'
+import { formatFileAndLine } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
 import { fitToSiteLimits } from './fit-to-site-limits.ts'
@@ -19,9 +19,8 @@ export function makeSkipOptionMatcher(
   if (names.size === 0) return () => false
   return ({ key, kind, file, line }) => {
     const paths = file.split('/').map((_, at, parts) => parts.slice(0, at + 1).join('/'))
-    return [key, kind, kind && kindNames()[kind].many.split(' ').at(-1), `${file}:${line}`, ...paths].some(
-      (name) => name && names.has(name),
-    )
+    const plural = kind === 'entry' ? 'pages' : kind?.replace(/s?$/, 's')
+    return [key, kind, plural, `${file}:${line}`, ...paths].some((name) => name && names.has(name))
   }
 }
 
@@ -42,7 +41,7 @@ export async function decideItemsToImport(
   const byFile = new Map<string | undefined, PlannedEvent>(events.map((event) => [event.file, event]))
   for (const event of events) {
     const main = byFile.get(decisions.get(event.file)?.sameMeetingAs)
-    if (main?.date === event.date) Object.assign(event, { key: main.key, title: main.title })
+    if (main?.date === event.date) Object.assign(event, { key: main.key, title: main.title, keyTitle: main.keyTitle })
   }
   await resolveFileLinks(
     all,
@@ -62,11 +61,15 @@ export async function decideItemsToImport(
         return { item, outcome: 'excluded', note: t('It can’t be a draft, and its file isn’t for the public yet.') }
       const first = firsts.get(item.key)
       if (first?.kind === 'text' && item.kind === 'text' && first.text !== item.text)
-        return { item, outcome: 'excluded', note: `We took this text from ${formatFileAndLine(first)}.` }
+        return {
+          item,
+          outcome: 'excluded',
+          note: t('We took this text from {file}.', { file: formatFileAndLine(first) }),
+        }
       if (first) mergeDuplicate(first, item)
       else firsts.set(item.key, item)
       return first
-        ? { item, outcome: 'repeated', note: `Same as ${formatFileAndLine(first)}` }
+        ? { item, outcome: 'repeated', note: t('Same as {file}', { file: formatFileAndLine(first) }) }
         : { item, outcome: 'new', note: '' }
     })
   for (const problem of checkOldServiceLinks([...firsts.values()], options.replaceLinks ?? false, now))
@@ -76,21 +79,23 @@ export async function decideItemsToImport(
     .filter(({ mode }) => !mode)
   for (const event of withoutMode) event.mode = options.mode ?? 'in-person'
   if (withoutMode[0] && !options.mode) {
-    const which = withoutMode.length === 1 ? 'this event was' : `this event and ${withoutMode.length - 1} more were`
-    problems.push({
-      file: withoutMode[0].file,
-      line: withoutMode[0].line,
-      message: `Nothing says whether ${which} online. We chose in person.`,
-    })
+    const [{ file, line }, count] = [withoutMode[0], withoutMode.length - 1]
+    const message = count
+      ? t(
+          'Nothing says whether this event and {count, plural, one {{count} more} other {{count} more}} were online. We chose in person.',
+          { count },
+        )
+      : t('Nothing says whether this event was online. We chose in person.')
+    problems.push({ file, line, message })
   }
   for (const verdict of verdicts.filter(({ outcome }) => outcome === 'new')) {
     await yieldIfBusy()
     const { file, line, title } = verdict.item
-    const name = `“${title.slice(0, 60).toWellFormed()}”`
     const fitted = fitToSiteLimits(verdict.item, now)
     if ('unfit' in fitted) {
       Object.assign(verdict, { outcome: 'unusable', note: fitted.unfit })
-      problems.push({ file, line, message: `We left out ${name}. ${fitted.unfit}` })
+      const remark = t('We left out “{title}”.', { title: title.slice(0, 60).toWellFormed() })
+      problems.push({ file, line, message: `${remark} ${fitted.unfit}` })
       continue
     }
     verdict.item = fitted.item

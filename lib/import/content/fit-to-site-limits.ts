@@ -6,7 +6,6 @@ import { limits } from '#lib/import/view'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { hasVisibleText, prose, tagLimits, truncateText, webAddress } from '#lib/text'
 import { t, tField } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 
 /** Thrown for an item that can't be brought within the site's limits. */
 class UnusableItemError extends Error {}
@@ -14,17 +13,31 @@ class UnusableItemError extends Error {}
 const anyText = prose(tField('The text'), Number.POSITIVE_INFINITY)
 const cleanText = (text: string) => (text ? anyText.parse(text.toWellFormed().replace(/[^\P{Cc}\n\t]/gu, ' ')) : '')
 
+const cutRemarks = (most: number) => ({
+  title: t('We cut its title at {most, number} characters.', { most }),
+  description: t('We cut its description at {most, number} characters.', { most }),
+  place: t('We cut its place at {most, number} characters.', { most }),
+  joinDetails: t('We cut its details for joining at {most, number} characters.', { most }),
+  link: t('We cut its link at {most, number} characters.', { most }),
+  text: t('We cut its text at {most, number} characters.', { most }),
+  author: t('We cut its author at {most, number} characters.', { most }),
+  question: t('We cut its question at {most, number} characters.', { most }),
+  source: t('We cut its source at {most, number} characters.', { most }),
+  details: t('We cut its details at {most, number} characters.', { most }),
+})
+type Field = keyof ReturnType<typeof cutRemarks>
+
 /** Brings an item's fields within the limits of the site's forms, so that organizers can edit it later. */
 class ItemFitter {
   readonly changes: string[] = []
 
-  truncate(text: string, what: string, most: number): string {
+  truncate(text: string, what: Field, most: number): string {
     if (text.length <= most) return text
-    this.changes.push(`We cut its ${what} at ${formatNumber(most)} characters.`)
+    this.changes.push(cutRemarks(most)[what])
     return `${truncateText(text, most - 1).trimEnd()}…`
   }
 
-  line(text: string, what: string, most: number): string {
+  line(text: string, what: Field, most: number): string {
     return this.truncate(cleanText(text.slice(0, 10 * most)).replace(/\s+/g, ' '), what, most)
   }
 
@@ -32,11 +45,15 @@ class ItemFitter {
     const whole = cleanText(text.slice(0, 3000)).replace(/\s+/g, ' ')
     if (whole.length <= 300) return whole
     const start = leadingSentences(whole)
-    this.changes.push(`A description has room for 300 characters, so we left out “${whole.slice(start.length).trim()}”`)
+    this.changes.push(
+      t('A description has room for 300 characters, so we left out “{rest}”', {
+        rest: whole.slice(start.length).trim(),
+      }),
+    )
     return start
   }
 
-  optional(text: string | undefined, what: string, most: number): string | undefined {
+  optional(text: string | undefined, what: Field, most: number): string | undefined {
     return this.line(text ?? '', what, most) || undefined
   }
 
@@ -47,7 +64,9 @@ class ItemFitter {
 
   markdown(text: string, most: number = limits.text): string {
     if (text.length > most)
-      throw new UnusableItemError(`It has more than ${formatNumber(most)} characters. Split it, and import the parts.`)
+      throw new UnusableItemError(
+        t('It has more than {most, number} characters. Split it, and import the parts.', { most }),
+      )
     if (isTooSlowToParse(text))
       throw new UnusableItemError(t('It has too many nested brackets, quotes, lists, or emphasis.'))
     return cleanText(text)
@@ -56,7 +75,7 @@ class ItemFitter {
   url(text: string): string | undefined {
     const url = webAddress.safeParse(text.replaceAll(' ', '%20').toWellFormed()).data
     if (url) return url
-    this.changes.push(`“${text.slice(0, 60)}” isn’t a web address.`)
+    this.changes.push(t('“{text}” isn’t a web address.', { text: text.slice(0, 60) }))
     return undefined
   }
 
@@ -72,7 +91,9 @@ class ItemFitter {
     const tags = different.filter((tag) => tag.length <= tagLimits.length).slice(0, tagLimits.count)
     const others = different.filter((tag) => !tags.includes(tag))
     if (others[0])
-      this.changes.push(`The tag “${others[0].slice(0, 60)}” is too long or one too many, so we left it out.`)
+      this.changes.push(
+        t('The tag “{tag}” is too long or one too many, so we left it out.', { tag: others[0].slice(0, 60) }),
+      )
     return tags
   }
 
@@ -83,7 +104,7 @@ class ItemFitter {
       summary: this.markdown(this.truncate(item.summary, 'description', limits.summary)),
       place: this.optional(item.place, 'place', 200),
       joinUrl: item.joinUrl && this.url(item.joinUrl),
-      joinDetails: this.truncate(cleanText(item.joinDetails ?? ''), 'details for joining', 1000),
+      joinDetails: this.truncate(cleanText(item.joinDetails ?? ''), 'joinDetails', 1000),
     }
   }
 
@@ -99,9 +120,10 @@ class ItemFitter {
       this.changes.push(t('The clocks change at that time, so we kept only its day.'))
       event.startTime = event.endTime = undefined
     }
-    const lacks = !event.startTime ? 'time' : event.mode !== 'online' && !event.place ? 'place' : null
-    if (lacks && !event.status && event.date >= localDateOf(now, event.timeZone) && !event.notes) {
-      this.changes.push(`It’s upcoming and has no ${lacks}, so it becomes a draft.`)
+    const isIncomplete = !event.startTime || (event.mode !== 'online' && !event.place)
+    if (isIncomplete && !event.status && event.date >= localDateOf(now, event.timeZone) && !event.notes) {
+      if (event.startTime) this.changes.push(t('It’s upcoming and has no place, so it becomes a draft.'))
+      else this.changes.push(t('It’s upcoming and has no time, so it becomes a draft.'))
       event.status = 'draft'
     }
     const links = event.links.flatMap(({ label, url: address }) => {

@@ -1,6 +1,7 @@
 import { localDateOf } from '#lib/dates'
 import type { FrontMatter } from '#lib/import/markdown/front-matter'
 import type { Item, PlannedEvent, Problem } from '#lib/import/planned-item-types'
+import { t } from '#lib/translation/t'
 
 const falseValue = /^(?:false|no|off|0)$/i
 const trueValue = /^(?:true|yes|on|1|public|everyone|all|\d{4}-.*|.*\b\d{4})$/i
@@ -54,8 +55,9 @@ export function extractPrivacyReason(data: FrontMatter, firstLines: readonly str
   const stamped = [...(data.get('title')?.values ?? []), ...(data.get('tags')?.values ?? []), ...firstLines].find(
     (text) => privateMarker.test(text),
   )
-  if (!reason) return stamped ? `says “${stamped.slice(0, 60).toWellFormed()}”` : null
-  return key === 'password' ? 'has a password' : `says “${reason.name}: ${reason.values.join(', ').slice(0, 60)}”`
+  if (key === 'password') return t('This file has a password, so nothing of it becomes public.')
+  const quote = reason ? `${reason.name}: ${reason.values.join(', ').slice(0, 60)}` : stamped?.slice(0, 60)
+  return quote ? t('This file says “{quote}”, so nothing of it becomes public.', { quote: quote.toWellFormed() }) : null
 }
 
 /**
@@ -78,9 +80,9 @@ export function unpublishPrivateItems(
     const folder = privateFolder.exec(file)?.[1]
     const reason =
       reasons.get(file) ??
-      (folder && `is in the folder “${folder}”`) ??
-      ((page?.day ?? '') > today && 'is dated in the future')
-    if (reason) problems.push({ file, line: null, message: `This file ${reason}, so nothing of it becomes public.` })
+      (folder && t('This file is in the folder “{folder}”, so nothing of it becomes public.', { folder })) ??
+      ((page?.day ?? '') > today && t('This file is dated in the future, so nothing of it becomes public.'))
+    if (reason) problems.push({ file, line: null, message: reason })
     // If a page will be a draft, keep the tag and resources from its file unpublished too, since they quote its text.
     else if (!page || !(asDrafts || page.status)) continue
     for (const item of own)
@@ -101,6 +103,9 @@ function makeDraftIfNotesListEmails(event: PlannedEvent, problems: Problem[]): v
   const { size } = new Set(words.flatMap((word) => /^[\w.+-]{1,64}@[\w-]{1,63}(?=\.[a-z]{2})/.exec(word) ?? []))
   if (size < 2) return
   event.status = 'draft'
-  const message = `These notes have ${size} email addresses, so their event becomes a draft. Take them out, then publish it.`
+  const message = t(
+    'These notes have {count} email addresses, so their event becomes a draft. Take them out, then publish it.',
+    { count: size },
+  )
   problems.push({ file: event.file, line: event.line, message })
 }

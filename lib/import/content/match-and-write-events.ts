@@ -15,6 +15,7 @@ import { renderMarkdown } from '#lib/markdown/render'
 import { upsertManyNotes } from '#lib/notes/commands'
 import { checkMayPublishNotes } from '#lib/notes/rules'
 import { type NewNotes, readEventPrivacySettings } from '#lib/notes/store'
+import { t, tIn } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import { unwrapOrAbort, type WriteContext, writeInBatches } from './write-context.ts'
 
@@ -64,13 +65,10 @@ export async function matchEventsWithSite(
     } else if (item.notes && !same.hasNotes) {
       same.hasNotes = true
       targets.set(item, { id: same.id, exists: true })
-      const asked = waiting.get(same.id)
-      const advice = asked ? ` To email them to the ${asked} who asked, save them in Organize.` : ''
-      verdict.note = `Its notes go to “${same.title}”${item.status === 'draft' ? ', as a draft' : ''}.${advice}`
-      const rest = stripEventDetailsExceptNotes(item)
-      const message = `“${same.title}” gets only the notes, so we left out ${rest}.`
-      if (rest) problems.push({ file: item.file, line: item.line, message })
-    } else Object.assign(verdict, { outcome: 'known', note: `“${same.title}” is on this day.` })
+      verdict.note = remarkOnAddedNotes(same.title, item.status === 'draft', waiting.get(same.id))
+      const message = stripEventDetailsExceptNotes(item, same.title)
+      if (message) problems.push({ file: item.file, line: item.line, message })
+    } else Object.assign(verdict, { outcome: 'known', note: t('“{title}” is on this day.', { title: same.title }) })
   }
   calendar.forEach(place)
   for (const event of added) byDay.set(event.date, [...(byDay.get(event.date) ?? []), event])
@@ -106,13 +104,25 @@ async function keepConfidentialNotesAsDrafts(
   }
 }
 
-/** Removes an event's description, links and call details. Returns a phrase that names what was removed, or ''. */
-function stripEventDetailsExceptNotes(event: PlannedEvent): string {
+function remarkOnAddedNotes(title: string, isDraft: boolean, count = 0): string {
+  const remark = isDraft
+    ? t('Its notes go to “{title}”, as a draft.', { title })
+    : t('Its notes go to “{title}”.', { title })
+  if (count === 0) return remark
+  return `${remark} ${t('To email them to {count, plural, one {the # who asked} other {the # who asked}}, save them in Organize.', { count })}`
+}
+
+/** Removes an event's description, links and call details. Returns a remark that names what was removed, or ''. */
+function stripEventDetailsExceptNotes(event: PlannedEvent, title: string): string {
   const { summary, links, joinUrl, joinDetails = '' } = event
   Object.assign(event, { summary: '', links: [], joinUrl: undefined, joinDetails: undefined })
   const lines = [...links.map(({ url }) => url), joinUrl, ...joinDetails.split('\n')].filter(Boolean)
-  const names = [...(summary ? ['this description'] : []), ...lines.map((line) => `“${line}”`)]
-  return names.length > 0 ? joinWithAnd(names) : ''
+  const names = [
+    ...(summary ? [tIn('in the list of what we left out', 'this description')] : []),
+    ...lines.map((line) => `“${line}”`),
+  ]
+  if (names.length === 0) return ''
+  return t('“{title}” gets only the notes, so we left out {list}.', { title, list: joinWithAnd(names) })
 }
 
 /**

@@ -4,8 +4,8 @@ const documentWords =
   /(?<!\p{L})(?:(?:meeting )?(?:agenda|minutes|notes)|recap|tagesordnung|protokoll)(?: (?:of|for|from))?(?!\p{L})/giu
 
 /** An event's title, normalized and without words like "Agenda" or "Minutes". Empty if the title was generated. */
-const comparableTitleOf = ({ title, hasPlaceholderTitle }: PlannedEvent) =>
-  (hasPlaceholderTitle ? '' : title)
+const comparableTitleOf = ({ title, keyTitle = title, hasPlaceholderTitle }: PlannedEvent) =>
+  (hasPlaceholderTitle ? '' : keyTitle)
     .replace(documentWords, '')
     .replace(/[^\p{L}\p{N}]/gu, '')
     .toLowerCase()
@@ -40,7 +40,11 @@ export function unifyKeysOfSameMeetings(events: readonly PlannedEvent[]): void {
 /** Merges a duplicate's title, time, place, status and links into `first`. The caller merges description and notes. */
 export function mergeDuplicateEventFields(first: PlannedEvent, again: PlannedEvent): void {
   if (!comparableTitleOf(first) || (comparableTitleOf(again) && again.title.length < first.title.length))
-    Object.assign(first, { title: again.title, hasPlaceholderTitle: again.hasPlaceholderTitle })
+    Object.assign(first, {
+      title: again.title,
+      keyTitle: again.keyTitle,
+      hasPlaceholderTitle: again.hasPlaceholderTitle,
+    })
   if (!first.startTime && again.startTime)
     Object.assign(first, { startTime: again.startTime, endTime: again.endTime, timeZone: again.timeZone })
   first.place ??= again.place

@@ -1,26 +1,27 @@
 import { localDateOf } from '#lib/dates'
 import type { Item, PlannedEvent, PlannedText, Problem } from '#lib/import/planned-item-types'
-import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
+import { type LazyText, t, tLater } from '#lib/translation/t'
 
-type OldService = { address: RegExp; name: string; ours: string; path: string }
+type OldService = { address: RegExp; name: string; ours: LazyText; path: string }
 
-const form = { ours: 'sign-up page', path: paths.subscribe() }
-const board = { ours: 'board', path: paths.events() }
-const page = perLanguage(() => ({ ours: 'events page', path: paths.events() }))
+const form = { ours: tLater('sign-up page'), path: paths.subscribe() }
+const board = { ours: tLater('board'), path: paths.events() }
+const page = { ours: tLater('events page'), path: paths.events() }
 
 /** The services that a community may have used before this site, matched by host and path. */
+// Not translated: brands.
 const oldServices: readonly OldService[] = [
-  { address: /^(?:forms\.gle|docs\.google\.com\/forms|goo\.gl\/forms)\//, name: 'Google Form', ...form },
+  { address: /^(?:forms\.gle|docs\.google\.com\/forms|goo\.gl\/forms)\//, name: 'Google', ...form },
   {
     address: /^(?:[\w-]+\.)*(?:typeform\.com|tally\.so|forms\.office\.com|eepurl\.com|list-manage\.com)\//,
-    name: 'form',
+    name: '',
     ...form,
   },
-  { address: /^trello\.com\/(?:invite\/)?b\//, name: 'Trello board', ...board },
-  { address: /^(?:lu\.ma|luma\.com)\//, name: 'Luma page', ...page() },
-  { address: /^meetup\.com\//, name: 'Meetup page', ...page() },
-  { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite page', ...page() },
+  { address: /^trello\.com\/(?:invite\/)?b\//, name: 'Trello', ...board },
+  { address: /^(?:lu\.ma|luma\.com)\//, name: 'Luma', ...page },
+  { address: /^meetup\.com\//, name: 'Meetup', ...page },
+  { address: /^(?:[\w-]+\.)*eventbrite\.[a-z.]+\//, name: 'Eventbrite', ...page },
 ]
 
 const oldServiceOf = (url: string) =>
@@ -49,6 +50,13 @@ export function checkOldServiceLinks(items: readonly Item[], replaces: boolean, 
   })
 }
 
+function remarkOnOldLink(title: string, url: string, { name: service, ours }: OldService): string {
+  if (ours === page.ours) return t('“{title}” still sends people to the {service} page {url}.', { title, service, url })
+  if (ours === board.ours) return t('“{title}” still sends people to the Trello board {url}.', { title, url })
+  if (service === 'Google') return t('“{title}” still sends people to the Google Form {url}.', { title, url })
+  return t('“{title}” still sends people to the form {url}.', { title, url })
+}
+
 function checkOldLinksInText(item: PlannedText, replaces: boolean): string[] {
   const messages: string[] = []
   const changed = item.text.replace(link, (all, words = '', target?: string, bare?: string) => {
@@ -56,13 +64,13 @@ function checkOldLinksInText(item: PlannedText, replaces: boolean): string[] {
     const tool = oldServiceOf(url)
     if (!tool) return all
     const { ours, path } =
-      item.field === 'call' && tool.path === form.path ? { ours: 'form', path: paths.getInvolved() } : tool
+      item.field === 'call' && tool.path === form.path ? { ours: tLater('form'), path: paths.getInvolved() } : tool
     messages.push(
       replaces
-        ? `“${item.title}” now links to ${path} instead of ${url}.`
-        : `“${item.title}” still sends people to the ${tool.name} ${url}. This site has its own: ${path}.`,
+        ? t('“{title}” now links to {path} instead of {url}.', { title: item.title, path, url })
+        : `${remarkOnOldLink(item.title, url, tool)} ${t('This site has its own: {path}.', { path })}`,
     )
-    return `[${words && !serviceNamePattern.test(words) ? words : ours}](${path})`
+    return `[${words && !serviceNamePattern.test(words) ? words : ours()}](${path})`
   })
   if (replaces) item.text = changed
   return messages
@@ -76,12 +84,12 @@ function checkOldLinksOfEvent(event: PlannedEvent, replaces: boolean, now: Date)
   if (event.fromCalendar && event.date < localDateOf(now, event.timeZone)) return []
   const old = event.links.flatMap(({ url }) => {
     const tool = oldServiceOf(url)
-    return tool?.ours === page().ours ? { url, name: tool.name } : []
+    return tool?.ours === page.ours ? { url, tool } : []
   })
   if (replaces) event.links = event.links.filter(({ url }) => !old.some((one) => one.url === url))
-  return old.map(({ url, name }) =>
+  return old.map(({ url, tool }) =>
     replaces
-      ? `“${event.title}” has its own page here, so we left out its link to ${url}.`
-      : `“${event.title}” still sends people to the ${name} ${url}. It gets its own page here.`,
+      ? t('“{title}” has its own page here, so we left out its link to {url}.', { title: event.title, url })
+      : `${remarkOnOldLink(event.title, url, tool)} ${t('It gets its own page here.')}`,
   )
 }

@@ -2,19 +2,19 @@ import { wikiLink } from '#lib/import/markdown/to-site-markdown'
 import { mapOutsideCode } from '#lib/import/markdown/to-standard-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
-import { entryKinds } from '#lib/resources/view-library-page'
 import { truncateText } from '#lib/text'
+import { tIn } from '#lib/translation/t'
 
 /** Gives each page a key and a unique title, since `[[links]]` refer to pages by title. */
 export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
   const suffixChoices = [
     // Ways to make a title's suffix, tried in order. The first adds one only to study notes, so articles keep their title.
-    (page: PlannedEntry) => (page.type === 'study-notes' ? entryKinds()[page.type].toLowerCase() : ''),
+    (page: PlannedEntry) => (page.type === 'study-notes' ? tIn('after a title', 'study notes') : ''),
     (page: PlannedEntry) => page.file.split('/').at(-2) ?? '',
     (page: PlannedEntry) => page.day ?? '',
     (page: PlannedEntry) => page.file,
   ]
-  for (const same of Map.groupBy(pages, ({ title }) => title.toLowerCase()).values()) {
+  for (const same of Map.groupBy(pages, ({ title, keyTitle = title }) => keyTitle.toLowerCase()).values()) {
     const copies = Map.groupBy(same, ({ markdown }) => markdown)
     const different = [...copies.values()].flatMap(([first]) => first ?? [])
     const suffixOf =
@@ -26,7 +26,7 @@ export function assignUniqueTitles(pages: readonly PlannedEntry[]): void {
       page.key = [
         'entry',
         page.type,
-        page.title.toLowerCase(),
+        (page.keyTitle ?? page.title).toLowerCase(),
         page.day ?? '',
         suffixOf === suffixChoices[0] ? '' : suffix,
       ].join(':')

@@ -25,9 +25,9 @@ import { chosenKindOf, decideSets, isWithinPath } from '#lib/import/sets/decide-
 import { countFilesByValue, type Outline, outlineOf } from '#lib/import/sets/file-outline'
 import { minFiles } from '#lib/import/sets/rank-sources'
 import {
+  formatItemCount,
   formatMegabytes,
   itemKinds,
-  kindNames,
   limits,
   maxBytes,
   type Progress,
@@ -37,7 +37,6 @@ import {
 } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 
 export type SiteContext = { now: Date; timeZone: string }
 
@@ -109,8 +108,8 @@ export async function readFilesIntoItems(
         asked.add(name)
         const message =
           name === 'dates'
-            ? `Does “${example}” begin with the day or the month?`
-            : `Which time zone is “${example}” in?`
+            ? t('Does “{example}” begin with the day or the month?', { example })
+            : t('Which time zone is “{example}” in?', { example })
         content.questions.push({ name, file, line, message })
       },
     }
@@ -138,12 +137,9 @@ export async function readFilesIntoItems(
     for (const item of items) {
       content.items.push(item)
       if (++counts[item.kind] <= limits.items[item.kind]) continue
-      const most = `${formatNumber(limits.items[item.kind])} ${kindNames()[item.kind].many}`
-      throw new UnreadableError(
-        source.name ?? file,
-        `This has more than ${most}. Split it, and import each part.`,
-        'import-too-large',
-      )
+      const limit = formatItemCount(limits.items[item.kind], item.kind)
+      const message = t('This has more than {limit}. Split it, and import each part.', { limit })
+      throw new UnreadableError(source.name ?? file, message, 'import-too-large')
     }
   }
   const kinds = new Map(content.files.flatMap(({ file, as }) => (content.leftOutFiles.has(file) ? [] : [[file, as]])))
@@ -174,7 +170,9 @@ async function decodeTextFiles(source: Source, { problems, pictures }: Content) 
   if (wanted.reduce((sum, { size }) => sum + size, 0) > limits.textBytes)
     throw new UnreadableError(
       source.name ?? '',
-      `This has more than ${formatMegabytes(limits.textBytes)} of text. Split it, and import each part.`,
+      t('This has more than {size} of text. Split it, and import each part.', {
+        size: formatMegabytes(limits.textBytes),
+      }),
       'import-too-large',
     )
   const [texts, orders, zones] = [[] as { file: string; text: string }[], new Set<boolean>(), new Set<string>()]

@@ -6,6 +6,7 @@ import { paths } from '#lib/paths'
 import { resizePictureForStorage } from '#lib/site/pictures/queries'
 import { maxPictureBytes } from '#lib/site/pictures/rules'
 import { createPicture } from '#lib/site/pictures/store'
+import { t } from '#lib/translation/t'
 import { updateMarkdownFields } from './page-titles-and-links.ts'
 
 /** Returns a function that stores each picture in an item's texts once, and rewrites the texts to the stored URLs. */
@@ -21,7 +22,7 @@ export function makePictureSaver(tx: Tx, source: Source, problems: Problem[]): (
     problems.push({
       file: path,
       line: null,
-      message: `We left out this picture. ${picture ? picture.failure.message : 'It’s too large.'}`,
+      message: `${t('We left out this picture.')} ${picture ? picture.failure.message : t('It’s too large.')}`,
     })
     return null
   }

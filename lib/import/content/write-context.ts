@@ -2,13 +2,15 @@ import type { Tx } from '#lib/db/client'
 import { UnreadableError } from '#lib/import/files/unreadable-file-errors'
 import type { Item } from '#lib/import/planned-item-types'
 import type { Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 
 export type WriteContext = { tx: Tx; now: Date; draft: boolean }
 
 /** Returns a result's value. A failure aborts the import with an error that names the item's file. */
 export function unwrapOrAbort<T>({ file, title }: Item, result: Result<T>): T {
   if (result.ok) return result.value
-  throw new UnreadableError(file, `We can’t import “${title}”. ${result.failure.message} Or leave it out.`)
+  const message = `${t('We can’t import “{title}”.', { title })} ${result.failure.message} ${t('Or leave it out.')}`
+  throw new UnreadableError(file, message)
 }
 
 /** Serializing a batch blocks the event loop, so a batch must be small enough not to delay a live board. */

@@ -1,7 +1,6 @@
 import type { Problem, Source, SourceFile } from '#lib/import/planned-item-types'
 import { formatMegabytes, limits } from '#lib/import/view'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 import { UnreadableError } from './unreadable-file-errors.ts'
 
 /** Matches hidden, temporary and generated files, which are ignored. */
@@ -29,9 +28,11 @@ export class FileListing {
   add({ path, size, read }: SourceFile): void {
     this.#bytes += size
     if (this.#bytes > limits.unpackedBytes)
-      throw this.tooLargeError(`This holds more than ${formatMegabytes(limits.unpackedBytes)}.`)
+      throw this.tooLargeError(t('This holds more than {size}.', { size: formatMegabytes(limits.unpackedBytes) }))
     if (this.#files.length >= limits.files) throw this.tooManyFilesError()
-    const tooLarge = `This file is over ${formatMegabytes(limits.fileBytes)}. Import the rest without it.`
+    const tooLarge = t('This file is over {size}. Import the rest without it.', {
+      size: formatMegabytes(limits.fileBytes),
+    })
     const refuse = () => Promise.reject(new UnreadableError(path, tooLarge, 'import-too-large'))
     // Normalize the path, since macOS writes accents as separate characters.
     this.#files.push({ path: path.normalize(), size, read: size > limits.fileBytes ? refuse : read })
@@ -44,11 +45,11 @@ export class FileListing {
   }
 
   tooManyFilesError(): UnreadableError {
-    return this.tooLargeError(`This has more than ${formatNumber(limits.files)} files.`)
+    return this.tooLargeError(t('This has more than {most, number} files.', { most: limits.files }))
   }
 
   tooLargeError(what: string): UnreadableError {
-    return new UnreadableError(this.#name, `${what} Split it, and import each part.`, 'import-too-large')
+    return new UnreadableError(this.#name, `${what} ${t('Split it, and import each part.')}`, 'import-too-large')
   }
 
   /** The collected files. With `unwraps`, a single top-level folder, as most archives have, becomes the root. */

@@ -46,7 +46,9 @@ const throwUnreadable = (file: string) => (error: NodeJS.ErrnoException) => {
   const isMissing = error.code === 'ENOENT'
   throw new UnreadableError(
     file,
-    isMissing ? t('There is no file or folder by this name.') : `We can’t open this (${error.code}).`,
+    isMissing
+      ? t('There is no file or folder by this name.')
+      : t('We can’t open this ({code}).', { code: error.code ?? '' }),
   )
 }
 

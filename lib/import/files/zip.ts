@@ -36,7 +36,10 @@ export async function openZip(name: string, archive: Buffer | string): Promise<S
         .replace(/^\.\//, '')
       if (path === '[Content_Types].xml') return null
       if (yauzl.validateFileName(path))
-        throw new UnreadableError(name, `“${path}” leads out of this archive. Make it again from the folder itself.`)
+        throw new UnreadableError(
+          name,
+          t('“{path}” leads out of this archive. Make it again from the folder itself.', { path }),
+        )
       if (!listing.shouldImport(path) || path.endsWith('/') || path === '') continue
       if (entry.isEncrypted())
         throw new UnreadableError(name, t('This archive has a password. Make it again without one.'))

@@ -18,9 +18,10 @@ export async function readCalendar(text: string, reading: ReaderContext): Promis
     const [start] = calendarTimesOf(component, 'dtstart')
     const title = propertyText(component, 'summary')
     if (name === 'VTIMEZONE') zones.define(component)
-    else if (name !== 'VEVENT') reading.warn(line, `“${title}” is a task or a journal entry, so we left it out.`)
+    else if (name !== 'VEVENT')
+      reading.warn(line, t('“{title}” is a task or a journal entry, so we left it out.', { title }))
     else if (start) entries.push({ event: component, line, start })
-    else reading.warn(line, `“${title}” has no start that we can read, so we left it out.`)
+    else reading.warn(line, t('“{title}” has no start that we can read, so we left it out.', { title }))
     if (entries.length > limits.items.event) break
   }
   const items: Item[] = []
@@ -59,7 +60,10 @@ async function readEntriesWithSameUid(
     )
   if (isPrivateEntry(main.event)) for (const { event } of changes) event.updatePropertyWithValue('class', 'PRIVATE')
   for (const { line } of older)
-    reading.warn(line, `This event has the same UID as the one in line ${main.line}, so we left it out.`)
+    reading.warn(
+      line,
+      t('This event has the same UID as the one in line {line}, so we left it out.', { line: main.line }),
+    )
   const repeats = changes.length > 0 || main.event.hasProperty('rrule') || main.event.hasProperty('rdate')
   return repeats
     ? readRecurringEntry(main, changes, key, zones, reading)
@@ -94,7 +98,10 @@ function parseComponent(source: string, line: number, reading: ReaderContext): i
   try {
     return new ical.Component(ical.parse(source.replace(appleLocation, '')))
   } catch (error) {
-    reading.warn(line, `This entry is damaged, so we left it out: ${(error as Error).message.slice(0, 120)}`)
+    reading.warn(
+      line,
+      t('This entry is damaged, so we left it out: {cause}', { cause: (error as Error).message.slice(0, 120) }),
+    )
     return null
   }
 }

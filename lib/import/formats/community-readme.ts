@@ -15,7 +15,7 @@ import { textLabels } from '#lib/import/view'
 import { t } from '#lib/translation/t'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 import type { Meetings } from './meeting-dates.ts'
-import { meetingOfLine, meetingOfSection } from './meeting-to-event.ts'
+import { meetingOfLine, meetingOfSection, unnamedCommunity } from './meeting-to-event.ts'
 
 type SitePart = Exclude<PlannedText['field'], 'name'> | 'events' | 'resources'
 
@@ -70,7 +70,7 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
   const isName = !ofFile && top !== undefined && !siteSectionOfHeading(top.title) && !findDate(top.title)
   const name = isName ? top.title : ofFile ? '' : (popFrontMatterField(data, 'title')?.text ?? '')
   if (name && !name.includes('{{')) addText('name', name, top?.line ?? 1)
-  const community = name || t('Meetup')
+  const community = name || unnamedCommunity
 
   /** Extracts events, resources and topics from a block, and returns what remains as site text. */
   const extractItems = (
@@ -87,7 +87,10 @@ export function readCommunityReadme(document: Document, { dated, years }: Meetin
       if (missing[0])
         reading.warn(
           lineOf(block),
-          `This index names files that aren’t here, such as “${missing[0].target}” (${missing.length} in all).`,
+          t('This index names files that aren’t here, such as “{path}” ({count} in all).', {
+            path: missing[0].target ?? '',
+            count: missing.length,
+          }),
         )
       return []
     }

@@ -2,6 +2,7 @@ import { Readable } from 'node:stream'
 import { setImmediate as pause } from 'node:timers/promises'
 import { CsvError, parse } from 'csv-parse'
 import { ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   looksLikeEmail,
   maxBy,
@@ -55,7 +56,7 @@ export async function readCsv(text: string, isKey = looksLikeEmail): Promise<Res
 }
 
 const unclosedQuote = (line: number) =>
-  unreadableFileError(`A quotation mark in line ${line} is never closed. Delete it and try again.`)
+  unreadableFileError(t('A quotation mark in line {line} is never closed. Delete it and try again.', { line }))
 
 /** Detects the delimiter: the one that yields the most cells that pass `isKey`, or else the most frequent one. */
 function delimiterOf(sample: string, isKey: (cell: string) => boolean): string {

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { t } from '#lib/translation/t'
 
 const windows = new TextDecoder('windows-1252')
 const windowsCharacters = windows.decode(Uint8Array.from({ length: 256 }, (_, byte) => byte))
@@ -56,7 +57,11 @@ export async function decodeOldEncoding(
   const other = guesses.find(({ confidence }) => confidence > 1.25 * usualScore)?.encoding ?? usual
   const text = iconv.encodingExists(other) ? iconv.decode(bytes, other) : usualText
   if (text !== usualText)
-    warn?.(`We read this as ${other}. If letters look wrong, save it in UTF-8. In Excel: Save as CSV UTF-8.`)
+    warn?.(
+      t('We read this as {encoding}. If letters look wrong, save it in UTF-8. In Excel: Save as CSV UTF-8.', {
+        encoding: other,
+      }),
+    )
   return text
 }
 

@@ -2,6 +2,7 @@ import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/parse-into
 import { textFile } from '#lib/import/markdown/to-site-markdown'
 import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { formatMegabytes, limits } from '#lib/import/view'
+import { t } from '#lib/translation/t'
 import { bookmarksStart, readBookmarks } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
 import { readLinkTable } from './link-table.ts'
@@ -75,7 +76,10 @@ async function readTrelloOrLinkJson(text: string, reading: ReaderContext, chosen
   } catch (error) {
     const { message } = error as SyntaxError
     const cause = message.replace(/ in JSON at .*|, (?:\.{3})?".*/s, '')
-    reading.warn(lineOfError(text, message), `This isn’t valid JSON: ${cause}. Correct it, or export it again.`)
+    reading.warn(
+      lineOfError(text, message),
+      t('This isn’t valid JSON: {cause}. Correct it, or export it again.', { cause }),
+    )
     return { items: [] }
   }
   return {
@@ -91,6 +95,7 @@ function lineOfError(text: string, message: string): number | null {
   const quoted = /\.{3}"(.*)"(?:\.{3})? is not/s.exec(message)?.[1]
   if (position) return lineAt(Number(position))
   if (quoted) return lineAt(text.indexOf(quoted) + 10)
+  // Not translated: Node's message.
   return message.includes('end of JSON') ? lineAt(text.length) : null
 }
 
@@ -101,6 +106,6 @@ async function readMarkdownWithinSizeLimit(
 ): Promise<ReadResult> {
   const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
   if (text.length <= most) return readMarkdown(text, reading, chosen)
-  reading.warn(null, `This text is over ${formatMegabytes(most)}. Split it, and import each part.`)
+  reading.warn(null, t('This text is over {size}. Split it, and import each part.', { size: formatMegabytes(most) }))
   return { items: [] }
 }

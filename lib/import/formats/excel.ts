@@ -17,7 +17,7 @@ export async function readExcel(bytes: Buffer): Promise<Result<Sheet[]>> {
     const sheets = await readExcelFile(bytes)
     return ok(sheets.map(({ sheet, data }) => ({ name: sheet, rows: data.flatMap(toRowUnlessEmpty) })))
   } catch {
-    return unreadableFileError(`This file is damaged, or isn’t an Excel workbook. ${saveAsAdvice()}`)
+    return unreadableFileError(`${t('This file is damaged, or isn’t an Excel workbook.')} ${saveAsAdvice()}`)
   }
 }
 

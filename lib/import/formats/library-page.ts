@@ -8,6 +8,7 @@ import { baseNameOf, type Document, textOf } from '#lib/import/markdown/parse-in
 import { toSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { Item, PlannedEntry } from '#lib/import/planned-item-types'
 import { truncateText } from '#lib/text'
+import { t } from '#lib/translation/t'
 
 /** Removes `lead` from the start of a text, since a page already shows its description above the text. */
 export function withoutLeadingDescription(markdown: string, lead: string): string {
@@ -100,7 +101,10 @@ function dayOfPage({ data, reading }: Document): string | undefined {
   const inPath = findDateInPath(reading.file)
   const written = dateField ? findLabeledDate(dateField.text) : inPath
   if (dateField && !written)
-    reading.warn(dateField.line, `We can’t read the date “${dateField.text}”. Write it as 2024-03-02.`)
+    reading.warn(
+      dateField.line,
+      t('We can’t read the date “{text}”. Write it as 2024-03-02.', { text: dateField.text }),
+    )
   return (written && resolveDate(written, dateField?.line ?? null, reading, inPath)) ?? undefined
 }
 

@@ -1,5 +1,6 @@
 import { findYear } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/planned-item-types'
+import { t } from '#lib/translation/t'
 import { type ListedLink, resourceKindOfHeading } from './link-to-resource.ts'
 
 /** The names that JSON, CSV and bookmark files use for each field of a link. */
@@ -52,5 +53,10 @@ export function linkFromFields(fields: ReadonlyMap<string, unknown>): Omit<Liste
 export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
   const others = [...names].filter((name) => name && !knownFieldNames.has(name))
   if (others.length > 0)
-    warn(null, `A resource has no place for these fields, so we left them out: ${others.slice(0, 12).join(', ')}.`)
+    warn(
+      null,
+      t('A resource has no place for these fields, so we left them out: {fields}.', {
+        fields: others.slice(0, 12).join(', '),
+      }),
+    )
 }

@@ -8,6 +8,7 @@ import {
 import { type Document, type Section, sectionsIn } from '#lib/import/markdown/parse-into-sections'
 import type { PlannedResource } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
+import { t } from '#lib/translation/t'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 
 /** Matches headings of sections about the list itself, such as its contents or license. */
@@ -54,7 +55,7 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
         const [first] = line.runs
         const isEntry = line.listed && !menus.has(block) && !metaHeading.test(heading)
         if (isEntry && !hasLink(line) && first?.url === '')
-          warn(line.line, `“${first.text}” has no web address, so we left it out.`)
+          warn(line.line, t('“{title}” has no web address, so we left it out.', { title: first.text }))
         else if (isEntry && (hasLink(line) || resourceKindOfHeading(heading) === 'book'))
           resources.push(resourceOfLine(line, document, { tags }))
         else prose.push(line.line)
@@ -63,7 +64,14 @@ export async function readLinkList(document: Document): Promise<PlannedResource[
     for (const child of children) await read(child, tags)
   }
   await read(document.root, [])
-  const count = prose.length === 1 ? 'this line' : `this line and ${prose.length - 1} more`
-  if (prose[0]) warn(prose[0], `We took only the links, and left out ${count} of text.`)
+  const count = prose.length - 1
+  const message =
+    count > 0
+      ? t(
+          'We took only the links, and left out this line and {count, plural, one {{count} more} other {{count} more}} of text.',
+          { count },
+        )
+      : t('We took only the links, and left out this line of text.')
+  if (prose[0]) warn(prose[0], message)
   return resources
 }

@@ -57,7 +57,13 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
     ? -1
     : columns.find((column) => column !== url && isWorded(column))
   const nameOf = (name: string, column: number) =>
-    column === url ? 'url' : column === title ? 'title' : name === 'url' || !name ? `column ${column + 1}` : name
+    column === url
+      ? 'url'
+      : column === title
+        ? 'title'
+        : name === 'url' || !name
+          ? t('column {column}', { column: column + 1 })
+          : name
   return { names: names.map(nameOf), rows, isOfPeople }
 }
 
@@ -98,7 +104,11 @@ export async function readLinkTable(
     const link = linkFromFields(new Map(names.map((name, at) => [name, cells[at]])))
     const url = link.url?.replace(/^(?=[\w-]+(?:\.[\w-]+)+(?:\/|$))/, 'https://')
     if (url) resources.push(resourceOf({ ...link, url, file, line }))
-    else warn(line, `“${link.title || cells.find(Boolean)}” has no web address, so we left it out.`)
+    else
+      warn(
+        line,
+        t('“{title}” has no web address, so we left it out.', { title: link.title || cells.find(Boolean) || '' }),
+      )
   }
   warnOfIgnoredFields(
     names.filter((_, at) => rows.some(({ cells }) => cells[at])),

@@ -36,6 +36,7 @@ export type ListedLink = Origin & {
 }
 
 /** Generic link words, such as "click here", that don't name their target. */
+// Not translated: words to look for.
 const genericLinkWords = new Set(
   `a an the this that these my our it its one of for to and on at here there link links url source sources see click read watch
   more also original full official related another other example examples diagram picture image page site website home homepage

@@ -116,14 +116,17 @@ function warnOfMissedMeetings(
   items: readonly Item[],
 ): void {
   const { file, warn } = document.reading
-  const asNotes = `change our guess to “${textKindLabels().notes}” (--as notes)`
-  const events = items.filter(({ kind }) => kind === 'event').length
+  const kind = textKindLabels().notes
+  const events = items.filter((item) => item.kind === 'event').length
   if (events > 0)
     for (const [section, count] of within)
       if (count >= 2 && (dated.has(section) || !section.heading))
         warn(
           section.line,
-          `This became one event, though ${count} of its sections have other dates. If they are meetings, give each its own file.`,
+          t(
+            'This became one event, though {count} of its sections have other dates. If they are meetings, give each its own file.',
+            { count },
+          ),
         )
   if (events > 1 || as === 'links') return
   const [first, ...others] =
@@ -133,14 +136,25 @@ function warnOfMissedMeetings(
   if (first && others.length > 0)
     warn(
       first.line,
-      `${others.length + 1} headings have a day but no year. If they are meetings, add a heading such as “# 2024” above them.`,
+      t('{count} headings have a day but no year. If they are meetings, add a heading such as “# 2024” above them.', {
+        count: others.length + 1,
+      }),
     )
   else if (as !== 'page' || !isPage) return
   else if (dated.size >= 2)
-    warn(null, `This became a page, though ${dated.size} of its sections have dates. If they are meetings, ${asNotes}.`)
+    warn(
+      null,
+      t(
+        'This became a page, though {count} of its sections have dates. If they are meetings, change our guess to “{kind}” (--as notes).',
+        { count: dated.size, kind },
+      ),
+    )
   else if (folder && !document.reading.decided.set)
     warn(
       null,
-      `This became a page, though its folder “${folder}” has a date. If it’s a meeting, begin its text with a line such as “Date: 2024-03-02”, and ${asNotes}.`,
+      t(
+        'This became a page, though its folder “{folder}” has a date. If it’s a meeting, begin its text with a line such as “Date: 2024-03-02”, and change our guess to “{kind}” (--as notes).',
+        { folder, kind },
+      ),
     )
 }

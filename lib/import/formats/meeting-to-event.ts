@@ -32,7 +32,7 @@ import { normalizeTimes } from '#lib/import/sets/rank-sources'
 import { limits } from '#lib/import/view'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { eventModeIn, locationOf } from './event-location.ts'
 import {
   type DateLine,
@@ -49,6 +49,9 @@ const genericTitle =
   /^(?:(?:meeting |session )?(?:notes?|minutes|agenda)|readme|index|topics|events?|meetings?|\P{L}*)$/iu
 const notesWord = /(?<![a-z])(?:notes|minutes|recap|protokoll)(?![a-z])/i
 const agendaWord = /(?<![a-z])(?:agendas?|tagesordnung)(?![a-z])/i
+
+// Not translated: it is part of keys. `meetingTitleOf` translates it for titles.
+export const unnamedCommunity = 'Meetup'
 
 /** Whether a title is one that any meeting could have, such as "Meeting notes". */
 export const isGenericTitle = (title: string): boolean => genericTitle.test(title)
@@ -88,7 +91,10 @@ export function readMeeting(document: Document): PlannedEvent | null {
   if (!decided.set && inPath && !inPath.dates.includes(date))
     reading.warn(
       found.line,
-      `The text says ${formatLongDate(date)}, and the name says ${inPath.text}. We went by the text.`,
+      t('The text says {date}, and the name says {dateInName}. We went by the text.', {
+        date: formatLongDate(date),
+        dateInName: inPath.text,
+      }),
     )
   popFrontMatterField(data, 'event_date', 'start', 'when')
   popFrontMatterField(data, 'date', 'datum')
@@ -144,7 +150,8 @@ export function readMeeting(document: Document): PlannedEvent | null {
   const top = root.children[0]
   const repeatsTitle =
     top?.heading?.depth === 1 &&
-    (top.title.replace(meetingWords, '').trim() === (named ?? titled.title).replace(meetingWords, '').trim() ||
+    (top.title.replace(meetingWords, '').trim() ===
+      (named ?? titled.keyTitle ?? titled.title).replace(meetingWords, '').trim() ||
       (isOnlyTop && isGenericTitle(top.title)))
   const rest = blocks.filter(
     (block) => !(usesFirst && isHeading && block === first.block) && !(repeatsTitle && block === top.heading),
@@ -200,7 +207,8 @@ function meetingTitleOf(
   { useLegacyRules }: ReaderContext,
   community = '',
 ): Title {
-  const name = community || t('Meetup')
+  const keyName = community || unnamedCommunity
+  const name = keyName === unnamedCommunity ? tIn('event', 'Meetup') : keyName
   const written = findDate(text)?.text ?? (text.includes(found.text) && found.text)
   const rest = written ? text.replace(written, ' ') : text
   const bare = written ? rest.replace(findTimes(rest, date)?.text ?? '', ' ').replace(weekday, ' ') : rest
@@ -209,24 +217,26 @@ function meetingTitleOf(
     .replaceAll(' ,', ',')
   const title = trimmedTextOf([{ text: closed.replace(/(?:(?:^| )(?:on|of|for|from|in|at|@|am|vom))+$/i, '') }])
   const [, number, words] = /^#?(\d{1,3})\b[.:)\s\p{Pd}]*(.*)/u.exec(title) ?? []
-  if (number && (community || !words)) return { title: `${name} #${number}${words ? `: ${words}` : ''}` }
-  const when = found.onlyMonth ? `in ${formatMonthAndYear(date)}` : `on ${formatLongDate(date)}`
+  const numbered = ` #${number}${words ? `: ${words}` : ''}`
+  if (number && (community || !words)) return { title: name + numbered, keyTitle: keyName + numbered }
   // Of a heading that is mostly a date and a time, only a word between the two is left, such as "ab".
   const isLeftover =
     !useLegacyRules && written && /^(?:\p{Ll}{1,4} ?){1,2}$/u.test(title) && text.length >= 3 * title.length
   if (!isGenericTitle(title) && !isLeftover) return { title }
-  // An item's key doesn't follow the site's language.
   const american = new Date(date).toLocaleDateString('en-US', {
     timeZone: 'UTC',
     year: 'numeric',
     month: 'long',
     day: found.onlyMonth ? undefined : 'numeric',
   })
-  const keyTitle = `${name} ${found.onlyMonth ? 'in' : 'on'} ${american}`
-  return { title: `${name} ${when}`, keyTitle, hasPlaceholderTitle: name === 'Meetup' }
+  const keyTitle = `${keyName} ${found.onlyMonth ? 'in' : 'on'} ${american}`
+  const dated = found.onlyMonth
+    ? t('{name} in {month}', { name, month: formatMonthAndYear(date) })
+    : t('{name} on {date}', { name, date: formatLongDate(date) })
+  return { title: dated, keyTitle, hasPlaceholderTitle: keyName === unnamedCommunity }
 }
 
-type Title = Pick<PlannedEvent, 'title' | 'hasPlaceholderTitle'> & { keyTitle?: string }
+type Title = Pick<PlannedEvent, 'title' | 'keyTitle' | 'hasPlaceholderTitle'>
 
 type EventParts = Title & {
   date: string
@@ -242,18 +252,7 @@ type EventParts = Title & {
 
 function plannedEventOf(
   document: Document,
-  {
-    title,
-    keyTitle = title,
-    hasPlaceholderTitle,
-    date,
-    line,
-    onlyMonth,
-    facts,
-    blocks,
-    isAnnouncement,
-    without,
-  }: EventParts,
+  { title, keyTitle, hasPlaceholderTitle, date, line, onlyMonth, facts, blocks, isAnnouncement, without }: EventParts,
 ): PlannedEvent {
   const { reading } = document
   const when = eventTimeOf(date, facts.time?.text ?? facts.date?.text ?? '', facts.time?.line ?? line, reading)
@@ -295,10 +294,11 @@ function plannedEventOf(
   const where = locationOf(title, facts.place?.text.replace(/ \(map\)$/i, '') ?? '', isSummary ? whole : lead)
   return {
     kind: 'event',
-    key: `event:${date}:${keyTitle.toLowerCase()}:${when.startTime ?? ''}`,
+    key: `event:${date}:${(keyTitle ?? title).toLowerCase()}:${when.startTime ?? ''}`,
     file: reading.file,
     line,
     title,
+    keyTitle,
     hasPlaceholderTitle,
     ...when,
     ...where,

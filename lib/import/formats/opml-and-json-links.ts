@@ -33,7 +33,7 @@ export async function readOpml(text: string, { file, warn }: ReaderContext): Pro
         if (name === 'opml') isWhole = !isImplied
         const outline = name === 'outline' ? open.pop() : undefined
         if (outline?.before === resources.length)
-          warn(outline.line, `“${outline.title}” has no web address, so we left it out.`)
+          warn(outline.line, t('“{title}” has no web address, so we left it out.', { title: outline.title }))
       },
     },
     { xmlMode: true, lowerCaseTags: true, lowerCaseAttributeNames: true },
@@ -81,7 +81,7 @@ export async function readLinkJson(json: unknown, { file, warn }: ReaderContext)
       for (const [name, inner] of parts)
         await visit(inner, [...groups, title || (containerKey.test(name) ? '' : name)], depth + 1)
     if (title && depth > 0 && resources.length === before)
-      warn(null, `“${title}” has no web address, so we left it out.`)
+      warn(null, t('“{title}” has no web address, so we left it out.', { title }))
   }
   await visit(json, [], 0)
   warnOfIgnoredFields(used, warn)

@@ -46,12 +46,12 @@ export async function readExport(files: readonly SourceFile[], root: string): Pr
   try {
     return await readExportFiles((name) => {
       const file = byPath.get(folder + name) ?? emptyListFile(folder, name)
-      if (!file) throw new DamagedExportError({ file: folder + name, line: null }, 'This file is missing.')
+      if (!file) throw new DamagedExportError({ file: folder + name, line: null }, t('This file is missing.'))
       return file
     })
   } catch (error) {
     if (error instanceof DamagedExportError)
-      return refuseImportOfFile({ ...error.origin, message: `${error.message} Export the community again.` })
+      return refuseImportOfFile({ ...error.origin, message: `${error.message} ${t('Export the community again.')}` })
     throw error
   }
 }
@@ -90,6 +90,7 @@ async function readExportFiles(fileOf: (name: string) => SourceFile): Promise<Re
   return ok({
     rows: previewRowsOf(site, lists, originOf),
     people: emailsIn(lists).size,
+    // Not translated: a key.
     peopleKey: `quorum people ${createHash('sha256').update(JSON.stringify(people)).digest('base64url')}`,
     site,
     logo: site?.logo ? fileOf(site.logo) : null,
@@ -105,7 +106,7 @@ async function readJson(file: SourceFile): Promise<{ text: string; value: unknow
     return { text, value: JSON.parse(text) }
   } catch (error) {
     const line = Number(/\(line (\d+)/.exec(String(error))?.[1]) || null
-    throw new DamagedExportError({ file: file.path, line }, 'This file is damaged or cut off.')
+    throw new DamagedExportError({ file: file.path, line }, t('This file is damaged or cut off.'))
   }
 }
 
@@ -113,10 +114,9 @@ function validateOrThrow<Schema extends z.ZodType>(schema: Schema, value: unknow
   const { success, data, error } = schema.safeParse(value)
   if (success) return data
   const { path = [], message = '' } = error.issues[0] ?? {}
-  throw new DamagedExportError(
-    origin,
-    `${path.length > 0 ? `“${path.join('.')}”` : 'This'} is not valid (${message.replace(/\.$/, '')}).`,
-  )
+  const [field, cause] = [path.join('.'), message.replace(/\.$/, '')]
+  if (field) throw new DamagedExportError(origin, t('“{field}” is not valid ({cause}).', { field, cause }))
+  throw new DamagedExportError(origin, t('This is not valid ({cause}).', { cause }))
 }
 
 async function readValidatedJson<Schema extends z.ZodType>(
@@ -131,7 +131,7 @@ type List = { records: unknown[]; lineOf: (at: number) => number | null }
 async function readRecordList(file: SourceFile, schema: z.ZodType): Promise<List> {
   const { text, value } = await readJson(file)
   if (!Array.isArray(value))
-    throw new DamagedExportError({ file: file.path, line: null }, 'This file must hold a list.')
+    throw new DamagedExportError({ file: file.path, line: null }, t('This file must hold a list.'))
   // An export has one record per line, so errors can name the line, unless the file was reformatted.
   const hasLines = text.trimEnd().split('\n').length === value.length + 2
   const lineOf = (at: number) => (hasLines ? at + 2 : null)

@@ -11,6 +11,7 @@ import type { Item, PlannedResource } from '#lib/import/planned-item-types'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import type { ResourceKind } from '#lib/resources/view'
 import { type CurveStage, stageOrder } from '#lib/resources/view-tags'
+import { t } from '#lib/translation/t'
 import { plannedPageOf, withoutLeadingDescription } from './library-page.ts'
 import { resourceKindOfHeading } from './link-to-resource.ts'
 
@@ -51,7 +52,8 @@ export function readTechnologyPage(document: Document): Item[] {
       const stageText = place ?? text
       stage ??=
         stageOrder.find((one) => stageText.toLowerCase().replace(' ', '-').startsWith(one.replace(/s$/, ''))) ?? null
-      if (stageText && !stage) warn(line.line, `“${stageText}” isn’t a place on the adoption curve, so we left it out.`)
+      if (stageText && !stage)
+        warn(line.line, t('“{text}” isn’t a place on the adoption curve, so we left it out.', { text: stageText }))
     } else if (part === 'definition') {
       if (url && /^source\b/i.test(text)) source = url
       else definition.push(whole)
@@ -67,9 +69,10 @@ export function readTechnologyPage(document: Document): Item[] {
   const printed = interviews.filter(({ text }) => text.length > 0)
   // If an interview and a talk share a title, add "(interview)", so that `[[links]]` can tell them apart.
   const others = new Set(resources.filter(({ type }) => type !== 'interview').map((resource) => resource.title))
-  for (const { resource } of printed) if (others.has(resource.title)) resource.title += ' (interview)'
+  for (const { resource } of printed)
+    if (others.has(resource.title)) resource.title = t('{title} (interview)', { title: resource.title })
   const quoted = printed.flatMap(({ resource, title: words, text }) => [
-    `## Interview: ${escapeMarkdown(words)}`,
+    `## ${t('Interview: {title}', { title: escapeMarkdown(words) })}`,
     ...text,
     ...(/[[\]|#]/.test(resource.title) ? [] : [`[[${resource.title}]]`]),
   ])
@@ -82,7 +85,7 @@ export function readTechnologyPage(document: Document): Item[] {
       sources: [
         ...(source ? [{ label: URL.parse(source)?.hostname ?? source, url: source }] : []),
         ...printed.map(({ title: words, resource }) => ({
-          label: `the interview “${words}”`,
+          label: t('the interview “{title}”', { title: words }),
           url: resource.url ?? null,
         })),
       ],

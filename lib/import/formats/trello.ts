@@ -5,6 +5,7 @@ import { fieldToSiteMarkdown } from '#lib/import/markdown/to-site-markdown'
 import type { PlannedTopic, ReaderContext } from '#lib/import/planned-item-types'
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { escapeMarkdown } from '#lib/markdown/escape'
+import { t } from '#lib/translation/t'
 
 const text = z.string().catch('')
 const number = z.coerce.number().catch(0)
@@ -64,7 +65,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
     await yieldIfBusy()
     const list = lists.get(card.idList)
     if (card.closed || list?.closed) {
-      warn(null, `The card “${card.name}” is archived, so we left it out.`)
+      warn(null, t('The card “{title}” is archived, so we left it out.', { title: card.name }))
       continue
     }
     const steps = sortedByPosition(checklists.get(card.id) ?? []).flatMap(({ checkItems }) =>
@@ -75,10 +76,16 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
     if (card.badges.comments > cardComments.length)
       warn(
         null,
-        `Trello’s export lacks ${card.badges.comments - cardComments.length} of the comments on “${card.name}”.`,
+        t('Trello’s export lacks {count} of the comments on “{title}”.', {
+          count: card.badges.comments - cardComments.length,
+          title: card.name,
+        }),
       )
     if (card.attachments.some(({ isUpload }) => isUpload))
-      warn(null, `The files of “${card.name}” stay at Trello, where their links may need a sign-in.`)
+      warn(
+        null,
+        t('The files of “{title}” stay at Trello, where their links may need a sign-in.', { title: card.name }),
+      )
     const labels = card.labels.flatMap(({ name }) => name || [])
     const details = [
       fieldToSiteMarkdown(card.desc.slice(0, 20_000), null, reading),
@@ -87,7 +94,7 @@ export async function readTrello(json: unknown, reading: ReaderContext): Promise
         .slice(0, 100)
         .map(({ data }) => fieldToSiteMarkdown(data?.text.slice(0, 20_000) ?? '', null, reading).replace(/^/gm, '> ')),
       card.attachments.map(({ name, url }) => `- ${linkTo(name || url, url)}`).join('\n'),
-      labels.length > 0 && `Labels: ${escapeMarkdown(labels.join(', '))}`,
+      labels.length > 0 && t('Labels: {labels}', { labels: escapeMarkdown(labels.join(', ')) }),
     ]
     topics.push({
       kind: 'topic',

@@ -7,9 +7,11 @@ import { unified } from 'unified'
 import { t } from '#lib/translation/t'
 import { hasInlineChildren, mergeTextNodes, nodesIn, textNode, textOf, withChildren } from './syntax-tree-helpers.ts'
 
+// Not translated: HTML.
 const blockTags =
   `address article aside blockquote center dd details div dl dt fieldset figcaption figure footer form h1 h2 h3 h4 h5 h6
   header hr li main menu nav ol p pre section summary table tbody td tfoot th thead tr ul`.split(/\s+/)
+// Not translated: HTML.
 const otherTags =
   `a abbr audio b bdi big body br button caption cite code col colgroup del dfn em embed font head html html-blob i iframe
   img input ins kbd label link mark meta nobr noscript object picture q s samp script small source span strike strong style sub sup svg

@@ -3,6 +3,7 @@ import { resourceOf } from '#lib/import/formats/link-to-resource'
 import { leadingSentences } from '#lib/import/leading-sentences'
 import type { PlannedResource } from '#lib/import/planned-item-types'
 import type { ResourceKind } from '#lib/resources/view'
+import { t } from '#lib/translation/t'
 import { type Document, lineOf, textOf } from './parse-into-sections.ts'
 import { externalUrlOf } from './to-site-markdown.ts'
 
@@ -103,8 +104,8 @@ export function resourceOfLine(
   const [, second, ...others] = line.runs.filter((run) => /[\p{L}\p{N}]/u.test(run.text))
   if (!second?.url || isAround || second.url === url || !others.every((run) => run.url))
     return resourceOf({ ...common, description })
-  for (const run of [second, ...others])
-    reading.warn(line.line, `A resource has one link, so we left out “${run.text}”: ${run.url}`)
+  for (const { text, url = '' } of [second, ...others])
+    reading.warn(line.line, t('A resource has one link, so we left out “{text}”: {url}', { text, url }))
   return resourceOf(common)
 }
 

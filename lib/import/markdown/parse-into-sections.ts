@@ -89,7 +89,13 @@ export function parseEmbeddedText(text: string, reading: ReaderContext): RootCon
 
 function stripHiddenComments(text: string, { warn }: ReaderContext, isHtml: boolean): string {
   const { shown, lines } = removeHiddenContent(text, isHtml)
-  if (lines[0]) warn(lines[0], `We left out a hidden comment${lines[1] ? `, and ${lines.length - 1} more` : ''}.`)
+  const [first = null, count] = [lines[0], lines.length - 1]
+  if (count > 0)
+    warn(
+      first,
+      t('We left out a hidden comment, and {count, plural, one {{count} more} other {{count} more}}.', { count }),
+    )
+  else if (first) warn(first, t('We left out a hidden comment.'))
   // Replace no-break spaces, which break Markdown after # and -. Drop a single trailing space, which has no effect.
   return shown.replaceAll('\u00A0', ' ').replace(/(?<=\S)[ \t]$/gm, '')
 }

@@ -118,7 +118,7 @@ function convertLink(link: Link, line: number, context: Context): RootContent[] 
   const { url: target, children } = link
   const [file, url, words] = [linkedFileOf(target, context), externalUrlOf(target), textOf(link)]
   if (children.length === 0) {
-    if (url) context.reading.warn(line, `The link to ${url} has no words, so we left it out.`)
+    if (url) context.reading.warn(line, t('The link to {url} has no words, so we left it out.', { url }))
     return []
   }
   if (file && isPage(file))
@@ -131,7 +131,7 @@ function convertLink(link: Link, line: number, context: Context): RootContent[] 
   if (/^[^#]/.test(target))
     context.reading.warn(
       line,
-      `The link to “${decodedPathOf(target)}” leads to no page here, so we kept only its words.`,
+      t('The link to “{path}” leads to no page here, so we kept only its words.', { path: decodedPathOf(target) }),
     )
   return children
 }
@@ -146,8 +146,14 @@ function convertPictureNode({ url: target, alt }: Image, line: number, context: 
   if (url && badge.test(url)) return []
   if (url && context.inLink) return [textNode(words || t('Picture'))]
   if (url) warn(line, t('This picture is on another site, so it stays a link.'))
-  else if (file) warn(line, `We left out “${file}”. Pictures can be PNG, JPEG, GIF, or WebP.`)
-  else warn(line, `The picture “${decodedPathOf(target).slice(0, 100)}” isn’t among the files, so we left it out.`)
+  else if (file) warn(line, t('We left out “{file}”. Pictures can be PNG, JPEG, GIF, or WebP.', { file }))
+  else
+    warn(
+      line,
+      t('The picture “{path}” isn’t among the files, so we left it out.', {
+        path: decodedPathOf(target).slice(0, 100),
+      }),
+    )
   return url ? [{ type: 'image', alt: words, url }] : []
 }
 
@@ -194,7 +200,7 @@ function convertWikiLink(
   }
   if (file && isPage(file)) return [unescapedTextNode(`[[/${file}|${words || name.split('/').at(-1)}]]`)]
   if (!file && name) return [unescapedTextNode(words ? `[[${name}|${words}]]` : `[[${name}]]`)]
-  if (file) context.reading.warn(line, `We can’t show “${name}”, so we kept only its name.`)
+  if (file) context.reading.warn(line, t('We can’t show “{name}”, so we kept only its name.', { name }))
   return [textNode(words || name || target.slice(1))]
 }
 

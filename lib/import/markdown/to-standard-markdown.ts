@@ -1,5 +1,6 @@
 import { findDate } from '#lib/import/find-dates-and-times'
 import type { ReaderContext } from '#lib/import/planned-item-types'
+import { t } from '#lib/translation/t'
 
 /** Matches fenced code, also within a list or a quotation, and inline code. */
 export const codePattern = [
@@ -78,7 +79,7 @@ export function withoutTemplateTags(written: string, firstLine: number, reading:
     if (!/^\{%-? ?(?:end)?raw/.test(tag))
       reading.warn(
         line,
-        `We left out the template tag ${tag.replace(/\s+/g, ' ').replace(/ [\w-]+=.*(?= \S+$)/, ' …')}`,
+        t('We left out the template tag {tag}', { tag: tag.replace(/\s+/g, ' ').replace(/ [\w-]+=.*(?= \S+$)/, ' …') }),
       )
     return lineBreaksOf(tag)
   })

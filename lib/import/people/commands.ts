@@ -6,6 +6,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Progress } from '#lib/import/view'
 import { enqueueMails, mailBatchSize } from '#lib/mail/outbox'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { assignSeats, decidePersonOutcome, type ImportTarget, type PersonEntry } from './rules.ts'
 import * as store from './store.ts'
 
@@ -50,7 +51,9 @@ async function resolveImportTarget(tx: Tx, options: ImportOptions): Promise<Resu
     return fail(
       'conflict',
       'event-not-published',
-      `${event.status === 'draft' ? 'Publish' : 'Restore'} this event before you import guests.`,
+      event.status === 'draft'
+        ? t('Publish this event before you import guests.')
+        : t('Restore this event before you import guests.'),
     )
   const mode = event.separateSeats ? (options.mode ?? 'in-person') : null
   const open = checkEventAcceptsRsvps(event, now)

@@ -37,14 +37,21 @@ export async function peopleFromTable(all: readonly Row[], options: ListOptions)
   const below = header ? all.slice(all.indexOf(header) + 1) : all
   const width = all.reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)
   if (width > maxColumns)
-    return unreadableFileError(`This table has more than ${maxColumns} columns. Delete the ones you don’t need.`)
+    return unreadableFileError(
+      t('This table has more than {most} columns. Delete the ones you don’t need.', { most: maxColumns }),
+    )
   const titles = Array.from({ length: width }, (_, at) => header?.cells[at] ?? '')
   const sample = below.filter(hasAtSign).slice(0, 1000)
   const guessed = guessColumns(titles, sample, width)
   const columns = { ...guessed }
   for (const kind of columnKinds) columns[kind] = options.columns?.[kind] ?? guessed[kind]
   const last = Math.max(...Object.values(columns), ...(options.meanings ?? []).map(({ column }) => column))
-  if (last > width) return fail('invalid', 'no-such-column', `There’s no column ${last}. The last one is ${width}.`)
+  if (last > width)
+    return fail(
+      'invalid',
+      'no-such-column',
+      t('There’s no column {column}. The last one is {last}.', { column: last, last: width }),
+    )
   // Drop repeated header rows, which concatenated files have.
   const emailTitle = titles[columns.email - 1]
   const rows = below.filter(({ cells }) => !emailTitle || cells[columns.email - 1] !== emailTitle)
@@ -93,7 +100,12 @@ async function readStatusColumns(
     if (!read) continue
     const listed = new Set(read.values.map(({ value }) => normalizeCellValue(value)))
     const stray = decisions.find(({ value }) => value !== undefined && !listed.has(normalizeCellValue(value)))
-    if (stray) return fail('invalid', 'no-such-value', `Column ${column} has no value “${stray.value}”.`)
+    if (stray)
+      return fail(
+        'invalid',
+        'no-such-value',
+        t('Column {column} has no value “{value}”.', { column, value: stray.value ?? '' }),
+      )
     found.push({ column, header: shorten(title, 200), ...read })
   }
   return ok(found)
@@ -105,8 +117,7 @@ function rowStatusOf(cells: readonly string[], columns: readonly ReadColumn[]): 
     const cell = cells[column - 1] ?? ''
     const status = statuses.get(normalizeCellValue(cell)) ?? 'unknown'
     if (!isHigherPriorityStatus(status, statusInfo.status)) return statusInfo
-    const place = header ? `“${shorten(header)}”` : `Column ${column}`
-    return { status, note: `${place} is ${cell ? `“${shorten(cell)}”` : 'empty'}` }
+    return { status, note: describeCell(column, shorten(header), shorten(cell)) }
   }, defaultStatus)
 }
 
@@ -125,7 +136,7 @@ export async function peopleFromText(text: string, options: ListOptions): Promis
     const mark = statusOf(name) ? name : remark
     const status = statusOf(mark)
     if (!status) return { name, address, ...defaultStatus }
-    return { name: mark === name ? '' : name, address, status, note: `Marked “${shorten(mark)}”` }
+    return { name: mark === name ? '' : name, address, status, note: t('Marked “{mark}”', { mark: shorten(mark) }) }
   }
   const peopleIn = (line: string) =>
     parseEmailAddressList(line).map((one, at, all) =>
@@ -151,7 +162,9 @@ async function personEntriesOf(
     if (entries.length % 1000 === 999) await pause()
     const entry = personEntryOf(one)
     const first = firsts.get(entry.email)
-    entries.push(first ? { ...entry, outcome: 'repeated', note: `Same address as line ${first.line}` } : entry)
+    entries.push(
+      first ? { ...entry, outcome: 'repeated', note: t('Same address as line {line}', { line: first.line }) } : entry,
+    )
     if (first) {
       first.name ||= entry.name
       if (isHigherPriorityStatus(entry.status, first.status, Boolean(eventId)))
@@ -159,6 +172,11 @@ async function personEntriesOf(
     } else if (entry.outcome === 'new') firsts.set(entry.email, entry)
   }
   return ok(entries)
+}
+
+function describeCell(column: number, header: string, value: string): string {
+  if (header) return value ? t('“{header}” is “{value}”', { header, value }) : t('“{header}” is empty', { header })
+  return value ? t('Column {column} is “{value}”', { column, value }) : t('Column {column} is empty', { column })
 }
 
 const shorten = (text: string, most = 60) => (text.length > most ? `${text.slice(0, most - 1).toWellFormed()}…` : text)
@@ -174,6 +192,8 @@ function personEntryOf({ line, name: given, address, status, note: statusInfo }:
   const email = emailAddress.safeParse(address.slice(0, 300).replace(/^['‘“]|['’”.]$/g, '')).data
   const entry = { line, name, status }
   if (email) return { ...entry, email, outcome: 'new', note: statusInfo }
-  const note = address ? `“${shorten(address)}” isn’t an email address.` : t('The email address is missing.')
+  const note = address
+    ? t('“{address}” isn’t an email address.', { address: shorten(address) })
+    : t('The email address is missing.')
   return { ...entry, email: '', outcome: 'unusable', note, hasTypo: address.includes('@') }
 }

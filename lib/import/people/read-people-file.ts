@@ -23,8 +23,8 @@ export async function readPeople(bytes: Buffer, options: ListOptions = {}): Prom
   if (options.columns?.email !== undefined || entries.some(({ email }) => email))
     return ok({ people, warnings: undecided ? [...warnings, undecided] : warnings })
   const typo = entries.find(({ hasTypo }) => hasTypo)
-  const advice = typo ? `Line ${typo.line}: ${typo.note}` : t('We need one for each person.')
-  return fail('invalid', 'no-addresses', `We found no email addresses. ${advice}`)
+  const advice = typo ? `${t('Line {line}', { line: typo.line })}: ${typo.note}` : t('We need one for each person.')
+  return fail('invalid', 'no-addresses', `${t('We found no email addresses.')} ${advice}`)
 }
 
 async function readPeopleWorkbook(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
@@ -34,7 +34,12 @@ async function readPeopleWorkbook(bytes: Buffer, options: ListOptions): Promise<
   const chosen = maxBy(sheets.value, addressesIn)
   const warnings = sheets.value
     .filter((sheet) => sheet !== chosen && addressesIn(sheet) > 0)
-    .map((sheet) => `We read only the sheet “${chosen?.name}”. To import “${sheet.name}”, save it as its own file.`)
+    .map((sheet) =>
+      t('We read only the sheet “{sheet}”. To import “{otherSheet}”, save it as its own file.', {
+        sheet: chosen?.name ?? '',
+        otherSheet: sheet.name,
+      }),
+    )
   const people = await peopleFromTable(chosen?.rows ?? [], options)
   return people.ok ? ok({ people: people.value, warnings }) : people
 }
@@ -44,10 +49,12 @@ const otherFormatStart = /^(?:%PDF|\{|\[\s*[{"]|<(?:!doctype|\?xml|html[ >]|tabl
 
 async function readPeopleText(bytes: Buffer, options: ListOptions): Promise<Result<PeopleFile>> {
   if (bytes.toString('hex', 0, 4) === 'd0cf11e0')
-    return unreadableFileError(`This is an old Excel file or Word file, or it has a password. ${saveAsAdvice()}`)
+    return unreadableFileError(
+      `${t('This is an old Excel file or Word file, or it has a password.')} ${saveAsAdvice()}`,
+    )
   const warnings: string[] = []
   const text = await decodeText(bytes, (message) => warnings.push(message))
-  if (text === null) return unreadableFileError(`This file has bytes that aren’t text. ${saveAsAdvice()}`)
+  if (text === null) return unreadableFileError(`${t('This file has bytes that aren’t text.')} ${saveAsAdvice()}`)
   if (otherFormatStart.test(text.trimStart())) return unreadableFileError(unsupportedFormatMessage())
   const rows = await readCsv(text)
   if (!rows.ok) return rows

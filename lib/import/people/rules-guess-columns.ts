@@ -2,6 +2,8 @@ import { headerSearchRows, looksLikeEmail, maxBy, type Row } from '#lib/import/f
 import type { Columns } from '#lib/import/view'
 import { columnRulesOf, lettersOf, parseNormalizedWordList, personStatusOfCell } from './rules-status-keywords.ts'
 
+// Not translated in this file: words to look for, in many languages.
+
 const emailWords = parseNormalizedWordList(
   'mail, correo, courriel, e-post, sähköposti, почт, пошт, メール, 邮箱, 邮件, 郵件, 이메일, بريد, ईमेल',
 )

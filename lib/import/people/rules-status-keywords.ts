@@ -1,5 +1,7 @@
 import type { Meaning } from './view-status-meanings.ts'
 
+// Not translated in this file: words to look for, in many languages.
+
 // This file lists the words that mark a person's status in an imported list. A word that is missing here never gets
 // someone imported by mistake, since the organizer is asked about unknown statuses.
 

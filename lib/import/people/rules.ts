@@ -1,6 +1,6 @@
 import type { Outcome } from '#lib/import/planned-item-types'
 import type { ImportOptions } from '#lib/import/schema'
-import { formatPeopleCount, type ReportRow } from '#lib/import/view'
+import type { ReportRow } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
@@ -58,7 +58,7 @@ export function decidePersonOutcome(
   const { outcome, status } = entry
   if (outcome !== 'new') return entry
   if (skipReason) return as(skipOutcomes()[skipReason][0], skipOutcomes()[skipReason][1])
-  if (status === 'unknown') return as('excluded', `Not decided: ${entry.note}`)
+  if (status === 'unknown') return as('excluded', `${t('Not decided')}: ${entry.note}`)
   if (status === 'unconfirmed') return asks ? entry : as('excluded', entry.note)
   const isOut = target === 'past-guests' ? status !== 'yes' : status === 'no' || status === 'unsubscribed'
   return isOut ? as('excluded', entry.note) : entry
@@ -79,10 +79,14 @@ export function undecidedStatusWarning(
   const count = countPeopleWithUnmappedStatus(entries)
   if (count === 0) return null
   const places = columns.flatMap(({ column, header, values }) => {
-    const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : 'an empty cell'))
-    return open.length > 0 ? `${joinWithAnd(open)} in column ${column}${header && ` (${header})`}` : []
+    const open = values.filter(({ means }) => !means).map(({ value }) => (value ? `“${value}”` : t('an empty cell')))
+    const place = t('{values} in column {column}', { values: joinWithAnd(open), column })
+    return open.length > 0 ? `${place}${header && ` (${header})`}` : []
   })
-  return `We leave out ${formatPeopleCount(count)} until you say what these values mean: ${places.join('; ')}.`
+  return t(
+    'We leave out {count, plural, one {# person} other {# people}} until you say what these values mean: {values}.',
+    { count, values: places.join('; ') },
+  )
 }
 
 /**

@@ -50,7 +50,12 @@ export async function decideSets(outlines: readonly Outline[], options: ImportOp
       if (isIndex) decided.leftOutBecause = t('This is only an index, so we left it out.')
   for (const { path, fact, source } of options.from ?? []) {
     const named = all.filter(({ file, decided }) => isWithinPath(file, path, decided.set))
-    const message = `No text here has its ${fact} in “${source}”. A dry run lists the sets and their sources.`
+    const message = {
+      day: t('No text here has its day in “{source}”. A dry run lists the sets and their sources.', { source }),
+      time: t('No text here has its time in “{source}”. A dry run lists the sets and their sources.', { source }),
+      title: t('No text here has its title in “{source}”. A dry run lists the sets and their sources.', { source }),
+      place: t('No text here has its place in “{source}”. A dry run lists the sets and their sources.', { source }),
+    }[fact]
     if (named.length === 0) throw new UnreadableError(path, t('No text has this path. A dry run lists the sets.'))
     if (!named.some((file) => chosenLineOf(file, fact, source))) throw new UnreadableError(path, message)
   }

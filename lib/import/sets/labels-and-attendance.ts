@@ -3,9 +3,10 @@ import { findDay, findMonth } from '#lib/import/find-dates-and-times'
 import { factLabels } from '#lib/import/formats/meeting-dates'
 import { textNode, textOf } from '#lib/import/markdown/syntax-tree-helpers'
 import type { FileDecision } from '#lib/import/planned-item-types'
-import { notReachedHeading } from '#lib/notes/rules'
 import { actionsHeading } from '#lib/notes/rules-action-items'
+import { isNotReachedHeading } from '#lib/notes/rules-headings'
 import { partKindOfLabel } from '#lib/notes/topics/view-group-blocks-by-label'
+import { t } from '#lib/translation/t'
 import { labelKeyOf } from './file-outline.ts'
 
 /** Turns the headings that only label a part of the notes into bold lines, and attendance boxes into plain lists. */
@@ -25,7 +26,7 @@ export function withLabelsAndAttendance(
     const isOnlyDate = date && !/\p{L}/u.test(title.replace(date.text, ''))
     const isLabel = labels?.has(key) || key === 'description' || factLabels.place.test(key) || isOnlyDate
     // The site gives headings such as "Actions" a meaning. Headings below a label move up, to become topics.
-    if (!isLabel || partKindOfLabel(title) || title === notReachedHeading)
+    if (!isLabel || partKindOfLabel(title) || isNotReachedHeading(title))
       return [{ ...block, depth: (block.depth - openLabels.length) as 2 }]
     openLabels.push(block.depth)
     const children = block.children.flatMap((child) => (child.type === 'strong' ? child.children : child))
@@ -44,7 +45,7 @@ function withoutAttendanceBoxes(list: List, attendees: ReadonlySet<string>): Lis
   const plain = structuredClone(list)
   for (const item of plain.children) {
     if (item.checked === false && item.children[0]?.type === 'paragraph')
-      item.children[0].children.push(textNode(areNames ? ' (absent)' : ' (not checked)'))
+      item.children[0].children.push(textNode(` (${areNames ? t('absent') : t('not checked')})`))
     item.checked = null
   }
   return plain
