@@ -2,8 +2,6 @@ import { z } from 'zod'
 import { rsvpStates } from '#lib/events/guests/rules'
 import { wantedFields } from '#lib/events/roles/rules'
 import { operation } from '#lib/http/handler/api-operation'
-import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
 import { eventModes, seatModes } from './schema.ts'
 import { eventEditBody, eventParams, eventStatusBody, guestActionBody, newEventBody } from './schema-organizer-api.ts'
 import { pick, pickFromEachSetting } from './schema-settings.ts'
@@ -29,20 +27,21 @@ const editableEvent = z.strictObject({
   cancelReason: z.string().optional(),
 })
 
-const example = perLanguage(() => ({
-  title: t('An hour by API'),
-  summary: t('One hour, no agenda.'),
+// Not translated: an example in the API’s reference.
+const example = {
+  title: 'An hour by API',
+  summary: 'One hour, no agenda.',
   date: '2099-01-08',
   startTime: '18:00',
   endTime: '19:00',
   timeZone: 'America/Los_Angeles',
   mode: 'hybrid',
-  place: t('Room 5, 12 Main Street'),
+  place: 'Room 5, 12 Main Street',
   joinUrl: 'https://meet.example.org/coffee-chat',
-  joinDetails: t('Passcode: mocha'),
+  joinDetails: 'Passcode: mocha',
   capacity: 20,
-  links: t('Agenda https://example.org/agenda'),
-}))
+  links: 'Agenda https://example.org/agenda',
+}
 
 export const createEvent = operation({
   method: 'POST',
@@ -52,7 +51,7 @@ export const createEvent = operation({
     'Creates an event as a draft. Start and end are local times in `timeZone`, the site’s unless set. A past event needs only `title` and `date`. `questions` has one per line, such as `Lunch? Yes | No` or `Size :: S | M [required]`. `links` has one link per line. In a copy, `copyOf` is the id of the event whose cover picture and privacy it gets.',
   byToken: true,
   body: newEventBody,
-  examples: [example()],
+  examples: [example],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
   refusals: { ...organizerRefusals, 429: ['too-many'] },
 })
@@ -77,7 +76,7 @@ export const editEvent = operation({
   byToken: true,
   params: eventParams,
   body: eventEditBody,
-  examples: [{ ...example(), revision: 0 }],
+  examples: [{ ...example, revision: 0 }],
   answers: { 200: z.null() },
   refusals: { ...organizerRefusals, 404: ['no-such-event'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })

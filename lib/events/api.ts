@@ -10,10 +10,8 @@ import {
   seriesStatusBody,
 } from '#lib/events/series/schema'
 import { operation } from '#lib/http/handler/api-operation'
-import { perLanguage } from '#lib/language'
 import { slugParams } from '#lib/slugs'
 import { linkToken } from '#lib/text'
-import { t } from '#lib/translation/t'
 import { eventListQuery, eventModes, resendLinkBody, rsvpActionBody, rsvpBody } from './schema.ts'
 import { eventView } from './schema-event-view.ts'
 import { feedbackBody } from './schema-feedback.ts'
@@ -220,9 +218,10 @@ const seriesPlan = z.strictObject({
   ),
 })
 
-const exampleSeries = perLanguage(() => ({
-  title: t('Coffee Chat #01'),
-  summary: t('One hour, no agenda.'),
+// Not translated: an example in the API’s reference.
+const exampleSeries = {
+  title: 'Coffee Chat #01',
+  summary: 'One hour, no agenda.',
   repeat: 'second',
   weekday: 'TH',
   from: '2099-01-01',
@@ -234,7 +233,7 @@ const exampleSeries = perLanguage(() => ({
   capacity: 20,
   ahead: 3,
   publishes: false,
-}))
+}
 
 const organizerRefusals = { 403: ['organizers-only'] } as const
 
@@ -256,7 +255,7 @@ export const createSeries = operation({
   summary:
     'Creates a series with its first events. Start and end are local times in `timeZone`, all year. A number in the title counts up. With `inviteDays`, subscribers are invited that many days before each event. `copyOf` is the id of an event whose cover picture and privacy they get. For organizers.',
   body: newSeriesBody,
-  examples: [exampleSeries()],
+  examples: [exampleSeries],
   answers: { 200: z.strictObject({ id: z.uuid() }) },
   refusals: { ...organizerRefusals, 429: ['too-many'] },
 })
@@ -269,7 +268,7 @@ export const previewSeries = operation({
   summary:
     'Returns what saving a series would do, and saves nothing: its next dates, how many events change, how many emails that sends, who was invited and hasn’t answered, what new starts mean in the guests’ time zones, and which events keep what someone changed on them. For organizers.',
   body: seriesPreviewBody,
-  examples: [exampleSeries()],
+  examples: [exampleSeries],
   answers: { 200: seriesPlan },
   refusals: { ...organizerRefusals, 404: ['no-such-series'], 429: ['too-many'] },
 })
@@ -295,7 +294,7 @@ export const editSeries = operation({
     'Replaces a series. Its upcoming events follow, except for what someone changed on one of them. `emailGuests`, `emailInvited`, `note` and `samePlace` work as for an event. Send the `revision` that you read. For organizers.',
   params: seriesParams,
   body: seriesEditBody,
-  examples: [{ ...exampleSeries(), revision: 0 }],
+  examples: [{ ...exampleSeries, revision: 0 }],
   answers: { 200: z.null() },
   refusals: { ...organizerRefusals, 404: ['no-such-series'], 409: ['edited-meanwhile'], 429: ['too-many'] },
 })

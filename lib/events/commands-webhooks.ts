@@ -54,7 +54,7 @@ export async function queueWebhookDeliveries({
   const [data, text] = ((): [object, string] => {
     if (kind === 'notes.published') {
       const url = env().siteUrl + paths.notes(page.slug)
-      return [{ event, notes: { url } }, `The notes are up: ${page.title}\n${url}`]
+      return [{ event, notes: { url } }, `${t('The notes are up: {title}', { title: page.title })}\n${url}`]
     }
     if (rsvp && status) {
       // If the RSVP has changed again since the job was enqueued, fall back to the status in the job's payload.

@@ -33,7 +33,7 @@ export async function getPersonalCalendarFeed(actor: Actor, token: string): Prom
     listPersonalCalendarEvents(owner, calendarFeedDateRange(new Date())),
   ])
   return toCalendarFeed(
-    `My events, ${name}`,
+    t('My events, {community}', { community: name }),
     events.map((event) => personalFeedEntryOf(event, name)),
     calendarOrganizerOf(name),
   )
@@ -78,7 +78,7 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
   const details = event.status === 'published' ? joinDetailsOf(event) : ''
   const intro = [
     ...(rsvp ? [] : [t('You moderate this event.')]),
-    ...(joinUrl ? [`Join online: ${joinUrl}`] : []),
+    ...(joinUrl ? [t('Join online: {url}', { url: joinUrl })] : []),
     ...(details ? [details] : []),
   ]
   return feedEntryOf(event, community, { sequence, joinUrl, first: intro })
@@ -100,7 +100,7 @@ function newsItemOf(event: PublicEvent, hourCycle: HourCycle, now: Date): EventN
   return {
     id: event.id,
     url: eventUrl(event),
-    title: event.status === 'cancelled' ? `Canceled: ${event.title}` : event.title,
+    title: event.status === 'cancelled' ? t('Canceled: {title}', { title: event.title }) : event.title,
     text: [`${when}\n${where}`, excerptOf(event.summaryTree, 400)].filter(Boolean).join('\n\n'),
     updatedAt: event.updatedAt,
   }

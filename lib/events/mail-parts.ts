@@ -41,8 +41,8 @@ function cardLocationLines(event: EventForMail, joinUrl: string | null | false):
   const place = event.place ? [event.place] : []
   if (event.mode === 'in-person') return place
   if (joinUrl) return [...place, { label: event.place ? t('Or join online') : t('Join online'), url: joinUrl }]
-  const later = joinUrl === null ? '. We’ll email you the link.' : ''
-  return [...place, `${event.place ? 'Or online' : 'Online'}${later}`]
+  if (joinUrl !== null) return [...place, event.place ? t('Or online') : t('Online')]
+  return [...place, event.place ? t('Or online. We’ll email you the link.') : t('Online. We’ll email you the link.')]
 }
 
 /**
@@ -113,7 +113,11 @@ export function subscriberFooter(token: string): { why: string; block: MailBlock
   }
 }
 
-const guestSeatsText = (count: number) => (count === 1 ? 'one for your guest' : `${count} for your guests`)
+const partySeatsText = (plusOnes: number) =>
+  t('You have {seats} seats: yours, and {plusOnes, plural, one {one for your guest} other {# for your guests}}.', {
+    seats: 1 + plusOnes,
+    plusOnes,
+  })
 
 /**
  * Builds an email's preview of an event's topics: those that `mayShow` allows, and those left over from the previous
@@ -151,7 +155,7 @@ export async function calendarInvitationMail(
     site,
     [
       ...news(event, site).map((text) => (typeof text === 'string' ? { text } : text)),
-      ...(plusOnes > 0 ? [{ text: `You have ${1 + plusOnes} seats: yours, and ${guestSeatsText(plusOnes)}.` }] : []),
+      ...(plusOnes > 0 ? [{ text: partySeatsText(plusOnes) }] : []),
       await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp)),
       ...(await directionsAndQrCodeBlocks(rsvp, link)),
       { link: { label: t('See the topics'), url: env().siteUrl + paths.event(event.slug) } },

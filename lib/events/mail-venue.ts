@@ -14,12 +14,12 @@ type Attended = { id: string; mode: string; place: string | null; joinDetails: s
 export async function directionsBlocks(event: Omit<Attended, 'id'>): Promise<MailBlock[]> {
   const { mode, place } = event
   const details = joinDetailsOf(event)
-  const online = details ? [{ text: `How to join online:\n${details}` }] : []
+  const online = details ? [{ text: `${t('How to join online:')}\n${details}` }] : []
   if (!place || mode === 'online') return online
   const { directions = '', doorCode = null } = (await readVenue(place)) ?? {}
   return [
     ...online,
-    ...(doorCode ? [{ text: `Door code: ${doorCode}` }] : []),
+    ...(doorCode ? [{ text: t('Door code: {code}', { code: doorCode }) }] : []),
     ...(directions ? [{ text: directions }] : []),
     { text: t('Not sure how to get there?'), links: [{ label: t('Open the map'), url: mapUrl(place) }] },
   ]

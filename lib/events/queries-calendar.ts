@@ -12,6 +12,7 @@ import { isolateBidi, mailSafeUrl } from '#lib/mail/render-html-and-text'
 import { senderAddressOf } from '#lib/mail/rules'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { personalMeetingUrlOf } from './meeting-links.ts'
 import { joinDetailsOf, rsvpLinkExpiry, rsvpTokenScope } from './rules.ts'
 
@@ -116,10 +117,12 @@ export async function invitationIcsOf(
   const details = joinDetailsOf(event)
   const replies = await receivesCalendarReplies(db())
   const description = [
-    ...(joinUrl ? [`Join online: ${mailSafeUrl(joinUrl)}`] : []),
+    ...(joinUrl ? [t('Join online: {url}', { url: mailSafeUrl(joinUrl) })] : []),
     ...(details ? [details] : []),
-    `See the topics: ${eventUrl(event)}`,
-    `Can’t make it? ${replies ? 'Answer “No”, or cancel here' : 'A “No” in your calendar doesn’t reach us. Cancel here'}: ${manageRsvpUrl(rsvp)}`,
+    t('See the topics: {url}', { url: eventUrl(event) }),
+    replies
+      ? t('Can’t make it? Answer “No”, or cancel here: {url}', { url: manageRsvpUrl(rsvp) })
+      : t('Can’t make it? A “No” in your calendar doesn’t reach us. Cancel here: {url}', { url: manageRsvpUrl(rsvp) }),
   ].join('\n\n')
   const attendee = { name: person.name || person.email, email: person.email }
   const entry = { ...toCalendarEntry(event, sequence, community, joinUrl), description }
@@ -139,7 +142,7 @@ export function cancellationIcsOf(
 }
 
 export function calendarDescriptionOf(event: { slug: string; summaryTree: Root }): string[] {
-  return [excerptOf(event.summaryTree, 400), `Details and topics: ${eventUrl(event)}`].filter(Boolean)
+  return [excerptOf(event.summaryTree, 400), t('Details and topics: {url}', { url: eventUrl(event) })].filter(Boolean)
 }
 
 /** A public calendar entry, without the link to join. */

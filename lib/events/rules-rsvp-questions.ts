@@ -60,9 +60,9 @@ function parseQuestion(line: string): WrittenQuestion {
 
 export function questionsErrorOf(text: string): string | null {
   const questions = parseQuestions(text)
-  if (questions.length > questionSlots.length) return `Ask up to ${questionSlots.length} questions.`
+  if (questions.length > questionSlots.length) return t('Ask up to {max} questions.', { max: questionSlots.length })
   const wrong = questions.find(({ text: asked, choices }) => choices.length === 0 && asked.includes('|'))
-  if (wrong) return `“${wrong.text.slice(0, 60)}” needs a question mark before its choices.`
+  if (wrong) return t('“{question}” needs a question mark before its choices.', { question: wrong.text.slice(0, 60) })
   return new Set(questions.map(({ text: asked }) => asked)).size < questions.length
     ? t('Ask each question once.')
     : null

@@ -2,7 +2,6 @@ import type { TokenScope } from '#lib/auth/token'
 import { fail, ok, type Result } from '#lib/result'
 import { normalizeSearchText } from '#lib/search/rules-words'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 /** The refusal for an event that does not exist or that the actor may not see. */
 export function noSuchEvent(): ReturnType<typeof fail> {
@@ -41,9 +40,10 @@ export function checkRsvpDeadline(event: { startsAt: Date; rsvpHours: number | n
 
 export function checkPlusOnes(event: { plusOnes: number }, plusOnes: number): Result<null> {
   if (plusOnes <= event.plusOnes) return ok(null)
-  const most = formatCount(event.plusOnes, 'person', 'people')
   const message =
-    event.plusOnes === 0 ? t('You can’t bring anyone along to this event.') : `You can bring up to ${most}.`
+    event.plusOnes === 0
+      ? t('You can’t bring anyone along to this event.')
+      : t('You can bring up to {count, plural, one {# person} other {# people}}.', { count: event.plusOnes })
   return fail('invalid', 'invalid', message, { fields: { plusOnes: [message] } })
 }
 

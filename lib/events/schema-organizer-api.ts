@@ -24,15 +24,13 @@ export const newEventBody = z.preprocess(
       timeZone: anyEventFields.timeZone.optional(),
       copyOf: id.optional(),
     })
-    .refine(hasBothTimes, { error: timeMissing }),
+    .refine(hasBothTimes, timeMissing),
 )
 
 /** The API's body to edit an event: all its fields, and the revision that the client read. */
 export const eventEditBody = z.preprocess(
   withoutUnusedFields,
-  z
-    .object({ ...anyEventFields, revision: revisionNumber, ...choiceFields })
-    .refine(hasBothTimes, { error: timeMissing }),
+  z.object({ ...anyEventFields, revision: revisionNumber, ...choiceFields }).refine(hasBothTimes, timeMissing),
 )
 
 export const eventStatusBody = z.discriminatedUnion('action', [

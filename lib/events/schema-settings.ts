@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { WithRow } from '#lib/events/with/rules'
 import { storedWithRows, withRowsAnswer, withRowsInput } from '#lib/events/with/schema'
 import { label, optional, prose, storableText, storableUrl, webAddress } from '#lib/text'
-import { tField, tLater } from '#lib/translation/t'
+import { type LazyText, tField, tLater } from '#lib/translation/t'
 import { questionsErrorOf } from './rules-rsvp-questions.ts'
 
 // The settings of events and series. CONTRIBUTING.md explains how to add one.
@@ -27,7 +27,7 @@ type Definition = {
   visibility: 'public' | 'derived' | 'private'
   group: SettingGroup
   /** The setting's name in the messages "The saved … is" and "Has its own …". */
-  words: { saved: string; own: string }
+  words: { saved: LazyText; own: LazyText }
 }
 
 // Partial setting definitions that `eventSettings` reuses, one for each column type.
@@ -37,9 +37,9 @@ const count = { answer: z.int().min(0), stored: z.int32().min(0), initial: 0 }
 const textOrNull = { answer: text.answer.optional(), stored: storableText(600).nullable(), initial: null }
 const countOrNull = { answer: count.answer.optional(), stored: count.stored.nullable(), initial: null }
 
-const yesOrNo = (error: string) => z.union([z.boolean(), z.stringbool()], error).optional()
-const integerUpTo = (most: number, error = `Enter a number from 0 to ${most}.`) =>
-  z.coerce.number(error).int(error).min(0, error).max(most, error)
+const yesOrNo = (error: LazyText) => z.union([z.boolean(), z.stringbool()], { error }).optional()
+const integerUpTo = (most: number, error = tLater('Enter a number from 0 to {max}.', { max: most })) =>
+  z.coerce.number({ error }).int({ error }).min(0, { error }).max(most, { error })
 
 /** A number of plus-ones: a guest's own, or an event's limit. */
 export const plusOnes = integerUpTo(20)
@@ -51,8 +51,8 @@ const seats = z.coerce
   .max(100_000, { error: tLater('Enter a smaller number of seats.') })
 
 /** The definition of a setting for how many people a role needs. A blank field means none. */
-function roleHeadcountSetting(people: string) {
-  const words = { saved: `number of ${people}`, own: `number of ${people}` }
+function roleHeadcountSetting(name: LazyText) {
+  const words = { saved: name, own: name }
   return { ...count, input: integerUpTo(20).optional(), visibility: 'derived', group: 'roles', words } as const
 }
 
@@ -63,7 +63,7 @@ export const eventSettings = {
     input: optional(label(tField('The place'), 200)),
     visibility: 'derived',
     group: 'place',
-    words: { saved: 'place', own: 'place' },
+    words: { saved: tLater('place'), own: tLater('place') },
   },
   joinUrl: {
     ...textOrNull,
@@ -71,60 +71,60 @@ export const eventSettings = {
     stored: storableUrl.nullable(),
     visibility: 'private',
     group: 'link',
-    words: { saved: 'link to join', own: 'link' },
+    words: { saved: tLater('link to join'), own: tLater('link') },
   },
   joinDetails: {
     ...text,
     input: prose(tField('How to join online'), 1000).optional(),
     visibility: 'private',
     group: 'link',
-    words: { saved: 'text on how to join online', own: 'way to join online' },
+    words: { saved: tLater('text on how to join online'), own: tLater('way to join online') },
   },
   capacity: {
     ...countOrNull,
     input: optional(seats),
     visibility: 'derived',
     group: 'seats',
-    words: { saved: 'number of seats', own: 'seats' },
+    words: { saved: tLater('number of seats'), own: tLater('seats') },
   },
   separateSeats: {
     ...flag,
-    input: yesOrNo('Choose how seats are counted.'),
+    input: yesOrNo(tLater('Choose how seats are counted.')),
     visibility: 'derived',
     group: 'seats',
-    words: { saved: 'choice about separate seats', own: 'online seats' },
+    words: { saved: tLater('choice about separate seats'), own: tLater('online seats') },
   },
   onlineSeats: {
     ...countOrNull,
     input: optional(seats),
     visibility: 'derived',
     group: 'seats',
-    words: { saved: 'number of seats online', own: 'online seats' },
+    words: { saved: tLater('number of seats online'), own: tLater('online seats') },
   },
   plusOnes: {
     ...count,
     input: optional(plusOnes),
     visibility: 'public',
     group: 'seats',
-    words: { saved: 'number of people that guests can bring', own: 'plus-ones' },
+    words: { saved: tLater('number of people that guests can bring'), own: tLater('plus-ones') },
   },
   rsvpHours: {
     ...countOrNull,
     input: z.preprocess(
       (value) => (value === 'end' ? null : value),
-      integerUpTo(720, 'Choose a number of hours from 0 to 720.').nullable().optional(),
+      integerUpTo(720, tLater('Choose a number of hours from 0 to 720.')).nullable().optional(),
     ),
     stored: count.stored.max(100_000).nullable(),
     visibility: 'derived',
     group: 'seats',
-    words: { saved: 'deadline for RSVPs', own: 'RSVP deadline' },
+    words: { saved: tLater('deadline for RSVPs'), own: tLater('RSVP deadline') },
   },
   approves: {
     ...flag,
-    input: yesOrNo('Choose whether you approve RSVPs.'),
+    input: yesOrNo(tLater('Choose whether you approve RSVPs.')),
     visibility: 'public',
     group: 'seats',
-    words: { saved: 'choice about approval', own: 'approval setting' },
+    words: { saved: tLater('choice about approval'), own: tLater('approval setting') },
   },
   questions: {
     ...text,
@@ -138,12 +138,12 @@ export const eventSettings = {
       .optional(),
     visibility: 'derived',
     group: 'seats',
-    words: { saved: 'list of questions', own: 'questions' },
+    words: { saved: tLater('list of questions'), own: tLater('questions') },
   },
-  wantedModerators: roleHeadcountSetting('moderators'),
-  wantedNoteTakers: roleHeadcountSetting('note-takers'),
-  wantedHosts: roleHeadcountSetting('hosts'),
-  wantedSpeakers: roleHeadcountSetting('speakers'),
+  wantedModerators: roleHeadcountSetting(tLater('number of moderators')),
+  wantedNoteTakers: roleHeadcountSetting(tLater('number of note-takers')),
+  wantedHosts: roleHeadcountSetting(tLater('number of hosts')),
+  wantedSpeakers: roleHeadcountSetting(tLater('number of speakers')),
   with: {
     input: withRowsInput,
     answer: withRowsAnswer,
@@ -151,7 +151,7 @@ export const eventSettings = {
     initial: [] as WithRow[],
     visibility: 'public',
     group: 'summary',
-    words: { saved: '“With” list', own: '“With” list' },
+    words: { saved: tLater('“With” list'), own: tLater('“With” list') },
   },
 } satisfies Record<string, Definition>
 

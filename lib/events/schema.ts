@@ -1,6 +1,5 @@
 import { z } from 'zod'
 import { isValidDateString, timeZone } from '#lib/dates'
-import { perLanguage } from '#lib/language'
 import { emailAddress, hasVisibleText, id, label, optional, optionalBoolean, prose, webAddress } from '#lib/text'
 import { t, tField, tLater } from '#lib/translation/t'
 import { pickFromEachSetting, plusOnes } from './schema-settings.ts'
@@ -130,7 +129,7 @@ const linkLines = prose(tField('The links'), maxLinksLength).transform((text, co
       return [{ label: words.replace(/[:|-]\s*$/, '').trim() || new URL(url.data).hostname, url: url.data }]
     context.addIssue({
       code: 'custom',
-      message: `“${line.slice(0, 60)}” needs a web address at the end, starting with https://.`,
+      message: t('“{line}” needs a web address at the end, starting with https://.', { line: line.slice(0, 60) }),
     })
     return []
   })
@@ -164,10 +163,10 @@ export function withoutUnusedFields(typed: unknown): unknown {
 
 export const hasPlace = (event: { mode: EventMode; place?: string | undefined }): boolean =>
   event.mode === 'online' || Boolean(event.place)
-export const placeMissing = perLanguage(() => ({ path: ['place'], error: t('Tell people where to go.') }))
+export const placeMissing = { path: ['place'], error: tLater('Tell people where to go.') }
 
 /** The form of an event. If the end time is before the start time, it is on the next day. */
-export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, { error: placeMissing }))
+export const eventBody = z.preprocess(withoutUnusedFields, eventFields.refine(hasPlace, placeMissing))
 export type EventInput = z.output<typeof eventBody>
 
 /** Time and place are optional, as the event may be past. `checkHasTimeAndPlace` requires them for upcoming events. */
@@ -176,15 +175,15 @@ export const anyEventFields = { ...eventFields.shape, startTime: optional(timeOf
 /** Whether an event has both a start and an end, or neither. */
 export const hasBothTimes = (event: { startTime?: string | undefined; endTime?: string | undefined }): boolean =>
   !event.startTime === !event.endTime
-export const timeMissing = perLanguage(() => ({
+export const timeMissing = {
   path: ['endTime'],
-  error: t('Enter both a start and an end. A past event can have neither.'),
-}))
+  error: tLater('Enter both a start and an end. A past event can have neither.'),
+}
 
 /** The form of an event that may be in the past, and so may lack a time and place. */
 export const anyEventBody = z.preprocess(
   withoutUnusedFields,
-  z.object(anyEventFields).refine(hasBothTimes, { error: timeMissing }),
+  z.object(anyEventFields).refine(hasBothTimes, timeMissing),
 )
 export type AnyEventInput = z.output<typeof anyEventBody>
 

@@ -34,7 +34,7 @@ export async function saveVenue(
   if (!place || mode === 'online') return fail('conflict', 'no-place', t('This event has no place. Add one first.'))
   if (input.revision !== undefined && input.place && input.place !== place)
     return editConflict(
-      `Someone else just ${`moved this event to ${place}`}.`,
+      t('Someone else just moved this event to {place}.', { place }),
       t('Save again only if this is right for that place.'),
     )
   const photo = await preparePhotoChange(place, input, upload)

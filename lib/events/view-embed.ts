@@ -6,6 +6,7 @@ import { paths } from '#lib/paths'
 import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
 import { themeColorsCss } from '#lib/theme-css'
+import { t } from '#lib/translation/t'
 import { type EventView, formatShortPlace } from './view.ts'
 
 export const embeddedEventCount = 3
@@ -68,14 +69,15 @@ export function renderEmbedPage(
 ): string {
   const name = escapeHtml(site.name)
   const items = events.map((event) => renderEventListItem(event, site, siteUrl, now))
-  const link = (path: string, words: string) => `<a href="${escapeHtml(siteUrl + path)}" target="_blank">${words}</a>`
+  const link = (path: string, words: string) =>
+    `<a href="${escapeHtml(siteUrl + path)}" target="_blank">${escapeHtml(words)}</a>`
   const content =
     items.length > 0
-      ? `<ul>${items.join('')}</ul>${link(paths.events(), 'All events')}`
-      : `<p>The next date isn’t set yet.</p>${link(paths.subscribe(), 'Get invited by email')}`
+      ? `<ul>${items.join('')}</ul>${link(paths.events(), t('All events'))}`
+      : `<p>${escapeHtml(t('The next date isn’t set yet.'))}</p>${link(paths.subscribe(), t('Get invited by email'))}`
   return `<!doctype html>
 <html lang="${siteLanguage()}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1">
-<meta name="robots" content="noindex"><title>Next events · ${name}</title><style>${embedCssOf(site.accent, theme)}</style></head>
+<meta name="robots" content="noindex"><title>${escapeHtml(t('Next events'))} · ${name}</title><style>${embedCssOf(site.accent, theme)}</style></head>
 <body><main><h1><bdi>${name}</bdi></h1>${content}</main></body></html>`
 }
 
@@ -83,7 +85,7 @@ export function renderEmbedPage(
 export function embedSnippets(name: string, siteUrl: string): { frame: string; readme: string } {
   const style = 'width:100%;max-width:480px;border:0;border-radius:16px'
   return {
-    frame: `<iframe src="${siteUrl + paths.embed()}" title="Next events of ${escapeHtml(name)}" height="${frameHeight}" style="${style}" loading="lazy"></iframe>`,
-    readme: `[![Our next event](${siteUrl + paths.embedPicture()})](${siteUrl + paths.home()})`,
+    frame: `<iframe src="${siteUrl + paths.embed()}" title="${escapeHtml(t('Next events of {community}', { community: name }))}" height="${frameHeight}" style="${style}" loading="lazy"></iframe>`,
+    readme: `[![${t('Our next event')}](${siteUrl + paths.embedPicture()})](${siteUrl + paths.home()})`,
   }
 }

@@ -64,9 +64,9 @@ export function missingNotesText(event: { overAt: string }, now: Date): string {
   return days > 30 ? t('There are no notes from this event.') : t('Notes aren’t up yet.')
 }
 
-/** An event's mode as lowercase text, for use within a sentence. */
+/** An event's mode as lowercase text, for a list of facts. */
 export function modeLabel(mode: EventMode): string {
-  return mode === 'in-person' ? 'in person' : mode === 'online' ? 'online' : 'in person and online'
+  return mode === 'in-person' ? t('in person') : mode === 'online' ? t('online') : t('in person and online')
 }
 
 export const modeNames = perLanguage(
@@ -92,7 +92,7 @@ export function previewDraftAsPublished(event: EventPageView): EventPageView {
 /** An event's place as short text, such as "Café Central, or online". It says nothing about the link to join. */
 export function formatShortPlace({ mode, place }: { mode: EventMode; place: string | null }): string {
   if (mode === 'in-person') return place ?? t('In person')
-  return mode === 'online' || !place ? t('Online') : `${place}, or online`
+  return mode === 'online' || !place ? t('Online') : t('{place}, or online', { place })
 }
 
 /**
@@ -107,9 +107,9 @@ export function placeLabel(
   const place = event.place ?? (event.mode === 'in-person' ? t('In person') : '')
   if (past) return event.mode === 'online' ? t('Online') : event.place ? place : t('In person (place not recorded)')
   if (event.mode === 'in-person') return place
-  if (event.status === 'cancelled') return event.mode === 'online' ? t('Online') : `${place}, or online`
+  if (event.status === 'cancelled') return event.mode === 'online' ? t('Online') : t('{place}, or online', { place })
   const link = going ? t('The link comes by email.') : t('We’ll email you the link.')
-  return `${event.mode === 'online' ? 'Online' : `${place}, or online`}. ${link}`
+  return `${event.mode === 'online' ? t('Online') : t('{place}, or online', { place })}. ${link}`
 }
 
 export function toEventView(event: EventPageView): EventView {

@@ -101,7 +101,7 @@ export async function announcementMail(
 /** The organizer's test copy of the announcement, without personal links. */
 function testAnnouncementMail(event: Event, teaser: MailBlock[]): Promise<RenderedMail> {
   return renderInvitation(event, teaser, {
-    subject: '[Test] You’re invited',
+    subject: t('[Test] You’re invited'),
     button: { link: { label: rsvpButtonLabel(event), url: env().siteUrl + paths.event(event.slug) } },
     last: { small: t('This is a test. Each subscriber gets a personal button, and a link to unsubscribe.') },
     why: organizerFooter(),

@@ -11,6 +11,7 @@ import { isId } from '#lib/ids'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { checkMayAnnounceEvent } from './rules.ts'
 
 /** The invitation as plain text. Only organizers get it. Null for drafts, and for canceled and past events. */
@@ -23,7 +24,7 @@ export async function getSocialMediaPost(actor: Actor, id: string): Promise<stri
   return [
     `${event.title}\n${when}\n${where}`,
     toPlainText(event.summaryTree as unknown as Root, env().siteUrl),
-    `Save a seat: ${env().siteUrl}${paths.event(event.slug)}`,
+    t('Save a seat: {url}', { url: env().siteUrl + paths.event(event.slug) }),
   ]
     .filter(Boolean)
     .join('\n\n')

@@ -37,7 +37,8 @@ import { summarizeChanges } from './rules-change-mail-texts.ts'
 
 const roleFooterReason = () => t('You got this email because of your role at this event.')
 
-const deletedEventText = (title: string) => `${isolateBidi(title)} won’t take place. Thank you for offering to help.`
+const deletedEventText = (title: string) =>
+  t('{title} won’t take place. Thank you for offering to help.', { title: isolateBidi(title) })
 
 const paragraphs = (...texts: (string | null | undefined)[]) => texts.flatMap((text) => (text ? [{ text }] : []))
 
@@ -166,7 +167,7 @@ export const changeMails: Pick<
           ],
         },
         ...paragraphs(note),
-        { text: `You’re ${rolesPhrase(roles)} at this event.` },
+        { text: t('You’re {tasks} at this event.', { tasks: rolesPhrase(roles) }) },
         await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...(moderates ? await directionsBlocks(event) : []),
         { link: { label: t('Event details'), url: eventUrl(event) } },
@@ -224,10 +225,10 @@ export async function mergedSeriesMail(
   const isCancelled = first.event.status === 'cancelled'
   const isNew = first.part.kind === 'moderator-chosen' || first.part.kind === 'event-role-assigned'
   const [subject, opening] = isCancelled
-    ? [t('Canceled'), 'are canceled']
+    ? [t('Canceled'), t('These events are canceled.')]
     : isNew
-      ? [t('Published'), 'are published now']
-      : [t('Changed'), 'changed']
+      ? [t('Published'), t('These events are published now.')]
+      : [t('Changed'), t('These events changed.')]
   const blocks = entries.map(async ({ event, zone, standing, hasSeat, part }): Promise<MailBlock[]> => {
     const [before] = oldValuesAndOrganizerNotesOf([part]).edits
     const headline = before && summarizeChanges(before, event, hasSeat, site.hourCycle)?.headline
@@ -243,7 +244,7 @@ export async function mergedSeriesMail(
     eventMailSubjectOf(subject, { title: seriesName(first.event.title) }),
     site,
     [
-      { news: [`These events ${opening}.`] },
+      { news: [opening] },
       ...paragraphs(first.event.cancelReason, ...oldValuesAndOrganizerNotesOf(parts).notes),
       ...(await Promise.all(blocks)).flat(),
       ...paragraphs(deleted && deletedEventText(deleted.title)),

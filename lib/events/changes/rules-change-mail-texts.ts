@@ -1,7 +1,5 @@
 import { formatEventTime, type HourCycle } from '#lib/date-format'
 import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from '#lib/events/rules'
-import type { EventMode } from '#lib/events/schema'
-import { modeLabel } from '#lib/events/view'
 import type { EventBefore } from '#lib/mail/payload-and-template-types'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
 import { t } from '#lib/translation/t'
@@ -77,15 +75,22 @@ type CurrentEvent = NotifiedFields & { startTime: string | null }
 /** One change: its name for the headline, and a sentence with the new and the old value. */
 type ChangeText = { name: string; detail: string }
 
-const newAndOld = (current: string, before: string) => `${current}\nIt was: ${before}`
+const newAndOld = (current: string, before: string) => `${current}\n${t('It was: {before}', { before })}`
 
 const modeText = (mode: string) =>
-  mode === 'in-person' ? 'in person only' : mode === 'online' ? 'online only' : 'in person and online'
+  mode === 'in-person' ? t('in person only') : mode === 'online' ? t('online only') : t('in person and online')
+
+function newModeText(mode: string): string {
+  if (mode === 'in-person') return t('We now meet in person only.')
+  return mode === 'online' ? t('We now meet online only.') : t('We now meet in person and online.')
+}
 
 function modeChangeText(before: string, current: CurrentEvent): string {
   if (current.separateSeats && current.mode !== 'hybrid')
-    return `You can now choose to join in person or online. Your seat is ${modeLabel(current.mode as EventMode)}: to switch, open your RSVP.`
-  return newAndOld(`We now meet ${modeText(current.mode)}.`, modeText(before))
+    return current.mode === 'online'
+      ? t('You can now choose to join in person or online. Your seat is online: to switch, open your RSVP.')
+      : t('You can now choose to join in person or online. Your seat is in person: to switch, open your RSVP.')
+  return newAndOld(newModeText(current.mode), modeText(before))
 }
 
 function linkChangeText(before: EventBefore, current: CurrentEvent): string {
@@ -94,7 +99,9 @@ function linkChangeText(before: EventBefore, current: CurrentEvent): string {
 }
 
 function placeChangeText(before: EventBefore, current: CurrentEvent): string {
-  const place = current.place ? `New place: ${isolateBidi(current.place)}` : t('There’s no place to go to anymore.')
+  const place = current.place
+    ? t('New place: {place}', { place: isolateBidi(current.place) })
+    : t('There’s no place to go to anymore.')
   return before.place ? newAndOld(place, isolateBidi(before.place)) : place
 }
 
@@ -110,23 +117,29 @@ function changeTextsOf(
   const moved = startsAt.getTime() !== current.startsAt.getTime() || endsAt.getTime() !== current.endsAt.getTime()
   const news: ChangeText[] = []
   if (title !== current.title)
-    news.push({ name: 'title', detail: newAndOld(`New title: ${isolateBidi(current.title)}`, isolateBidi(title)) })
+    news.push({
+      name: t('title'),
+      detail: newAndOld(t('New title: {title}', { title: isolateBidi(current.title) }), isolateBidi(title)),
+    })
   if (moved) {
     const hasTime = current.startTime !== null
     const otherYear = startsAt.getUTCFullYear() !== current.startsAt.getUTCFullYear()
     const was = formatEventTime({ startsAt, endsAt, timeZone, hasTime }, hourCycle, otherYear)
     news.push({
-      name: 'time',
-      detail: newAndOld(`New time: ${formatEventTime({ ...current, hasTime }, hourCycle, otherYear)}`, was),
+      name: t('time'),
+      detail: newAndOld(
+        t('New time: {time}', { time: formatEventTime({ ...current, hasTime }, hourCycle, otherYear) }),
+        was,
+      ),
     })
   }
-  if (before.place !== current.place) news.push({ name: 'place', detail: placeChangeText(before, current) })
+  if (before.place !== current.place) news.push({ name: t('place'), detail: placeChangeText(before, current) })
   if (mode !== current.mode || (before.choice && current.separateSeats))
-    news.push({ name: 'way to join', detail: modeChangeText(mode, current) })
+    news.push({ name: t('way to join'), detail: modeChangeText(mode, current) })
   if (maySeeJoinLink && before.link && (current.mode !== 'in-person' || !current.separateSeats))
-    news.push({ name: 'link to join', detail: linkChangeText(before, current) })
+    news.push({ name: t('link to join'), detail: linkChangeText(before, current) })
   if (maySeeJoinLink && before.details && joinDetailsOf(current))
-    news.push({ name: 'details for joining online', detail: t('There are new details for joining online.') })
+    news.push({ name: t('details for joining online'), detail: t('There are new details for joining online.') })
   return news
 }
 
@@ -140,5 +153,8 @@ export function summarizeChanges(
   const news = changeTextsOf(before, current, maySeeJoinLink, hourCycle)
   if (news.length === 0) return null
   const names = joinWithAnd(news.map(({ name }) => name))
-  return { headline: `The ${names} changed.`, details: news.map(({ detail }) => detail) }
+  return {
+    headline: t('The {listOfChanges} changed.', { listOfChanges: names }),
+    details: news.map(({ detail }) => detail),
+  }
 }

@@ -20,20 +20,22 @@ const blockersByRemoval: Record<Removal, readonly Blocker[]> = {
   'edit-series': ['writing', 'invitations', 'people', 'text', 'settings'],
 }
 
-const cancelInstead = () => t('Cancel the event instead, so they hear about it.')
-
 const blockerMessages = perLanguage(
   (): Record<Blocker, { published: string; draft?: string }> => ({
     guests: { published: t('People have already RSVP’d. Cancel the event instead, so they get an email.') },
     invitations: {
-      published: `People were invited, and their button needs this event. ${cancelInstead()}`,
+      published: t(
+        'People were invited, and their button needs this event. Cancel the event instead, so they hear about it.',
+      ),
       draft: t('People were invited, and their button needs this event. Publish it again, and cancel it if it’s off.'),
     },
     writing: {
-      published: `People have already added topics or notes. ${cancelInstead()}`,
+      published: t('People have already added topics or notes. Cancel the event instead, so they hear about it.'),
       draft: t('This draft has topics or notes, so we keep it. Only organizers can see it.'),
     },
-    people: { published: `People have already RSVP’d or added something. ${cancelInstead()}` },
+    people: {
+      published: t('People have already RSVP’d or added something. Cancel the event instead, so they hear about it.'),
+    },
     text: { published: t('This event has text of its own.') },
     settings: { published: t('This event has settings of its own.') },
   }),
@@ -51,8 +53,8 @@ const textSettings: readonly OwnSetting[] = ['title', 'summary', 'questions', 'w
 export function eventSpecificTextLabelsOf(event: EventVersion): string[] {
   return [
     ...overriddenSettingsOf(event).flatMap((name) => (textSettings.includes(name) ? formatSettingNames([name]) : [])),
-    ...(Array.isArray(event.links) && event.links.length > 0 ? ['links'] : []),
-    ...(event.inviteNote ? ['invitation note'] : []),
+    ...(Array.isArray(event.links) && event.links.length > 0 ? [t('links')] : []),
+    ...(event.inviteNote ? [t('invitation note')] : []),
   ]
 }
 

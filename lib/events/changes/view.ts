@@ -1,9 +1,7 @@
 import type { HourCycle } from '#lib/date-format'
-import { peopleCountText } from '#lib/events/seats/view'
-import { perLanguage } from '#lib/language'
 import { isolateBidi } from '#lib/mail/render-html-and-text'
-import { t } from '#lib/translation/t'
-import { formatCount, joinWithAnd } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
+import { joinWithAnd } from '#lib/wording'
 import { type Consequences, eventAsGuestsLastSawIt, type Notice } from './rules.ts'
 import { summarizeChanges, valuesBeforeEdit } from './rules-change-mail-texts.ts'
 
@@ -20,23 +18,34 @@ export type Confirmation = {
   place: { from: string; to: string } | null
 }
 
-const groupLabels = perLanguage(
-  (): Record<Exclude<Notice['group'], 'invited'>, string> => ({
-    going: 'going',
-    waiting: 'on the waitlist',
-    unapproved: 'waiting for approval',
-    role: 'with a role',
-  }),
-)
+/** Only the first group of a list says “people”. */
+const groupLabels: Record<Exclude<Notice['group'], 'invited'>, (count: number, isFirst: boolean) => string> = {
+  going: (count, isFirst) =>
+    isFirst
+      ? t('{count, plural, one {# person going} other {# people going}}', { count })
+      : tIn('people who get an email', '{count} going', { count }),
+  waiting: (count, isFirst) =>
+    isFirst
+      ? t('{count, plural, one {# person on the waitlist} other {# people on the waitlist}}', { count })
+      : tIn('people who get an email', '{count} on the waitlist', { count }),
+  unapproved: (count, isFirst) =>
+    isFirst
+      ? t('{count, plural, one {# person waiting for approval} other {# people waiting for approval}}', { count })
+      : tIn('people who get an email', '{count} waiting for approval', { count }),
+  role: (count, isFirst) =>
+    isFirst
+      ? t('{count, plural, one {# person with a role} other {# people with a role}}', { count })
+      : tIn('people who get an email', '{count} with a role', { count }),
+}
 
 /** Summarizes who gets an email. Each person counts once, in the first group that they belong to. */
 function recipientsSummaryOf(notices: readonly Notice[]): string | null {
   const seen = new Set<string>()
-  const groups = Object.entries(groupLabels()).flatMap(([group, words]) => {
+  const groups = Object.entries(groupLabels).flatMap(([group, labelOf]) => {
     const earlier = seen.size
     for (const notice of notices) if (notice.group === group) seen.add(notice.mail.to)
     const count = seen.size - earlier
-    return count === 0 ? [] : [`${earlier === 0 ? peopleCountText(count) : count} ${words}`]
+    return count === 0 ? [] : [labelOf(count, earlier === 0)]
   })
   return groups.length > 0 ? joinWithAnd(groups) : null
 }
@@ -50,34 +59,42 @@ function summarizeInvitees(plans: readonly Consequences[]): Confirmation['invite
 }
 
 function describeSeatChanges(plans: readonly Consequences[]): string[] {
-  const describeCount = (what: keyof Consequences['seats'], one: string, several: string) => {
+  const describeCount = (what: keyof Consequences['seats'], textOf: (count: number) => string) => {
     const count = plans
       .map(({ seats }) => seats[what])
       .reduce<number>((sum, some) => sum + (Array.isArray(some) ? some.length : some), 0)
-    return count === 0 ? [] : [formatCount(count, one, several)]
+    return count === 0 ? [] : [textOf(count)]
   }
   return [
-    ...describeCount(
-      'unseated',
-      t('RSVP no longer fits and moves to the waitlist.'),
-      t('RSVPs no longer fit and move to the waitlist.'),
+    ...describeCount('unseated', (count) =>
+      t(
+        '{count, plural, one {# RSVP no longer fits and moves to the waitlist.} other {# RSVPs no longer fit and move to the waitlist.}}',
+        { count },
+      ),
     ),
-    ...describeCount(
-      'excess',
-      'more person is going than there are seats. They keep their seat.',
-      'more people are going than there are seats. They keep their seats.',
+    ...describeCount('excess', (count) =>
+      t(
+        '{count, plural, one {# more person is going than there are seats. They keep their seat.} other {# more people are going than there are seats. They keep their seats.}}',
+        { count },
+      ),
     ),
-    ...describeCount('approved', t('RSVP is approved.'), t('RSVPs are approved.')),
-    ...describeCount(
-      'promoted',
-      'waiting RSVP gets a seat, or an offer on the last day.',
-      'waiting RSVPs get a seat, or an offer on the last day.',
+    ...describeCount('approved', (count) =>
+      t('{count, plural, one {# RSVP is approved.} other {# RSVPs are approved.}}', { count }),
     ),
-    ...describeCount('withdrawn', 'offer of a seat is withdrawn.', 'offers of a seat are withdrawn.'),
-    ...describeCount(
-      'shortened',
-      'offer of a seat now ends 2 hours before the start.',
-      'offers of a seat now end 2 hours before the start.',
+    ...describeCount('promoted', (count) =>
+      t(
+        '{count, plural, one {# waiting RSVP gets a seat, or an offer on the last day.} other {# waiting RSVPs get a seat, or an offer on the last day.}}',
+        { count },
+      ),
+    ),
+    ...describeCount('withdrawn', (count) =>
+      t('{count, plural, one {# offer of a seat is withdrawn.} other {# offers of a seat are withdrawn.}}', { count }),
+    ),
+    ...describeCount('shortened', (count) =>
+      t(
+        '{count, plural, one {# offer of a seat now ends 2 hours before the start.} other {# offers of a seat now end 2 hours before the start.}}',
+        { count },
+      ),
     ),
   ]
 }
@@ -88,10 +105,14 @@ export function describeChangesToConfirm(plans: readonly Consequences[], hourCyc
     first &&
     summarizeChanges(valuesBeforeEdit(eventAsGuestsLastSawIt(first.before), first.after), first.after, true, hourCycle)
   const effects = plans.flatMap(({ deletion, clearsAttendance, reminders, stoppedMessages, thanksAt, webhook }) => [
-    ...(deletion?.ownText.length ? [`This also deletes what you added to it: ${joinWithAnd(deletion.ownText)}.`] : []),
+    ...(deletion?.ownText.length
+      ? [t('This also deletes what you added to it: {list}.', { list: joinWithAnd(deletion.ownText) })]
+      : []),
     ...(clearsAttendance ? [t('Check-ins, ratings and the count of who came start again for the new date.')] : []),
     ...(reminders.length > 0 ? [t('Guests are reminded again before the new date.')] : []),
-    ...stoppedMessages.map(({ subject }) => `Your scheduled message “${isolateBidi(subject)}” becomes a draft.`),
+    ...stoppedMessages.map(({ subject }) =>
+      t('Your scheduled message “{subject}” becomes a draft.', { subject: isolateBidi(subject) }),
+    ),
     ...(thanksAt ? [t('The thank-you with the notes goes out after the new end.')] : []),
     ...(webhook ? [t('Your webhooks get a message.')] : []),
   ])

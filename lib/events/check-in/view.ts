@@ -81,8 +81,9 @@ export function checkInSummary(guests: readonly CheckInGuest[]): string {
   const here = headcountOf(came)
   const expected = headcountOf(guests.filter((guest) => guest.came || guest.state === 'going'))
   const online = headcountOf(came.filter((guest) => guest.online))
-  const all = `${here} of ${expected} here`
-  return online === 0 || online === here ? all : `${all}, ${online} of them online`
+  return online === 0 || online === here
+    ? t('{here} of {expected} here', { here, expected })
+    : t('{here} of {expected} here, {online} of them online', { here, expected, online })
 }
 
 /** What a host needs to know about a guest at a glance: "Here · +1", "Joins online", "On the waitlist". */

@@ -61,7 +61,7 @@ export async function saveCoverAndVenue(
 ): Promise<Result<null>> {
   for (const { name, picture } of rows)
     if (picture && !(await isPictureStored(tx, pictureIdOf(picture))))
-      return wrongField('with', `We don’t have the picture for “${name}”. Choose it again.`)
+      return wrongField('with', t('We don’t have the picture for “{name}”. Choose it again.', { name }))
   if (!extras) return ok(null)
   for (const name of ['cover', 'photo'] as const) {
     const id = extras[`${name}Id`]

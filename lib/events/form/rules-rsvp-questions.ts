@@ -1,20 +1,41 @@
 import { formatQuestion, parseQuestions, questionSlots } from '#lib/events/rules-rsvp-questions'
-import { perLanguage } from '#lib/language'
+import { type Language, languageCodes, siteLanguage, testLanguage } from '#lib/language'
 import { ok, type Result, wrongField } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 type Values = Readonly<Record<string, string>>
 
-const yesOrNo = perLanguage(() => [t('Yes'), t('No')])
+// Not translated: a saved question must be recognized in every language, whichever catalog is loaded.
+const yesOrNo: Record<Language, readonly string[]> = {
+  'en-US': ['Yes', 'No'],
+  'en-GB': ['Yes', 'No'],
+  'en-IN': ['Yes', 'No'],
+  'en-AU': ['Yes', 'No'],
+  'de-DE': ['Ja', 'Nein'],
+  'es-ES': ['Sí', 'No'],
+  'fr-FR': ['Oui', 'Non'],
+  'pt-BR': ['Sim', 'Não'],
+  [testLanguage]: ['Ναι', 'Όχι'],
+}
+
+const isYesOrNoIn = (language: Language, choices: readonly string[]) =>
+  choices.join('|') === yesOrNo[language].join('|')
+const isYesOrNo = (choices: readonly string[]) => languageCodes.some((language) => isYesOrNoIn(language, choices))
+
+/** A yes/no question from before a change of language keeps its words, since guests' answers hold them. */
+function choicesOfRow(type: string | undefined, typed: string[]): string[] {
+  if (type === 'yes-no') return isYesOrNo(typed) ? typed : [...yesOrNo[siteLanguage()]]
+  return type === 'choice' ? [...new Set(typed.filter(Boolean))] : []
+}
 
 export function questionsToFormRows(questions: string): Values {
   return Object.fromEntries(
     parseQuestions(questions).flatMap(({ text, choices, required }, at) => {
-      const type = choices.length === 0 ? 'text' : choices.join('|') === yesOrNo().join('|') ? 'yes-no' : 'choice'
+      const type = choices.length === 0 ? 'text' : isYesOrNo(choices) ? 'yes-no' : 'choice'
       const row = {
         Text: text,
         Type: type,
-        Choices: type === 'choice' ? choices.join('\n') : '',
+        Choices: isYesOrNoIn(siteLanguage(), choices) ? '' : choices.join('\n'),
         Required: required ? 'yes' : 'no',
       }
       return Object.entries(row).map(([name, value]) => [`question${name}${at + 1}`, value])
@@ -30,7 +51,7 @@ export function questionsFromRows(values: Values): Result<string> {
     if (!text) continue
     const type = values[`questionType${slot}`]
     const typed = (values[`questionChoices${slot}`] ?? '').split('\n').map((line) => line.trim())
-    const choices = type === 'choice' ? [...new Set(typed.filter(Boolean))] : type === 'yes-no' ? yesOrNo() : []
+    const choices = choicesOfRow(type, typed)
     if (type === 'choice' && choices.length < 2)
       return wrongField(`questionChoices${slot}`, t('Enter at least two choices, one per line.'))
     const line = formatQuestion({

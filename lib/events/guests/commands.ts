@@ -68,7 +68,9 @@ export async function addGuest(
     if (checksName && before.status !== 'cancelled' && differsFromAccountName(person, guest.name))
       return wrongField(
         'email',
-        `${isolateBidi(person.name)} already has an RSVP with this email address. Enter another address.`,
+        t('{name} already has an RSVP with this email address. Enter another address.', {
+          name: isolateBidi(person.name),
+        }),
       )
     const { mode, plusOnes } = guest
     // `askedAt` is set to 1970, which is before any RSVP deadline: organizers may add guests after the deadline.

@@ -1,6 +1,6 @@
 import { cityOfTimeZone, currentZoneName, formatTime, formatTimeInput, type HourCycle } from '#lib/date-format'
 import { localDateOf } from '#lib/dates'
-import { formatCount, formatNumber } from '#lib/wording'
+import { t } from '#lib/translation/t'
 
 export type ZoneCount = { timeZone: string; guests: number }
 
@@ -22,6 +22,23 @@ function mergeCountsOfRenamedZones(zones: readonly ZoneCount[]): ZoneCount[] {
     .sort((a, b) => b.guests - a.guests || (a.timeZone < b.timeZone ? -1 : 1))
 }
 
+type LocalStart = { time: string; city: string; count: number }
+
+function firstZoneText({ time, city, count }: LocalStart, day: string, eventDay: string): string {
+  if (day === eventDay)
+    return t('{time} in {city} for {count, plural, one {# guest} other {# guests}}', { time, city, count })
+  return day > eventDay
+    ? t('The next day {time} in {city} for {count, plural, one {# guest} other {# guests}}', { time, city, count })
+    : t('The day before {time} in {city} for {count, plural, one {# guest} other {# guests}}', { time, city, count })
+}
+
+function laterZoneText({ time, city, count }: LocalStart, day: string, eventDay: string): string {
+  if (day === eventDay) return t('{time} in {city} for {count, number}', { time, city, count })
+  return day > eventDay
+    ? t('the next day {time} in {city} for {count, number}', { time, city, count })
+    : t('the day before {time} in {city} for {count, number}', { time, city, count })
+}
+
 /**
  * Describes a start time in the guests' zones: "9:00 PM in Berlin for 12 guests, the next day 4:00 AM in Tokyo for 2."
  * A second sentence counts the guests for whom that is at night. Null if it is daytime and every guest's local time
@@ -40,15 +57,15 @@ export function describeStartForGuests(
   if (atNight === 0 && known.every(({ timeZone }) => clock(timeZone) === clock(eventZone))) return null
   const named = known.slice(0, maxZones).map(({ timeZone, guests }, index) => {
     const day = localDateOf(startsAt, timeZone)
-    const other = day === eventDay ? '' : day > eventDay ? 'the next day ' : 'the day before '
-    const who = index === 0 ? formatCount(guests, 'guest') : formatNumber(guests)
-    return `${other}${formatTime(startsAt, timeZone, hourCycle)} in ${cityOfTimeZone(timeZone)} for ${who}`
+    const local = { time: formatTime(startsAt, timeZone, hourCycle), city: cityOfTimeZone(timeZone), count: guests }
+    return (index === 0 ? firstZoneText : laterZoneText)(local, day, eventDay)
   })
   const rest = countGuests(known.slice(maxZones))
-  const more = rest === 0 ? [] : [`and other time zones for ${formatNumber(rest)}`]
+  const more = rest === 0 ? [] : [t('and other time zones for {count, number}', { count: rest })]
   const sentence = `${[...named, ...more].join(', ')}.`
-  const night = atNight === 0 ? [] : [`That’s at night for ${formatCount(atNight, 'guest')}.`]
-  return [sentence.charAt(0).toUpperCase() + sentence.slice(1), ...night]
+  const night =
+    atNight === 0 ? [] : [t('That’s at night for {count, plural, one {# guest} other {# guests}}.', { count: atNight })]
+  return [sentence, ...night]
 }
 
 /** Start times as ISO strings, and one description in the guests' time zones that fits them all. */

@@ -67,8 +67,10 @@ async function readPersonalizedMailParts(
   const guest = await findPersonByEmail(db(), to)
   if (!guest || guest.removedAt || (await hasUnsubscribed(db(), to))) return null
   const { block, headers } = subscriberFooter(makeUnsubscribeToken(guest.id))
-  const reason = tagged ? 'you’re part of our community' : 'you came to our last event'
-  return { why: `You got this email because ${reason}.`, blocks: [block], zone: guest.timeZone, headers }
+  const why = tagged
+    ? t('You got this email because you’re part of our community.')
+    : t('You got this email because you came to our last event.')
+  return { why, blocks: [block], zone: guest.timeZone, headers }
 }
 
 /** The email's button: the RSVP button for a subscriber who can still RSVP, otherwise a link to the event. */

@@ -9,7 +9,7 @@ import { directionsBlocks } from '#lib/events/mail-venue'
 import { calendarOrganizerOf, toCalendarEntry } from '#lib/events/queries-calendar'
 import { isReminderDue } from '#lib/events/reminders/rules'
 import { meetingUrlOf } from '#lib/events/rules'
-import { formatDeadline, peopleCountText } from '#lib/events/seats/view'
+import { formatDeadline } from '#lib/events/seats/view'
 import { findEvent } from '#lib/events/store'
 import { readEventById } from '#lib/events/store-read'
 import type { MailTemplates, RenderedMail } from '#lib/mail/payload-and-template-types'
@@ -19,7 +19,6 @@ import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { listEventOrganizerEmails } from './store.ts'
 
 const footerReason = () => t('You got this email because you organize this event.')
@@ -57,7 +56,9 @@ export async function organizerReminderMail(eventId: string, to: string): Promis
     event,
     await getSite(visitor),
     t('Coming up'),
-    `Your event starts within a day, with ${peopleCountText(going)} going so far.`,
+    t('Your event starts within a day, with {count, plural, one {# person} other {# people}} going so far.', {
+      count: going,
+    }),
   )
 }
 
@@ -75,7 +76,7 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
           t('Here’s the calendar invite to your event. You don’t need a seat.'),
         )
       : renderOwnEventMail(event, site, t('Updated'), t('Here’s the updated calendar invite to your event.')))
-    const description = `Check-in and the board: ${env().siteUrl}${paths.organizeEvent(event.id)}`
+    const description = t('Check-in and the board: {url}', { url: env().siteUrl + paths.organizeEvent(event.id) })
     const entry = { ...toCalendarEntry(event, sequence, site.name, meetingUrlOf(event)), uid, description }
     const text = toICalendar({ method: 'REQUEST', attendee, replies: false }, entry, calendarOrganizerOf(site.name))
     return { ...mail, calendar: { method: 'REQUEST', text } }
@@ -101,13 +102,21 @@ export const organizerMails: Pick<MailTemplates, 'organizer-invited' | 'organize
     const [event, [waiting]] = [await findEvent(eventId), await listUnannouncedEvents(db(), { eventId })]
     if (!event || !waiting?.sendsAt || !(await listOrganizerEmails(db())).includes(to)) return null
     const site = await getSite(visitor)
-    const recipients = formatCount(await countAnnouncementRecipients(db(), eventId), 'subscriber')
+    const count = await countAnnouncementRecipients(db(), eventId)
     const when = formatDeadline(waiting.sendsAt, event.timeZone, site.hourCycle, null)
     return renderMail(
-      eventMailSubjectOf(`We’re about to invite ${recipients}`, event),
+      eventMailSubjectOf(
+        t('We’re about to invite {count, plural, one {# subscriber} other {# subscribers}}', { count }),
+        event,
+      ),
       site,
       [
-        { text: `The invitation goes to ${recipients} on ${when}. Are the time and the place right?` },
+        {
+          text: t(
+            'The invitation goes to {count, plural, one {# subscriber} other {# subscribers}} on {when}. Are the time and the place right?',
+            { count, when },
+          ),
+        },
         await eventCard(event, site, false),
         { link: { label: t('Review or hold'), url: env().siteUrl + paths.organizeAnnounce(eventId) } },
         { small: t('All good? You don’t need to do anything.') },
@@ -126,6 +135,8 @@ async function uninvitedTextsOf(eventId: string, to: string): Promise<[subject: 
   const isPublished = (await findEvent(eventId))?.status === 'published'
   return [
     t('Off your calendar'),
-    `${isPublished ? 'You no longer organize this event' : 'This event is no longer planned'}, so this email takes it off your calendar.`,
+    isPublished
+      ? t('You no longer organize this event, so this email takes it off your calendar.')
+      : t('This event is no longer planned, so this email takes it off your calendar.'),
   ]
 }

@@ -42,7 +42,7 @@ export const roleHolderMails: Pick<MailTemplates, 'role-reminder'> = {
       eventMailSubjectOf(reminder === 'hour' ? t('Starting soon') : t('Coming up'), event),
       site,
       [
-        { text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` },
+        { text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) },
         await eventCard(event, site, moderates && meetingUrlOf(event)),
         ...next,
         { small: t('Can’t do it? Reply to this email, so we can ask someone else.'), asksForReply: true },

@@ -18,7 +18,7 @@ import type { MailTemplates } from '#lib/mail/payload-and-template-types'
 import { isolateBidi, renderMail } from '#lib/mail/render-html-and-text'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { isReminderDue } from './rules.ts'
 import { hasFewerReminders, markReminderUnsent } from './store.ts'
 
@@ -36,7 +36,8 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const joinUrl = personalMeetingUrlOf(rsvp)
     const link = manageRsvpUrl(rsvp)
     const roles = await listRolesOfPersonAtEvent(event.id, rsvp.personId)
-    const roleNote = roles.length > 0 ? [{ text: `You’re ${rolesPhrase(roles)} at this event. Thank you!` }] : []
+    const roleNote =
+      roles.length > 0 ? [{ text: t('You’re {tasks} at this event. Thank you!', { tasks: rolesPhrase(roles) }) }] : []
     if (reminder === 'hour')
       return renderMail(
         eventMailSubjectOf(t('Starting soon'), event),
@@ -45,7 +46,10 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
           { text: t('We start within the hour. See you there.') },
           await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
           ...(joinUrl
-            ? [{ link: { label: t('Join'), url: joinUrl } }, { small: t('You can join 15 minutes before the start.') }]
+            ? [
+                { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
+                { small: t('You can join 15 minutes before the start.') },
+              ]
             : [{ link: { label: t('Show my ticket'), url: link } }]),
           ...roleNote,
           ...(await directionsAndQrCodeBlocks(rsvp, link)),
@@ -61,11 +65,14 @@ export const reminderMails = (teaser: TopicTeaser): Pick<MailTemplates, 'event-r
     const about = await eventCard(event, site, joinUrl, guestTimeZoneOf(rsvp))
     if (reminder === 'day' && !(await hasFewerReminders(event.id)))
       return renderMail(
-        `Still coming? ${isolateBidi(event.title)}`,
+        t('Still coming? {title}', { title: isolateBidi(event.title) }),
         site,
         [
           {
-            text: `Are you still coming? If you can’t make it, release your seat, so ${seatLimit === null ? 'we know who to expect' : 'someone else can have it'}.`,
+            text:
+              seatLimit === null
+                ? t('Are you still coming? If you can’t make it, release your seat, so we know who to expect.')
+                : t('Are you still coming? If you can’t make it, release your seat, so someone else can have it.'),
           },
           about,
           { link: { label: t('Keep or release my seat'), url: link } },

@@ -10,9 +10,11 @@ import { readPayloadsOfDroppedMails } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { joinWithAnd } from '#lib/wording'
+import { roleMailTexts } from './mail-texts.ts'
 import { eventRoles, unfilledRoleCountsOf } from './rules.ts'
 import * as store from './store.ts'
-import { openRolesPhrase, roleNames, rolesPhrase, roleWords } from './view.ts'
+import { openRolesPhrase, roleNames } from './view.ts'
 
 type Change = MailPayloads['event-roles-changed']
 
@@ -24,12 +26,12 @@ async function readEventRolesSummary(eventId: string) {
   const needed = openRolesPhrase(unfilledRoleCountsOf(event, taken, new Date()))
   const lines = eventRoles.flatMap((role) => {
     const held = holders.filter((holder) => holder.role === role)
-    const names = held.map(
-      ({ name, email, waits }) => `${isolateBidi(name || email)}${waits ? ' (not accepted yet)' : ''}`,
+    const names = held.map(({ name, email, waits }) =>
+      waits ? t('{name} (not accepted yet)', { name: isolateBidi(name || email) }) : isolateBidi(name || email),
     )
     return names.length > 0 ? [`${roleNames()[role][names.length === 1 ? 'one' : 'many']}: ${names.join(', ')}`] : []
   })
-  const who = [...lines, ...(needed ? [`Still needed: ${needed}`] : [])].join('\n')
+  const who = [...lines, ...(needed ? [t('Still needed: {roles}', { roles: needed })] : [])].join('\n')
   const hostWaits = holders.some(({ role, waits }) => role === 'host' && waits)
   return { event, who, hostWaits, url: env().siteUrl + paths.organizeModerators(eventId) }
 }
@@ -38,24 +40,31 @@ function roleChangeMailTexts(
   { roles, change }: Change,
   hostWaits: boolean,
 ): { news: string; text: string; button: string } {
-  const names = roles.map((role) => roleNames()[role].one.toLowerCase()).join(' and ')
+  const texts = roles.map((role) => roleMailTexts()[role])
+  const only = texts.length === 1 ? texts[0] : undefined
+  const names = joinWithAnd(texts.map(({ name }) => name))
   const button = t('See who does what')
   if (change === 'returned')
-    return { news: `Your ${names} can’t make it`, text: `Someone gave back a role: ${names}.`, button }
+    return {
+      news: only?.returnedSubject ?? t('Your {listOfRoles} can’t make it', { listOfRoles: names }),
+      text: t('Someone gave back a role: {roles}.', { roles: names }),
+      button,
+    }
   if (roles.includes('moderator'))
     return {
-      news: t('Someone wants to moderate'),
+      news: roleMailTexts().moderator.claimedSubject,
       text: t('A member wants to moderate this event. Accept them, and they can run its board.'),
       button: t('Review and accept'),
     }
-  const text = `A member claimed a role: ${names}.`
+  const news = only?.claimedSubject ?? t('You have a {listOfRoles}', { listOfRoles: names })
+  const text = t('A member claimed a role: {roles}.', { roles: names })
   if (roles.includes('host') && hostWaits)
     return {
-      news: `You have a ${names}`,
-      text: `${text} Accept them, and they can check guests in.`,
+      news,
+      text: `${text} ${t('Accept them, and they can check guests in.')}`,
       button: t('Review and accept'),
     }
-  return { news: `You have a ${names}`, text, button }
+  return { news, text, button }
 }
 
 const assignedRoleFooterReason = () => t('You got this email because an organizer gave you a role at this event.')
@@ -68,19 +77,20 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const { event, personId, hasSeat } = found
       const joinPath = await findPersonalMeetingPath(event.id, personId)
       const site = await getSite(visitor)
+      const { subject, text } = roleMailTexts()[role].assigned
       const seat: MailBlock[] = hasSeat
         ? []
         : [{ text: t('You don’t have a seat yet. Save one, so you get the details.') }]
       return renderMail(
-        eventMailSubjectOf(`You’re ${rolesPhrase([role])}`, event),
+        eventMailSubjectOf(subject, event),
         site,
         [
           role === 'host'
             ? {
-                text: t('You’re hosting this event, so you can check guests in.'),
+                text,
                 links: [{ label: t('Open check-in'), url: env().siteUrl + paths.organizeDoor(event.id) }],
               }
-            : { text: `An organizer asked you to ${roleWords()[role].act} at this event.` },
+            : { text },
           await eventCard(event, site, joinPath !== null && env().siteUrl + joinPath),
           ...seat,
           {
@@ -99,14 +109,12 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       if (event?.status !== 'published' || isOver(event)) return null
       if (await store.findRoleAssignmentByEmail(eventId, role, to)) return null
       const site = await getSite(visitor)
-      const { act } = roleWords()[role]
+      const { subject, text } = roleMailTexts()[role].removed
       return renderMail(
-        eventMailSubjectOf(`You don’t need to ${act}`, event),
+        eventMailSubjectOf(subject, event),
         site,
         [
-          {
-            text: `An organizer made other plans, so you don’t need to ${act} at this event. Thanks for offering to help!`,
-          },
+          { text },
           { text: t('If you have a seat, you keep it.') },
           await eventCard(event, site, false),
           { link: { label: t('Open the event'), url: env().siteUrl + paths.event(event.slug) } },
@@ -123,7 +131,7 @@ export const eventRoleMails: Pick<MailTemplates, 'event-role-assigned' | 'event-
       const site = await getSite(visitor)
       if (more.length > 0)
         return renderMail(
-          `Roles changed at ${1 + more.length} events`,
+          t('Roles changed at {count, plural, one {# event} other {# events}}', { count: 1 + more.length }),
           site,
           [
             { text: t('Members claimed roles or gave them back. Here’s who does what now.') },

@@ -1,5 +1,5 @@
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import { type EventRole, eventRoles } from './rules.ts'
 
@@ -12,42 +12,48 @@ export const roleNames = perLanguage(
   }),
 )
 
-/** The wording of each role: a button label, the verb after "to", the verb after "You’re", and a description. */
+/** The wording of each role: a button label, its name in a list of tasks, and a description. */
 export const roleWords = perLanguage(
-  (): Readonly<Record<EventRole, { button: string; act: string; doing: string; about: string }>> => ({
+  (): Readonly<Record<EventRole, { button: string; doing: string; about: string }>> => ({
     moderator: {
       button: t('Moderate'),
-      act: 'moderate',
-      doing: 'moderating',
+      doing: tIn('task in a list, may be a noun', 'moderating'),
       about: t('Runs the board and keeps time.'),
     },
     'note-taker': {
       button: t('Take notes'),
-      act: 'take notes',
-      doing: 'taking notes',
+      doing: tIn('task in a list, may be a noun', 'taking notes'),
       about: t('Writes down what comes up.'),
     },
-    host: { button: t('Host'), act: 'host', doing: 'hosting', about: t('Welcomes people and helps them settle in.') },
+    host: {
+      button: tIn('verb', 'Host'),
+      doing: tIn('task in a list, may be a noun', 'hosting'),
+      about: t('Welcomes people and helps them settle in.'),
+    },
     speaker: {
       button: t('Speak'),
-      act: 'speak',
-      doing: 'speaking',
+      doing: tIn('task in a list, may be a noun', 'speaking'),
       about: t('Opens with a short talk or a question.'),
     },
   }),
 )
 
-/** Roles as a phrase to follow "You’re", such as "taking notes and speaking". */
+/** Roles as a list of tasks, such as "taking notes and speaking". */
 export function rolesPhrase(roles: readonly EventRole[]): string {
   return joinWithAnd(roles.map((role) => roleWords()[role].doing))
+}
+
+const roleCountTexts: Record<EventRole, (count: number) => string> = {
+  moderator: (count) => t('{count, plural, one {# moderator} other {# moderators}}', { count }),
+  'note-taker': (count) => t('{count, plural, one {# note-taker} other {# note-takers}}', { count }),
+  host: (count) => t('{count, plural, one {# host} other {# hosts}}', { count }),
+  speaker: (count) => t('{count, plural, one {# speaker} other {# speakers}}', { count }),
 }
 
 /** The open roles as a phrase, such as "1 host and 2 speakers"; empty if no one is needed. */
 export function openRolesPhrase(open: Readonly<Record<EventRole, number>>): string {
   const needed = eventRoles.filter((role) => open[role] > 0)
-  return joinWithAnd(
-    needed.map((role) => `${open[role]} ${roleNames()[role][open[role] === 1 ? 'one' : 'many'].toLowerCase()}`),
-  )
+  return joinWithAnd(needed.map((role) => roleCountTexts[role](open[role])))
 }
 
 export type RoleView = {

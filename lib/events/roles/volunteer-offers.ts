@@ -72,7 +72,8 @@ async function setPlannedEventOfOffer(
     const events = await lockEvents(tx, [read.eventId, plan.eventId])
     const offer = await lockOffer(tx, seen.id)
     if (!offer) return noSuchOffer()
-    if (offer.email !== read.email || !events.has(offer.eventId)) return offerEditConflictError('changed this offer')
+    if (offer.email !== read.email || !events.has(offer.eventId))
+      return offerEditConflictError(t('Someone else just changed this offer.'))
     const to = events.get(plan.eventId)
     if (plan.eventId && !to) return noSuchOfferEvent()
     if (speaks && person?.removedAt)
@@ -105,9 +106,12 @@ async function saveOfferStateAndEvent(
 ): Promise<Result<null>> {
   const was = offerStateOf(offer)
   if (was === state && offer.eventId === eventId) return ok(null)
-  if (seenState && seenState !== was) return offerEditConflictError(`moved this offer to ${offerStateNames()[was]}`)
+  if (seenState && seenState !== was)
+    return offerEditConflictError(
+      t('Someone else just moved this offer to {state}.', { state: offerStateNames()[was] }),
+    )
   if (seenEvent !== undefined && seenEvent !== (offer.eventId ?? ''))
-    return offerEditConflictError('changed this offer’s event')
+    return offerEditConflictError(t('Someone else just changed this offer’s event.'))
   await setOfferState(tx, id, state, await readDatabaseTime(tx))
   await setOfferEvent(tx, id, eventId)
   // A talk is published for one event only, so moving it unpublishes it.

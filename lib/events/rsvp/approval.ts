@@ -41,24 +41,23 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
     const site = await getSite(visitor)
     const guestListUrl = (id: string) => env().siteUrl + paths.organizeGuests(id)
     const all = others.reduce((sum, { count }) => sum + count, first.count)
+    const subject = t('{count, plural, one {# RSVP to approve} other {# RSVPs to approve}}', { count: all })
+    const text = t(
+      '{count, plural, one {Someone is waiting for your approval.} other {# people are waiting for your approval.}}',
+      { count: all },
+    )
     if (others.length === 0)
       return renderMail(
-        `${rsvpCountText(all)} to approve: ${isolateBidi(first.title)}`,
+        `${subject}: ${isolateBidi(first.title)}`,
         site,
-        [
-          {
-            text:
-              all === 1 ? t('Someone is waiting for your approval.') : `${all} people are waiting for your approval.`,
-          },
-          { link: { label: t('Review and approve'), url: guestListUrl(first.id) } },
-        ],
+        [{ text }, { link: { label: t('Review and approve'), url: guestListUrl(first.id) } }],
         organizerFooter(),
       )
     return renderMail(
-      `${rsvpCountText(all)} to approve`,
+      subject,
       site,
       [
-        { text: `${all} people are waiting for your approval.` },
+        { text },
         ...[first, ...others].map(({ id, title, count }) => ({
           text: `${isolateBidi(title)}: ${rsvpCountText(count)}.`,
           links: [{ label: t('Review and approve'), url: guestListUrl(id) }],

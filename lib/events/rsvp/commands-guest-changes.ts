@@ -131,7 +131,7 @@ export async function saveAnswersAndPlusOnes(
 }
 
 function allSeatsTakenError(hasSeat: boolean, mode: SeatMode) {
-  const seats = `All ${mode} seats are taken.`
+  const seats = mode === 'online' ? t('All online seats are taken.') : t('All in-person seats are taken.')
   const kept = hasSeat ? t('You still have your seat.') : t('You’re still on your waitlist.')
   return fail('conflict', 'seats-taken', `${seats} ${kept}`)
 }

@@ -21,7 +21,7 @@ import { cancellationIcsOf, manageRsvpUrl } from '#lib/events/queries-calendar'
 import { eventRoles } from '#lib/events/roles/rules'
 import { rolesPhrase } from '#lib/events/roles/view'
 import type { SeatMode } from '#lib/events/schema'
-import { formatDeadline, freedSeatsText } from '#lib/events/seats/view'
+import { formatDeadline, seatsOpenedUpText } from '#lib/events/seats/view'
 import * as store from '#lib/events/store'
 import { perLanguage } from '#lib/language'
 import type { MailTemplates } from '#lib/mail/payload-and-template-types'
@@ -62,8 +62,17 @@ function waitlistReasonText(
   { separateSeats, mode }: { separateSeats: boolean; mode: string },
   plusOnes: number,
 ): string {
-  if (plusOnes > 0) return `There aren’t enough free ${separateSeats ? `${mode} ` : ''}seats for your party`
-  return separateSeats ? `All ${mode} seats are taken` : t('This event is full')
+  if (!separateSeats)
+    return plusOnes > 0
+      ? t('There aren’t enough free seats for your party, so you’re on the waitlist.')
+      : t('This event is full, so you’re on the waitlist.')
+  if (mode === 'online')
+    return plusOnes > 0
+      ? t('There aren’t enough free online seats for your party, so you’re on the waitlist.')
+      : t('All online seats are taken, so you’re on the waitlist.')
+  return plusOnes > 0
+    ? t('There aren’t enough free in-person seats for your party, so you’re on the waitlist.')
+    : t('All in-person seats are taken, so you’re on the waitlist.')
 }
 
 /**
@@ -141,14 +150,16 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       ? t('We’ll email you once an organizer has approved your RSVP.')
       : lost
         ? lostSeatTexts()[lost]
-        : `You’re ${sequence === undefined ? 'still ' : ''}on the waitlist.`
+        : sequence === undefined
+          ? t('You’re still on the waitlist.')
+          : t('You’re on the waitlist.')
     const news = changed
       ? [changes?.headline ?? t('This event changed.'), stateText].join(' ')
       : restored
-        ? `This event is back on. ${stateText}`
+        ? `${t('This event is back on.')} ${stateText}`
         : awaitsApproval
           ? t('An organizer approves each RSVP to this event. We’ll email you once yours is approved.')
-          : `${waitlistReasonText(event, rsvp.plusOnes)}, so you’re on the waitlist. If a seat opens up for you, we’ll save it and email you.`
+          : `${waitlistReasonText(event, rsvp.plusOnes)} ${t('If a seat opens up for you, we’ll save it and email you.')}`
     const mail = renderMail(
       eventMailSubjectOf(
         changed && lost !== 'seat'
@@ -164,7 +175,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       [
         ...(added ? [{ text: t('An organizer added you to this event.') }] : []),
         changed || restored ? { news: [news, ...(changes?.details ?? [])] } : { text: news },
-        ...(rsvp.plusOnes > 0 ? [{ text: `You need ${1 + rsvp.plusOnes} seats together.` }] : []),
+        ...(rsvp.plusOnes > 0 ? [{ text: t('You need {count} seats together.', { count: 1 + rsvp.plusOnes }) }] : []),
         ...(regular ? [{ text: regularText() }] : []),
         ...(note ? [{ text: note }] : []),
         await eventCard(event, site, false, guestTimeZoneOf(rsvp)),
@@ -182,7 +193,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     const site = await getSite(visitor)
     const zone = guestTimeZoneOf(rsvp)
     const deadline = formatDeadline(rsvp.offeredUntil, event.timeZone, site.hourCycle, zone)
-    const seats = freedSeatsText(1 + plusOnes, wantedMode as SeatMode | null)
+    const offer = seatsOpenedUpText(1 + plusOnes, wantedMode as SeatMode | null)
     const otherwise = wantedMode
       ? t('If you don’t, you keep the seat you have.')
       : t('After that, it goes to the next person.')
@@ -190,7 +201,7 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       eventMailSubjectOf(t('A seat opened up'), event),
       site,
       [
-        { text: `${seats} opened up for you. Accept by ${deadline}. ${otherwise}` },
+        { text: `${offer} ${t('Accept by {deadline}.', { deadline })} ${otherwise}` },
         await eventCard(event, site, false, zone),
         { link: { label: t('Accept or decline'), url: manageRsvpUrl(rsvp) } },
       ],
@@ -206,7 +217,8 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
     // Leave out the moderator role. In `freedRoles` it only means that the guest had volunteered and was not accepted
     // yet, so "You’re no longer moderating" would be wrong.
     const roles = eventRoles.filter((role) => role !== 'moderator' && rsvp.freedRoles.includes(role))
-    const roleNote = roles.length > 0 ? [{ text: `You’re no longer ${rolesPhrase(roles)} at this event.` }] : []
+    const roleNote =
+      roles.length > 0 ? [{ text: t('You’re no longer {tasks} at this event.', { tasks: rolesPhrase(roles) }) }] : []
     const about = await eventCard(event, site, false, guestTimeZoneOf(rsvp))
     const waited = rsvp.cancelledFrom === 'waitlisted' && !rsvp.awaitsApproval
     const message = expired
@@ -214,13 +226,17 @@ export const eventMails: Pick<MailTemplates, Exclude<Kinds, SeatMailKind>> = {
       : waited
         ? t('You’re off the waitlist. Changed your mind? You can rejoin it.')
         : t('You canceled your RSVP. Changed your mind? You can undo it.')
-    const ended = guestState(rsvp, rsvp.person) === 'declined' ? 'declined' : 'canceled'
+    const isDeclined = guestState(rsvp, rsvp.person) === 'declined'
     const mail = renderMail(
-      eventMailSubjectOf(`RSVP ${ended}`, event),
+      eventMailSubjectOf(isDeclined ? t('RSVP declined') : t('RSVP canceled'), event),
       site,
       byDesk
         ? [
-            { text: `An organizer ${ended} your RSVP for this event.` },
+            {
+              text: isDeclined
+                ? t('An organizer declined your RSVP for this event.')
+                : t('An organizer canceled your RSVP for this event.'),
+            },
             ...(reason ? [{ text: reason }] : []),
             ...roleNote,
             about,
@@ -248,7 +264,7 @@ const switchedModeText = ({ mode }: { mode: string }) => [
 export function seatConfirmationTemplates(ask?: ExtraQuestions): Pick<MailTemplates, SeatMailKind> {
   return {
     'rsvp-confirmed': ({ rsvpId, sequence, regular, added }, to) => {
-      const saved = `${added ? 'An organizer saved you a seat' : 'Your seat is saved'}. See you there.`
+      const saved = added ? t('An organizer saved you a seat. See you there.') : t('Your seat is saved. See you there.')
       return calendarInvitationMail(
         rsvpId,
         to,

@@ -17,7 +17,7 @@ import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { renderMail } from '#lib/mail/render-html-and-text'
 import { ok, type Result } from '#lib/result'
 import { getSite } from '#lib/site/queries'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /**
  * Queues an email with a guest's RSVP link. The RSVP is looked up only later, when the email is sent, so the response
@@ -46,7 +46,7 @@ export async function rsvpLinkMail(rsvpId: string, to: string): Promise<Rendered
       site,
       [
         { text: t('Here’s your link. See you there.') },
-        { link: { label: t('Join'), url: joinUrl } },
+        { link: { label: tIn('online meeting', 'Join'), url: joinUrl } },
         await eventCard(rsvp.event, site, false, guestTimeZoneOf(rsvp)),
         { text: t('Can’t make it?'), links: [manage] },
       ],

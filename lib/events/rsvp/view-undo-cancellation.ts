@@ -17,11 +17,14 @@ export function undoCancelPromptTexts({ from, seat, roles }: UndoView): {
   text: string
   button: string
 } {
-  const roleNote = roles.length > 0 ? ` You’ll be ${rolesPhrase(roles)} again.` : ''
+  const roleNote = roles.length > 0 ? ` ${t('You’ll be {tasks} again.', { tasks: rolesPhrase(roles) })}` : ''
   if (from === 'waitlist')
     return {
       title: t('You’re off the waitlist'),
-      text: `Still want to come? ${seat ? 'There’s a seat for you now.' : 'You can get your place back.'}${roleNote}`,
+      text:
+        (seat
+          ? t('Still want to come? There’s a seat for you now.')
+          : t('Still want to come? You can get your place back.')) + roleNote,
       button: seat ? t('Save my seat') : t('Rejoin the waitlist'),
     }
   const text =

@@ -9,7 +9,6 @@ import {
 import type { SeatMode } from '#lib/events/schema'
 import type { Pools } from '#lib/events/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 type Seats = { going: number; capacity: number | null; offered?: number; pools?: Pools | null }
 
@@ -17,16 +16,16 @@ type Seats = { going: number; capacity: number | null; offered?: number; pools?:
 const poolsOf = (seats: Seats): readonly Seats[] => (seats.pools ? Object.values(seats.pools) : [seats])
 
 export function peopleCountText(count: number): string {
-  return formatCount(count, 'person', 'people')
+  return t('{count, plural, one {# person} other {# people}}', { count })
 }
 
 /** A count such as "1 RSVP" or "12 RSVPs". Past events show it if their attendance wasn't counted. */
 export function rsvpCountText(count: number): string {
-  return formatCount(count, t('RSVP'))
+  return t('{count, plural, one {# RSVP} other {# RSVPs}}', { count })
 }
 
 export function seats(count: number): string {
-  return formatCount(count, 'seat')
+  return t('{count, plural, one {# seat} other {# seats}}', { count })
 }
 
 /** Whether the event has no free seat, in person or online, so that the next RSVP goes on the waitlist. */
@@ -44,15 +43,17 @@ export function freeSeatCount(seats: Seats): number | null {
 
 /** A label such as "12 going" or "4 of 20 seats taken". If the capacity was cut below the guests: "3 going, 1 seat". */
 export function seatsTakenLabel({ going, capacity }: Seats): string {
-  if (capacity === null) return `${going} going`
-  return going > capacity ? `${going} going, ${seats(capacity)}` : `${going} of ${seats(capacity)} taken`
+  if (capacity === null) return t('{count} going', { count: going })
+  return going > capacity
+    ? t('{going} going, {capacity, plural, one {# seat} other {# seats}}', { going, capacity })
+    : t('{going} of {capacity, plural, one {# seat} other {# seats}} taken', { going, capacity })
 }
 
 /** A label such as "16 seats left" or "Full", or "12 going" if seats are unlimited. */
 export function seatsLeftLabel(event: Seats): string {
   const free = freeSeatCount(event)
-  if (free === null) return `${event.going} going`
-  return free === 0 ? t('Full') : `${seats(free)} left`
+  if (free === null) return t('{count} going', { count: event.going })
+  return free === 0 ? t('Full') : t('{count, plural, one {# seat left} other {# seats left}}', { count: free })
 }
 
 /** Like `seatsLeftLabel`, but empty instead of “0 going”, which would discourage people. */
@@ -65,10 +66,13 @@ export const waitlistExplanation = () =>
     'If a seat opens up, the next person on the waitlist gets it. On the last day, we offer it by email with a deadline, and from 2 hours before the start, the waitlist doesn’t move.',
   )
 
-/** Names the seats that became free for someone: "A seat", "3 seats", "An online seat", "2 in-person seats". */
-export function freedSeatsText(count: number, mode: SeatMode | null): string {
-  if (count === 1) return mode ? `An ${mode} seat` : t('A seat')
-  return `${count} ${mode ? `${mode} ` : ''}seats`
+export function seatsOpenedUpText(count: number, mode: SeatMode | null): string {
+  if (!mode) return t('{count, plural, one {A seat opened up for you.} other {# seats opened up for you.}}', { count })
+  return mode === 'online'
+    ? t('{count, plural, one {An online seat opened up for you.} other {# online seats opened up for you.}}', { count })
+    : t('{count, plural, one {An in-person seat opened up for you.} other {# in-person seats opened up for you.}}', {
+        count,
+      })
 }
 
 /** Formats a deadline in the event's time zone, and adds the reader's local time in parentheses if it differs. */
@@ -76,5 +80,9 @@ export function formatDeadline(until: Date, timeZone: string, hourCycle: HourCyc
   const timeIn = (zone: string) => `${formatUpcomingDay(until, zone)}, ${formatTime(until, zone, hourCycle)}`
   const here = `${timeIn(timeZone)} ${shortZoneName(timeZone)}`
   if (readerZone === null || zonesShowSameTime(until, timeZone, readerZone)) return here
-  return `${here} (${timeIn(readerZone)} in ${cityOfTimeZone(readerZone)})`
+  return t('{time} ({localTime} in {city})', {
+    time: here,
+    localTime: timeIn(readerZone),
+    city: cityOfTimeZone(readerZone),
+  })
 }

@@ -3,8 +3,8 @@ import { editableColumnsOf, eventRowFromInput, startAndEndInstantsOf } from '#li
 import { eventSettings, type SettingGroup, settingGroups } from '#lib/events/schema-settings'
 import type { EventRow } from '#lib/events/store'
 import { serializeWithRows } from '#lib/events/with/rules'
-import { perLanguage } from '#lib/language'
 import type { Result } from '#lib/result'
+import { tLater } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import type { SeriesFields } from './rules.ts'
 import { type Schedule, seriesDateInWeekOrMonth } from './rules-event-dates.ts'
@@ -13,21 +13,18 @@ import { numberedEventTitleOf } from './rules-titles.ts'
 const { separateSeats: _partOfOnlineSeats, ...others } = eventSettings
 
 /** The settings in which an event can differ from its series. */
-const settings = perLanguage(
-  () =>
-    ({
-      title: { group: 'title', words: { own: 'title' } },
-      summary: { group: 'summary', words: { own: 'summary' } },
-      date: { group: 'time', words: { own: 'date' } },
-      time: { group: 'time', words: { own: 'time' } },
-      mode: { group: 'place', words: { own: 'format' } },
-      ...others,
-      cover: { group: 'cover', words: { own: 'cover picture' } },
-    }) as const,
-)
+const settings = {
+  title: { group: 'title', words: { own: tLater('title') } },
+  summary: { group: 'summary', words: { own: tLater('summary') } },
+  date: { group: 'time', words: { own: tLater('date') } },
+  time: { group: 'time', words: { own: tLater('time') } },
+  mode: { group: 'place', words: { own: tLater('format') } },
+  ...others,
+  cover: { group: 'cover', words: { own: tLater('cover picture') } },
+} as const
 
-export type OwnSetting = keyof ReturnType<typeof settings>
-export const ownSettingNames = Object.keys(settings()) as OwnSetting[]
+export type OwnSetting = keyof typeof settings
+export const ownSettingNames = Object.keys(settings) as OwnSetting[]
 
 type Field = keyof SeriesFields | 'date'
 
@@ -47,18 +44,18 @@ export function overriddenSettingsOf({ ownFields }: { ownFields: readonly string
 }
 
 export function settingGroupsOf(names: readonly OwnSetting[]): SettingGroup[] {
-  return settingGroups.filter((group) => names.some((name) => settings()[name].group === group))
+  return settingGroups.filter((group) => names.some((name) => settings[name].group === group))
 }
 
 /** The names of settings as a phrase, such as "title, place, and seats". */
 export function formatSettingNames(names: readonly OwnSetting[]): string {
-  return joinWithAnd(names.map((name) => settings()[name].words.own))
+  return joinWithAnd(names.map((name) => settings[name].words.own()))
 }
 
 function settingAppliesToMode(name: OwnSetting, mode: unknown): boolean {
   if (name === 'place') return mode !== 'online'
   if (name === 'onlineSeats') return mode === 'hybrid'
-  return settings()[name].group !== 'link' || mode !== 'in-person'
+  return settings[name].group !== 'link' || mode !== 'in-person'
 }
 
 type Values = Readonly<Partial<Record<Field, unknown>>>

@@ -44,23 +44,26 @@ export function monthlyPatternOf(day: string): Pick<Pattern, 'repeat' | 'weekday
   return { repeat: repeats[2 + Math.floor((at.getUTCDate() - 1) / 7)] ?? 'last', weekday }
 }
 
-export const weekdayNames = perLanguage(
-  (): Readonly<Record<Weekday, string>> => ({
-    MO: t('Monday'),
-    TU: t('Tuesday'),
-    WE: t('Wednesday'),
-    TH: t('Thursday'),
-    FR: t('Friday'),
-    SA: t('Saturday'),
-    SU: t('Sunday'),
-  }),
-)
+export const weekdayNames = perLanguage((language) => {
+  const { format } = new Intl.DateTimeFormat(language, { weekday: 'long', timeZone: 'UTC' })
+  // January 1, 2024 was a Monday.
+  const names = weekdays.map((weekday, at) => [weekday, format(Date.UTC(2024, 0, 1 + at))])
+  return Object.fromEntries(names) as Readonly<Record<Weekday, string>>
+})
+
+const patternTexts: Record<Repeat, (weekday: string) => string> = {
+  weekly: (weekday) => t('Every week on {weekday}', { weekday }),
+  'two-weekly': (weekday) => t('Every two weeks on {weekday}', { weekday }),
+  first: (weekday) => t('Every month on the first {weekday}', { weekday }),
+  second: (weekday) => t('Every month on the second {weekday}', { weekday }),
+  third: (weekday) => t('Every month on the third {weekday}', { weekday }),
+  fourth: (weekday) => t('Every month on the fourth {weekday}', { weekday }),
+  last: (weekday) => t('Every month on the last {weekday}', { weekday }),
+}
 
 /** A pattern in words: "Every two weeks on Thursday", "Every month on the second Thursday". */
 export function describePattern({ repeat, weekday }: Pick<Pattern, 'repeat' | 'weekday'>): string {
-  const day = weekdayNames()[weekday]
-  if (repeat === 'weekly') return `Every week on ${day}`
-  return repeat === 'two-weekly' ? `Every two weeks on ${day}` : `Every month on the ${repeat} ${day}`
+  return patternTexts[repeat](weekdayNames()[weekday])
 }
 
 /**

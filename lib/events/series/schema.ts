@@ -8,7 +8,7 @@ import { tLater } from '#lib/translation/t'
 import { maxEventsAhead, repeats, weekdays } from './rules.ts'
 
 const day = z.string().refine(isValidDateString, { error: tLater('Enter the date as 2026-12-10.') })
-const aheadError = () => `Enter a number from 1 to ${maxEventsAhead}.`
+const aheadError = tLater('Enter a number from 1 to {max}.', { max: maxEventsAhead })
 
 const seriesFields = eventFields.omit({ date: true, links: true }).extend({
   repeat: z.enum(repeats, { error: tLater('Choose how often it repeats.') }),
@@ -31,7 +31,7 @@ const seriesFields = eventFields.omit({ date: true, links: true }).extend({
 function withCrossFieldChecks<S extends z.ZodType<z.output<typeof seriesFields>>>(fields: S): z.ZodPreprocess<S> {
   return z.preprocess(
     withoutUnusedFields,
-    fields.refine(hasPlace, placeMissing()).refine(({ from, until }) => !until || until >= from, {
+    fields.refine(hasPlace, placeMissing).refine(({ from, until }) => !until || until >= from, {
       path: ['until'],
       error: tLater('The last date has to be after the first.'),
     }),

@@ -26,7 +26,7 @@ export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Pr
     const seats = await lockSeats(tx, eventId)
     const offer = await lockOffer(tx, id)
     if (!seats || offer?.email !== read.email || eventIdOfTalk(offer) !== eventId)
-      return offerEditConflictError('changed this offer')
+      return offerEditConflictError(t('Someone else just changed this offer.'))
     if (person.removedAt || person.nameHidden)
       return fail('conflict', 'removed', t('That person is blocked, or their name is hidden. Change that first.'))
     const { event, now } = seats
@@ -34,7 +34,11 @@ export async function addWithRowOfTalk(actor: Actor, { id }: { id: string }): Pr
     const { topic } = offer.answers as { topic?: string }
     const rows = [...withRowsOf(event), { name: offer.name, line: topic, offerId: id }]
     if (rows.length > withLimits.rows)
-      return fail('conflict', 'with-full', `“With” already has ${withLimits.rows} rows. Edit the event to remove one.`)
+      return fail(
+        'conflict',
+        'with-full',
+        t('“With” already has {max} rows. Edit the event to remove one.', { max: withLimits.rows }),
+      )
     await tx.event.update({ where: { id: eventId }, data: { with: rows, revision: { increment: 1 }, updatedAt: now } })
     if (event.seriesId) await markSettingsOverridden(tx, eventId, ['with'])
     const withOfferIds = [...new Set([...person.withOfferIds, id])]
