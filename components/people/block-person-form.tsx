@@ -16,10 +16,6 @@ type Props = {
 
 export function BlockPersonForm({ action, personId, removed, self, ahead }: Props): ReactNode {
   if (self) return <p className="text-muted">{t('That’s you. You can’t block yourself, so ask another organizer.')}</p>
-  const seats =
-    ahead === 1
-      ? t('They lose their seat at one upcoming event.')
-      : `They lose their seats at ${ahead} upcoming events.`
   return (
     <SingleButtonForm
       action={action}
@@ -29,11 +25,25 @@ export function BlockPersonForm({ action, personId, removed, self, ahead }: Prop
       <p>
         {removed
           ? t('They can sign in and join again as a member. Seats that went to others stay with them.')
-          : `They’re signed out everywhere right away, and they can no longer sign in or join. ${ahead > 0 ? `${seats} ` : ''}What they wrote stays.`}
+          : blockingText(ahead)}
       </p>
       <SubmitButton variant={removed ? 'secondary' : 'danger'}>
         {removed ? t('Unblock this person') : t('Block this person')}
       </SubmitButton>
     </SingleButtonForm>
   )
+}
+
+function blockingText(seats: number): string {
+  return [
+    t('They’re signed out everywhere right away, and they can no longer sign in or join.'),
+    seats > 0 &&
+      t(
+        '{count, plural, one {They lose their seat at one upcoming event.} other {They lose their seats at # upcoming events.}}',
+        { count: seats },
+      ),
+    t('What they wrote stays.'),
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

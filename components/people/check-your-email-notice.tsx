@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { SentForm } from '#lib/http/handler/form-drafts'
 import { t } from '#lib/translation/t'
@@ -26,11 +27,7 @@ export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props
       </Notice>
       {sentTo ? (
         <p className="wrap-anywhere">
-          You entered{' '}
-          <strong>
-            <bdi>{sentTo.email}</bdi>
-          </strong>
-          .{' '}
+          {tRich('You entered <strong>{email}</strong>.', { strong: <strong />, email: <bdi>{sentTo.email}</bdi> })}{' '}
           <TextLink href={withDraft(again, sentTo.draftId)} className="whitespace-nowrap">
             {t('Wrong address?')}
           </TextLink>
@@ -38,11 +35,15 @@ export function CheckYourEmailNotice({ mailbox, again, sentTo, children }: Props
       ) : null}
       {mailbox ? (
         <p>
-          This site runs in local mode: <TextLink href={mailbox}>your email is here</TextLink>.
+          {tRich('This site runs in local mode: <link>your email is here</link>.', {
+            link: <TextLink href={mailbox} />,
+          })}
         </p>
       ) : null}
       <p className="text-fine text-muted">
-        Nothing after a minute? Check your spam folder, or <TextLink href={again}>try again</TextLink>.
+        {tRich('Nothing after a minute? Check your spam folder, or <link>try again</link>.', {
+          link: <TextLink href={again} />,
+        })}
       </p>
     </div>
   )

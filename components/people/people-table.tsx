@@ -14,7 +14,7 @@ import {
   type PeopleQuery,
   showsSubscriptions,
 } from '#lib/people/view-people-list'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 type Props = {
   people: readonly ListedPerson[]
@@ -47,7 +47,7 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
       columns={[
         { label: t('Name') },
         { label: t('Email') },
-        { label: subscriptions ? t('Signed up on') : t('Role') },
+        { label: subscriptions ? tIn('on which page', 'Signed up on') : t('Role') },
         { label: show === 'unsubscribed' ? t('Ended') : t('Since') },
       ]}
       rows={people.map((person) => ({
@@ -57,7 +57,7 @@ export function PeopleTable({ people, caption, listQuery: { search, show }, self
             <TextLink className="title-link" href={paths.organizePerson(person.id)}>
               <bdi>{person.name || t('No name yet')}</bdi>
             </TextLink>
-            {person.id === self ? <span className="font-normal text-muted"> (you)</span> : null}
+            {person.id === self ? <span className="font-normal text-muted"> {t('(you)')}</span> : null}
             {person.nameHidden ? (
               <span className="block font-normal text-fine text-muted">{t('Hidden from others')}</span>
             ) : null}

@@ -32,9 +32,9 @@ export function ProfileForm({ name, timeZone, zones, action }: Props): ReactNode
     <form action={submit} className="grid max-w-[28rem] gap-5">
       <FormErrors failure={failure} />
       {state.saved ? <FlashMessage key={state.at} title={t('Saved.')} /> : null}
-      <TextInput key={`name ${typed.name}`} {...field('name')} label={t('Name')} autoComplete="name" required />
+      <TextInput key={`name-${typed.name}`} {...field('name')} label={t('Name')} autoComplete="name" required />
       <AutocompleteInput
-        key={`zone ${typed.timeZone}`}
+        key={`zone-${typed.timeZone}`}
         {...field('timeZone')}
         label={t('Time zone')}
         hint={t('Leave blank to use your device’s.')}

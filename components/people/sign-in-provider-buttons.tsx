@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 
 type Props = {
   providers: readonly { id: string; name: string }[]
@@ -16,7 +17,7 @@ export function SignInProviderButtons({ providers, to = '' }: Props): ReactNode 
         <form key={id} method="post" action={paths.api.signInWith(id)}>
           <input type="hidden" name="to" value={to} />
           <SubmitButton variant="secondary" wide>
-            Continue with {name}
+            {t('Continue with {provider}', { provider: name })}
           </SubmitButton>
         </form>
       ))}

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatMonthAndDay, formatTime } from '#lib/date-format'
 import type { SessionView } from '#lib/people/view'
@@ -29,7 +30,10 @@ export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Prop
             <span className="min-w-0">
               <span className="font-semibold">{device}</span>
               <span className="fact block text-muted">
-                Signed in {at(createdAt)}. Last used around {at(seenAt)}.
+                {tRich('Signed in {signedInAt}. Last used around {usedAt}.', {
+                  signedInAt: at(createdAt),
+                  usedAt: at(seenAt),
+                })}
               </span>
             </span>
             {current ? (
@@ -38,7 +42,7 @@ export function SignedInDevices({ sessions, zone, end, endOthers, endAll }: Prop
               <form action={end}>
                 <input type="hidden" name="sessionId" value={id} />
                 <SubmitButton variant="secondary" size="small">
-                  Sign out<span className="sr-only"> of {device}</span>
+                  {tRich('Sign out<hidden> of {device}</hidden>', { hidden: <span className="sr-only" />, device })}
                 </SubmitButton>
               </form>
             )}

@@ -7,12 +7,17 @@ export function BackupPrivacyText({ daily }: { daily: boolean }): ReactNode {
     <>
       <p>
         {daily
-          ? `We back up the whole database once a day. Each of our servers keeps its newest ${keptBackups} daily backups, so with one server they reach back two weeks.`
+          ? t(
+              'We back up the whole database once a day. Each of our servers keeps its newest {keptBackups} daily backups, so with one server they reach back two weeks.',
+              { keptBackups },
+            )
           : t(
               'This site isn’t making daily backups by itself right now. Any that it made earlier may still exist.',
             )}{' '}
-        The site also makes a backup before an upgrade, and when the people who run it ask for one. It keeps the newest{' '}
-        {keptBackups} of each kind.
+        {t(
+          'The site also makes a backup before an upgrade, and when the people who run it ask for one. It keeps the newest {keptBackups} of each kind.',
+          { keptBackups },
+        )}
       </p>
       <p>
         {t(

@@ -15,7 +15,7 @@ export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode
     <form action={submit} className="grid gap-5">
       <FormErrors failure={failure} scope="forget" />
       <Checkbox
-        key={`words ${typed.words}`}
+        key={`words-${typed.words}`}
         scope="forget"
         name="words"
         label={t('Delete the text of my topics and notes, too')}
@@ -25,7 +25,7 @@ export function DeleteAccountForm({ action }: { action: FormAction }): ReactNode
         defaultChecked={typed.words === 'on'}
       />
       <TextInput
-        key={`email ${typed.email}`}
+        key={`email-${typed.email}`}
         {...field('email')}
         type="email"
         label={t('Type your email address to confirm')}

@@ -11,14 +11,14 @@ export function RetentionTable({ kept }: { kept: readonly RetentionRule[] }): Re
       caption={t('What we delete automatically, and when')}
       columns={[{ label: t('What') }, { label: t('How long') }, { label: t('Why') }]}
       rows={kept.map(({ what, why, seconds }) => ({
-        key: what,
+        key: what(),
         cells: [
-          <span key="what">{what}</span>,
+          <span key="what">{what()}</span>,
           <strong key="long" className="font-semibold sm:whitespace-nowrap">
             {formatRetention(seconds)}
           </strong>,
           <span key="why" className="text-muted">
-            {why}
+            {why()}
           </span>,
         ],
       }))}

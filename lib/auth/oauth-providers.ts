@@ -13,6 +13,7 @@ export function nextAuthProviderConfigOf(provider: SignInProvider): OAuthConfig<
     return {
       ...common,
       wellKnown: `${provider.issuer.replace(/\/$/, '')}/.well-known/openid-configuration`,
+      // Not translated: OAuth scopes.
       authorization: { params: { scope: 'openid email profile' } },
       idToken: true,
       checks: ['pkce', 'state', 'nonce'],

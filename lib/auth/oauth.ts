@@ -114,6 +114,7 @@ async function callNextAuth(
   })
   const lines = (headers.get('Set-Cookie') ?? []) as string[]
   return {
+    // Not translated: the name of a header.
     location: (headers.get('Location') as string | undefined) ?? null,
     cookies: Object.fromEntries(lines.flatMap((line) => [...new URLSearchParams(line.slice(0, line.indexOf(';')))])),
   }

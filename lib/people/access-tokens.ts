@@ -18,7 +18,7 @@ export async function makeAccessToken(actor: Actor, name: string): Promise<Resul
       return fail(
         'conflict',
         'too-many-tokens',
-        `You already have ${maxTokensPerPerson} access tokens. Revoke one first.`,
+        t('You already have {max} access tokens. Revoke one first.', { max: maxTokensPerPerson }),
       )
     const { token, hash } = newAccessToken()
     await tx.accessToken.create({ data: { id: newId(), personId: actor.id, name, hash } })

@@ -13,6 +13,8 @@ import {
 } from './schema.ts'
 import { reportBody } from './schema-conduct-reports.ts'
 
+// Not translated in this file: the API's document stays English.
+
 const emptyObject = z.strictObject({})
 const signInRefusals = { 403: ['removed'], 422: ['name-needed'] } as const
 

@@ -12,7 +12,8 @@ import { signInMinutes, signInTokenScope } from './rules.ts'
 import * as store from './store.ts'
 
 /** Stands in for the browser hash in command-line sign-ins. No browser has it, so only the link works, not the code. */
-const commandLineBrowser = () => 'the command line'
+// Not translated: it is stored and compared.
+const commandLineBrowser = 'the command line'
 
 /**
  * Makes the person with this address an organizer, for `npm run organizer`. Returns a sign-in link, in case email
@@ -20,7 +21,8 @@ const commandLineBrowser = () => 'the command line'
  */
 export async function makeOrganizer(address: string): Promise<Result<{ email: string; link: string }>> {
   const email = parse(emailAddress, address)
-  if (!email.ok) return fail('invalid', 'invalid', t('That doesn’t look like an email address.'))
+  // Not translated: only a command prints it.
+  if (!email.ok) return fail('invalid', 'invalid', 'That doesn’t look like an email address.')
   return transaction(async (tx) => {
     await promoteToOrganizer(tx, email.value)
     return ok({ email: email.value, link: await createSignInLink(tx, email.value) })
@@ -53,10 +55,10 @@ async function createSignInLink(tx: Tx, email: string): Promise<string> {
   const expiresAt = new Date(now.getTime() + signInMinutes * 60_000)
   const id = await store.createSignInRequest(tx, {
     email,
-    browser: commandLineBrowser(),
+    browser: commandLineBrowser,
     returnTo: paths.organize(),
     expiresAt,
   })
-  await store.endSignInRequests(tx, { email, browser: commandLineBrowser(), except: id, now })
+  await store.endSignInRequests(tx, { email, browser: commandLineBrowser, except: id, now })
   return env().siteUrl + paths.signInLink(makeToken(id, expiresAt, signInTokenScope({ email })))
 }

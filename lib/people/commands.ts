@@ -10,7 +10,6 @@ import { paths } from '#lib/paths'
 import { notify } from '#lib/realtime/notify-and-listen'
 import { fail, ok, organizersOnly, type Result, signInFirst } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { handOver } from './commands-handover.ts'
 import {
   checkRoleChange,
@@ -227,7 +226,7 @@ export async function signInLocally(role: 'organizer' | 'member', userAgent: str
 
 function wrongSignInCodeError(left: number): ReturnType<typeof fail> {
   if (left <= 0) return signInRequestEndedError()
-  const message = `That’s not the right code. ${formatCount(left, 'try', 'tries')} left.`
+  const message = t('That’s not the right code. {left, plural, one {# try left.} other {# tries left.}}', { left })
   return fail('invalid', 'wrong-code', message, { fields: { code: [message] } })
 }
 

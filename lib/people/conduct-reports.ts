@@ -92,14 +92,14 @@ export const reportMails: Pick<MailTemplates, 'report-filed'> = {
     const open = report ? await countOpenReports(report.createdAt) : 0
     if (open === 0) return null
     return renderMail(
-      open === 1 ? t('New report') : `${open} new reports`,
+      t('{count, plural, one {New report} other {# new reports}}', { count: open }),
       await getSite(visitor),
       [
         {
-          text:
-            open === 1
-              ? t('Someone sent a report under the code of conduct. You can only read it on the site.')
-              : `${open} new reports came in under the code of conduct. You can only read them on the site.`,
+          text: t(
+            '{count, plural, one {Someone sent a report under the code of conduct. You can only read it on the site.} other {# new reports came in under the code of conduct. You can only read them on the site.}}',
+            { count: open },
+          ),
         },
         {
           link: {

@@ -39,7 +39,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const site = await getSite(visitor)
     const link = env().siteUrl + paths.signInLink(makeToken(request.id, request.expiresAt, signInTokenScope(request)))
     return renderMail(
-      `Sign in to ${isolateBidi(site.name)}`,
+      t('Sign in to {community}', { community: isolateBidi(site.name) }),
       site,
       [
         { text: t('Here’s your sign-in link.') },
@@ -61,11 +61,13 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const site = await getSite(visitor)
     if (change.oldIsGone)
       return renderMail(
-        `Your email address is about to change: ${isolateBidi(site.name)}`,
+        t('Your email address is about to change: {community}', { community: isolateBidi(site.name) }),
         site,
         [
           {
-            text: `Someone signed in as you says that this mailbox is gone, and wants to use ${change.newEmail} instead.`,
+            text: t('Someone signed in as you says that this mailbox is gone, and wants to use {email} instead.', {
+              email: change.newEmail,
+            }),
           },
           { text: t('Not you? You have three days to stop it. That also signs them out.') },
           { link: { label: t('Review or stop it'), url: addressLink(change, 'old') } },
@@ -73,10 +75,14 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         becauseHasAccount(),
       )
     return renderMail(
-      `Confirm your email change: ${isolateBidi(site.name)}`,
+      t('Confirm your email change: {community}', { community: isolateBidi(site.name) }),
       site,
       [
-        { text: `Someone signed in as you wants to change your email address to ${change.newEmail}.` },
+        {
+          text: t('Someone signed in as you wants to change your email address to {email}.', {
+            email: change.newEmail,
+          }),
+        },
         { text: t('Nothing changes until you confirm from both addresses. We emailed the new one too.') },
         { link: { label: t('Review and confirm'), url: addressLink(change, 'old') } },
         {
@@ -93,10 +99,14 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     if (!change) return null
     const site = await getSite(visitor)
     return renderMail(
-      `Confirm your new email address: ${isolateBidi(site.name)}`,
+      t('Confirm your new email address: {community}', { community: isolateBidi(site.name) }),
       site,
       [
-        { text: `Someone with an account at ${isolateBidi(site.name)} wants to use this email address.` },
+        {
+          text: t('Someone with an account at {community} wants to use this email address.', {
+            community: isolateBidi(site.name),
+          }),
+        },
         { link: { label: t('Review and confirm'), url: addressLink(change, 'new') } },
         { small: t('This link works for 24 hours. Not you? Ignore this email, and nothing changes.') },
       ],
@@ -111,7 +121,9 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     // Without the old mailbox, the result comes days after the last click, so the new address is told.
     if (to === change.newEmail)
       return renderMail(
-        `Your email address ${isDone ? 'has changed' : 'didn’t change'}: ${isolateBidi(site.name)}`,
+        isDone
+          ? t('Your email address has changed: {community}', { community: isolateBidi(site.name) })
+          : t('Your email address didn’t change: {community}', { community: isolateBidi(site.name) }),
         site,
         [
           {
@@ -126,14 +138,17 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
         becauseHasAccount(),
       )
     if (!isDone) return null
-    const whom = site.contactEmail ? `write to ${site.contactEmail}` : 'tell an organizer'
     return renderMail(
-      `Your email address has changed: ${isolateBidi(site.name)}`,
+      t('Your email address has changed: {community}', { community: isolateBidi(site.name) }),
       site,
       [
         { text: t('Your account has a new email address. You can’t sign in with this one anymore.') },
         { text: t('Links in earlier emails to this address no longer work, and other browsers were signed out.') },
-        { small: `Not you? Please ${whom} right away.` },
+        {
+          small: site.contactEmail
+            ? t('Not you? Please write to {email} right away.', { email: site.contactEmail })
+            : t('Not you? Please tell an organizer right away.'),
+        },
       ],
       t('You got this email because this was the email address of your account.'),
     )
@@ -144,16 +159,25 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const site = await getSite(visitor)
     const from = (await findPerson(db(), fromId))?.name
     return renderMail(
-      `You’re taking over: ${isolateBidi(site.name)}`,
+      t('You’re taking over: {community}', { community: isolateBidi(site.name) }),
       site,
       [
         {
-          text: `${from ? isolateBidi(from) : 'An organizer'} has left the organizers, and you’re taking over. You’ll get the calendar invites for their events.`,
+          text: from
+            ? t(
+                '{name} has left the organizers, and you’re taking over. You’ll get the calendar invites for their events.',
+                { name: isolateBidi(from) },
+              )
+            : t(
+                'An organizer has left the organizers, and you’re taking over. You’ll get the calendar invites for their events.',
+              ),
         },
-        { text: `Events say “Hosted by ${isolateBidi(site.hosts || site.name)}”.` },
+        { text: t('Events say “Hosted by {hosts}”.', { hosts: isolateBidi(site.hosts || site.name) }) },
         {
           text: site.contactEmail
-            ? `The contact address is ${site.contactEmail}. Everyone can see it, and replies go there.`
+            ? t('The contact address is {email}. Everyone can see it, and replies go there.', {
+                email: site.contactEmail,
+              })
             : t('The site has no contact address.'),
         },
         { link: { label: t('Review settings'), url: env().siteUrl + paths.organizeSettings() } },
@@ -168,7 +192,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
     const home = env().siteUrl
     return role === 'organizer'
       ? renderMail(
-          `You’re an organizer now: ${isolateBidi(site.name)}`,
+          t('You’re an organizer now: {community}', { community: isolateBidi(site.name) }),
           site,
           [
             { text: t('You’re an organizer now. You can plan events, publish notes, and help members.') },
@@ -178,7 +202,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
           organizerFooter(),
         )
       : renderMail(
-          `You’re no longer an organizer: ${isolateBidi(site.name)}`,
+          t('You’re no longer an organizer: {community}', { community: isolateBidi(site.name) }),
           site,
           [
             { text: t('You’re no longer an organizer. You’re still a member, and you keep your RSVPs.') },
@@ -190,7 +214,7 @@ export const peopleMails: Pick<MailTemplates, Kinds> = {
   farewell: async () => {
     const site = await getSite(visitor)
     return renderMail(
-      `Your data is deleted: ${isolateBidi(site.name)}`,
+      t('Your data is deleted: {community}', { community: isolateBidi(site.name) }),
       site,
       [
         { text: t('We deleted your account, your name, and your email address. This is our last email.') },

@@ -14,11 +14,14 @@ export function suggestHostAndContact(site: HostAndContact, from: Organizer, suc
   }
 }
 
+/** Knows the "and" of only the site's language and English, since "y" and "e" also occur within surnames. */
+const betweenNames = () => new RegExp(`,? and |${joinWithAnd(['A', 'B']).slice(1, -1)}|[,&]`)
+
 function replaceHost(hosts: string, from: string, successor: string): string {
   // A name can itself contain a separator, as in "Ana Lima, PhD".
   if (from && hosts === from) return successor
   const names = hosts
-    .split(/,? and |[,&]/)
+    .split(betweenNames())
     .map((name) => name.trim())
     .filter(Boolean)
   const find = (fullName: string) => [fullName, fullName.split(' ')[0]].find((name) => name && names.includes(name))

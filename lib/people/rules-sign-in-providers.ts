@@ -7,22 +7,36 @@ import { personName } from './schema.ts'
 export type ProviderProfile = { email?: unknown; email_verified?: unknown; name?: unknown }
 
 export function providerUnreachableError(provider: string): ReturnType<typeof fail> {
-  return fail('conflict', 'provider-down', `We couldn’t reach ${provider}. Try again, or use your email.`)
+  return fail(
+    'conflict',
+    'provider-down',
+    t('We couldn’t reach {provider}. Try again, or use your email.', { provider }),
+  )
 }
 
 /** The refusal if someone cancels at the provider, or the provider doesn't let them in. */
 export function providerRefusedError(provider: string): ReturnType<typeof fail> {
-  return fail('conflict', 'provider-refused', `${provider} didn’t sign you in. Try again, or use your email.`)
+  return fail(
+    'conflict',
+    'provider-refused',
+    t('{provider} didn’t sign you in. Try again, or use your email.', { provider }),
+  )
 }
 
 /** The refusal if the provider's callback doesn't match a pending sign-in of this browser. */
 export function providerSignInExpiredError(provider: string): ReturnType<typeof fail> {
-  const message = `That sign-in with ${provider} expired, or you started another one. Try again, or use your email.`
+  const message = t('That sign-in with {provider} expired, or you started another one. Try again, or use your email.', {
+    provider,
+  })
   return fail('conflict', 'provider-expired', message)
 }
 
 export function providerBadResponseError(provider: string): ReturnType<typeof fail> {
-  return fail('conflict', 'provider-failed', `Signing in with ${provider} didn’t work. Try again, or use your email.`)
+  return fail(
+    'conflict',
+    'provider-failed',
+    t('Signing in with {provider} didn’t work. Try again, or use your email.', { provider }),
+  )
 }
 
 export function cookiesNeededError(): ReturnType<typeof fail> {
@@ -41,10 +55,14 @@ export function checkProviderProfile(
   const isPlain = typeof profile.email === 'string' && /^[\x21-\x7e]+$/.test(profile.email)
   const email = emailAddress.safeParse(isPlain ? profile.email : undefined)
   if (!email.success)
-    return fail('conflict', 'no-address', `${provider} didn’t share your email address. Enter it here instead.`)
+    return fail(
+      'conflict',
+      'no-address',
+      t('{provider} didn’t share your email address. Enter it here instead.', { provider }),
+    )
   // Some providers send `email_verified` as a string. If it is missing, the address counts as unverified.
   if (profile.email_verified !== true && profile.email_verified !== 'true') {
-    const message = `${provider} hasn’t verified your email address. We can email you a link instead.`
+    const message = t('{provider} hasn’t verified your email address. We can email you a link instead.', { provider })
     return fail('conflict', 'unverified-address', message)
   }
   return ok({ email: email.data, name: personName.safeParse(profile.name).data ?? null })

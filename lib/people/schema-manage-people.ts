@@ -32,7 +32,7 @@ export const newOrganizerBody = z.object({ email: emailAddress, name: optional(l
 /** The form with which an organizer leaves. `revision` is that of the site's settings, as the form showed them. */
 export const handoverBody = z.object({
   personId: id,
-  successorId: z.guid('Choose who takes over.'),
+  successorId: z.guid({ error: tLater('Choose who takes over.') }),
   hosts: hostsText,
   contactEmail: optional(emailAddress),
   revision: z.coerce.number().int(),

@@ -1,31 +1,32 @@
-import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
-const browserPatterns = perLanguage((): readonly [RegExp, string][] => [
-  [/Edg(?:e|A|iOS)?\//, t('Edge')],
-  [/OPR\/|Opera/, t('Opera')],
-  [/SamsungBrowser\//, t('Samsung Internet')],
-  [/Firefox\/|FxiOS\//, t('Firefox')],
-  [/Chrome\/|CriOS\/|Chromium\//, t('Chrome')],
-  [/Safari\//, t('Safari')],
-])
+// Not translated: names of products.
+const browserPatterns: readonly [RegExp, string][] = [
+  [/Edg(?:e|A|iOS)?\//, 'Edge'],
+  [/OPR\/|Opera/, 'Opera'],
+  [/SamsungBrowser\//, 'Samsung Internet'],
+  [/Firefox\/|FxiOS\//, 'Firefox'],
+  [/Chrome\/|CriOS\/|Chromium\//, 'Chrome'],
+  [/Safari\//, 'Safari'],
+]
 
-const systemPatterns = perLanguage((): readonly [RegExp, string][] => [
+// Not translated: names of products.
+const systemPatterns: readonly [RegExp, string][] = [
   [/iPhone|iPod/, 'iPhone'],
   [/iPad/, 'iPad'],
-  [/Android/, t('Android')],
+  [/Android/, 'Android'],
   [/CrOS/, 'ChromeOS'],
-  [/Windows/, t('Windows')],
-  [/Macintosh|Mac OS X/, t('Mac')],
-  [/Linux|X11/, t('Linux')],
-])
+  [/Windows/, 'Windows'],
+  [/Macintosh|Mac OS X/, 'Mac'],
+  [/Linux|X11/, 'Linux'],
+]
 
 /** Returns a label like "Firefox on Windows". Order matters: Edge claims to be Chrome, which claims to be Safari. */
 export function deviceLabelOf(userAgent: string): string {
   const find = (list: readonly [RegExp, string][]) => list.find(([sign]) => sign.test(userAgent))?.[1]
-  const [program, system] = [find(browserPatterns()), find(systemPatterns())]
-  if (program && system) return `${program} on ${system}`
-  return program ?? (system ? `A program on ${system}` : t('Unknown program'))
+  const [program, system] = [find(browserPatterns), find(systemPatterns)]
+  if (program && system) return t('{program} on {system}', { program, system })
+  return program ?? (system ? t('A program on {system}', { system }) : t('Unknown program'))
 }
 
 /** A session in the account settings. `current` is true for the session that made this request. */

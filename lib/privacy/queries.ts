@@ -2,9 +2,11 @@ import type { Actor } from '#lib/auth/actor'
 import { closingRoundTitle } from '#lib/board/model/state'
 import { db, readDatabaseTime, transaction } from '#lib/db/client'
 import { guestState } from '#lib/events/guests/rules'
+import { translateMailError } from '#lib/mail/stored-errors'
 import { findUnsubscribedAt } from '#lib/people/subscriptions/store'
 import { ok, type Result, signInFirst } from '#lib/result'
 import { getSite } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { isRecentSignIn, visibleTopicTitleFor } from './rules.ts'
 import * as store from './store-data-download.ts'
 import { countOrganizers, listEmailAddressesOfPerson, readSessionStart } from './store-delete-person.ts'
@@ -64,7 +66,7 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
     const meetings = await store.readEventsById(tx, carried)
     const at = (await readDatabaseTime(tx)).toISOString()
     return ok({
-      about: `Everything ${community} keeps about you, as of ${at}.`,
+      about: t('Everything {community} keeps about you, as of {time}.', { community, time: at }),
       profile,
       sessions,
       addressChanges,
@@ -82,10 +84,11 @@ export async function getOwnData(actor: Actor): Promise<Result<OwnData>> {
       signInMailsAskedFor: signIns,
       mailsToYou: mails.map(({ payload, ...mail }) => ({
         ...mail,
+        lastError: mail.lastError && translateMailError(mail.lastError),
         ...organizerNotesInMailPayload(payload as Payload),
       })),
       messagesToConnectedPrograms: await store.readWebhookMessages(tx, actor.id),
-      addressesThatDidNotWork: undeliverable,
+      addressesThatDidNotWork: undeliverable.map((row) => ({ ...row, reason: translateMailError(row.reason) })),
       boards: boards.map(({ boardId, board, votes, thumbs, lines, topics, hidden, ...mine }) => ({
         event: board.event,
         ...mine,

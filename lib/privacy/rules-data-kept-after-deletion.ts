@@ -1,6 +1,8 @@
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
+// Not translated in this file: the names of tables and columns.
+
 /** The privacy page shows `what`. A test compares `columns` with the database, so that no new column is forgotten. */
 export type StoredData = { what: string; columns: readonly string[] }
 
@@ -11,27 +13,27 @@ export type StoredData = { what: string; columns: readonly string[] }
 export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
   {
     what: t('Your email address, your name, and your time zone if you chose one.'),
-    columns: [t('Person.email'), t('Person.name'), t('Person.timeZone')],
+    columns: ['Person.email', 'Person.name', 'Person.timeZone'],
   },
   {
     what: t('When you became a member, whether you’re an organizer, and whether you’ve ever signed in.'),
-    columns: [t('Person.createdAt'), t('Person.role'), t('Person.hasSignedIn')],
+    columns: ['Person.createdAt', 'Person.role', 'Person.hasSignedIn'],
   },
   {
     what: t('Whether members can find you in the search.'),
-    columns: [t('Person.findable'), 'SearchItem.*'],
+    columns: ['Person.findable', 'SearchItem.*'],
   },
-  { what: t('How often you replaced the address of your own calendar.'), columns: [t('Person.calendarGeneration')] },
+  { what: t('How often you replaced the address of your own calendar.'), columns: ['Person.calendarGeneration'] },
   {
     what: t('Whether and when an organizer blocked you, and whether one hid your name.'),
-    columns: [t('Person.removedAt'), t('Person.nameHidden')],
+    columns: ['Person.removedAt', 'Person.nameHidden'],
   },
-  { what: t('The tags that organizers gave you, such as “speaker”.'), columns: [t('Person.tags')] },
+  { what: t('The tags that organizers gave you, such as “speaker”.'), columns: ['Person.tags'] },
   {
     what: t(
       'Your RSVPs: for which events, when you made them, how you join, how many people you bring, your answers to questions, topics that wait for your RSVP’s approval, whether the event’s page names you, your place on a waitlist, when you canceled, which reminders we sent, when you said you’re still coming, when you were checked in and under which name, which guest on the board used the same browser, your rating of the event and your comment, when you answered in your calendar, and your browser’s time zone.',
     ),
-    columns: [t('Rsvp.*')],
+    columns: ['Rsvp.*'],
   },
   {
     what: t(
@@ -39,11 +41,11 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
     ),
     columns: ['WalkIn.*'],
   },
-  { what: t('If an organizer imported your RSVP: where their list is from.'), columns: [t('Rsvp.importedFrom')] },
+  { what: t('If an organizer imported your RSVP: where their list is from.'), columns: ['Rsvp.importedFrom'] },
   { what: t('The series you’re counted in for by default, and since when.'), columns: ['SeriesRegular.*'] },
   {
     what: t('The events and series that you organize, and the calendar invites that we sent you for them.'),
-    columns: [t('Owner.*'), 'OrganizerInvite.*'],
+    columns: ['Owner.*', 'OrganizerInvite.*'],
   },
   {
     what: t(
@@ -61,7 +63,7 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
   },
   {
     what: t('Which of the talks you offered an organizer added to an event’s page, under “With”.'),
-    columns: [t('Person.withOfferIds')],
+    columns: ['Person.withOfferIds'],
   },
   {
     what: t(
@@ -81,14 +83,14 @@ export const storedUntilDeletion = perLanguage((): readonly StoredData[] => [
   },
   {
     what: t('The topics you proposed and the notes you wrote, with the time, and the actions you took on.'),
-    columns: [t('Topic.*'), t('Line.*')],
+    columns: ['Topic.*', 'Line.*'],
   },
-  { what: t('Your votes and thumbs.'), columns: [t('Vote.*'), 'MergedVote.*', t('Thumb.*')] },
+  { what: t('Your votes and thumbs.'), columns: ['Vote.*', 'MergedVote.*', 'Thumb.*'] },
   {
     what: t(
       'The links you suggested for the library, with what you wrote about them, until an organizer decides. Only organizers see who suggested one.',
     ),
-    columns: [t('Suggestion.*')],
+    columns: ['Suggestion.*'],
   },
   {
     what: t('A record of what you did on each board, and when. It has numbers, but no names or text.'),

@@ -1,4 +1,4 @@
-import { isHiddenUntilVoting, type Stage } from '#lib/board/model/state'
+import { isHiddenUntilVoting, type Stage, takenBackTitle } from '#lib/board/model/state'
 import { HIDDEN_TEXT } from '#lib/board/view/hidden-texts'
 import { SECRET_TEXT } from '#lib/board/view/secret-topics'
 import { fail } from '#lib/result'
@@ -24,6 +24,7 @@ type Topic = {
   title: string
   status: string
   hidden: boolean
+  takenBack: boolean
   carriedTopicId: string | null
   author: { personId: string | null }
   board: { stage: Stage; topicsHidden: boolean }
@@ -34,12 +35,14 @@ type Topic = {
  * or still secret topic is shown only to its author.
  */
 export function visibleTopicTitleFor(personId: string): (topic: Topic) => string {
-  return ({ title, status, hidden, author, carriedTopicId, board }) => {
+  return ({ title, status, hidden, takenBack, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title
     if (status === 'removed') return t('A topic that is no longer on the board')
     if (hidden) return HIDDEN_TEXT()
     return isHiddenUntilVoting({ stage: board.stage, settings: board }, { carried: carriedTopicId })
       ? SECRET_TEXT()
-      : title
+      : takenBack
+        ? takenBackTitle()
+        : title
   }
 }

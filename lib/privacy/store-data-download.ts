@@ -120,7 +120,9 @@ export async function readNotesRequests(tx: Tx, addresses: readonly string[]) {
 export async function readBoardParticipations(tx: Tx, personId: string) {
   const author = { select: { personId: true } } as const
   const board = { select: { stage: true, topicsHidden: true } } as const
-  const topic = { select: { title: true, status: true, hidden: true, carriedTopicId: true, author, board } } as const
+  const topic = {
+    select: { title: true, status: true, hidden: true, takenBack: true, carriedTopicId: true, author, board },
+  } as const
   return tx.participant.findMany({
     where: { personId },
     select: {

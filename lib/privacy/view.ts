@@ -9,44 +9,44 @@ export const cookies = perLanguage((): readonly KnownCookie[] => [
   {
     name: 'session',
     purpose: t('Keeps you signed in. It names your session and holds nothing else.'),
-    lasts: '90 days from your last visit',
+    lasts: t('90 days from your last visit'),
   },
   {
     name: 'browser',
     purpose: t(
       'A random number. It brings back what you typed when a form couldn’t be accepted, and sign-in codes work only with it.',
     ),
-    lasts: 'one year',
+    lasts: t('one year'),
   },
   {
     name: 'known',
     purpose: t(
       'Marks a browser that has signed in with an email address, without naming the address, so no one can lock you out by requesting your sign-in emails.',
     ),
-    lasts: 'one year',
+    lasts: t('one year'),
   },
   {
     name: 'provider',
     purpose: t(
       'Used while you sign in with another account, to match its answer to you and bring you back to your page.',
     ),
-    lasts: '15 minutes',
+    lasts: t('15 minutes'),
   },
   {
     name: 'guest',
     purpose: t('Keeps you on a board as the same guest. One for each board you join without an account.'),
-    lasts: '30 days',
+    lasts: t('30 days'),
   },
   {
     name: 'seat',
     purpose: t(
       'Remembers the invitation that you saved a seat with, to show your seat and fill in your name on the board. One for each event. “Not you?” deletes it.',
     ),
-    lasts: 'until a week after the event',
+    lasts: t('until a week after the event'),
   },
   {
     name: 'theme',
     purpose: t('Remembers your choice of light or dark colors. It’s only there once you choose.'),
-    lasts: 'one year',
+    lasts: t('one year'),
   },
 ])

@@ -54,7 +54,12 @@ export default async function SettingsPage(): Promise<ReactNode> {
     currentSite(),
     getCalendarToken(actor),
   ])
-  const calendar = token && calendarSubscribeLinks(env().siteUrl + paths.ownCalendar(token), `My events, ${site.name}`)
+  const calendar =
+    token &&
+    calendarSubscribeLinks(
+      env().siteUrl + paths.ownCalendar(token),
+      t('My events, {community}', { community: site.name }),
+    )
   const zone = actor.timeZone ?? site.timeZone
   return (
     <Page width="text">
@@ -109,7 +114,7 @@ export default async function SettingsPage(): Promise<ReactNode> {
       </Section>
       <Section title={t('Your data')}>
         <p className="mb-5 max-w-[36rem] text-muted">
-          Download everything we keep about you, or delete your account.{' '}
+          {t('Download everything we keep about you, or delete your account.')}{' '}
           <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
         </p>
         <div className="flex flex-wrap gap-3">

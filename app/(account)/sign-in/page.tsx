@@ -22,10 +22,11 @@ export default async function SignInPage({ searchParams }: PageProps<'/sign-in'>
   if ((await currentActor()).kind === 'member') redirect(target ?? paths.settings())
   const draft = await currentFormDraft('sign-in', draftId)
   const suggests = target?.split('?')[0] === paths.suggest()
-  const why = suggests ? 'Sign in to suggest a link, so that the organizers know who it’s from. ' : ''
+  const why = t('Sign in to suggest a link, so that the organizers know who it’s from.')
+  const how = t('No password. We’ll email you a link and a code.')
   return (
     <Page width="narrow">
-      <PageHeader title={t('Sign in')} lead={`${why}No password. We’ll email you a link and a code.`} />
+      <PageHeader title={t('Sign in')} lead={suggests ? `${why} ${how}` : how} />
       <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signIn()} className="grid gap-5">

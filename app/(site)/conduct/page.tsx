@@ -41,7 +41,7 @@ export default async function ConductPage({ searchParams }: PageProps<'/conduct'
         ) : (
           <>
             <p className="mb-6 max-w-[44rem] text-muted">
-              {whoReadsReportsText(readers)} We don’t record who was signed in.
+              {whoReadsReportsText(readers)} {t('We don’t record who was signed in.')}
             </p>
             <Card>
               <IncidentReportForm draft={draft} />
@@ -59,5 +59,8 @@ function whoReadsReportsText(readers: number): string {
     ? t(
         'Only the person who runs this site reads your report. Is it about them? Then talk to someone you trust instead. They get an email that a report came in, but not what it says.',
       )
-    : `All ${readers} organizers can read your report, and no one else. Is it about one of them? Then talk to another one you trust instead. They get an email that a report came in, but not what it says.`
+    : t(
+        'All {readers} organizers can read your report, and no one else. Is it about one of them? Then talk to another one you trust instead. They get an email that a report came in, but not what it says.',
+        { readers },
+      )
 }

@@ -8,6 +8,7 @@ import { RetainedDataList } from '#components/privacy/retained-data-list.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { splitEmailAddress } from '#components/ui/mailto.ts'
 import { ObfuscatedEmailAddress } from '#components/ui/obfuscated-email-address.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { env } from '#lib/env'
@@ -35,6 +36,7 @@ export default async function PrivacyPage(): Promise<ReactNode> {
     getSiteTextsWithResolvedLinks(actor),
     getBackupStatus(actor),
   ])
+  const email = site.contactEmail ? <ObfuscatedEmailAddress {...splitEmailAddress(site.contactEmail)} /> : null
   return (
     <Page>
       <PageHeader
@@ -77,8 +79,10 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         <Prose>
           <RetainedDataList lasting={storedUntilDeletion()} />
           <p>
-            If you joined a board as a guest, your name can stay there until an organizer removes it. To ask for that,{' '}
-            <ContactLink contact={site.contactEmail} />.
+            {t('If you joined a board as a guest, your name can stay there until an organizer removes it.')}{' '}
+            {email
+              ? tRich('To ask for that, email {email}.', { email })
+              : t('To ask for that, talk to the organizers.')}
           </p>
           <p>
             {t(
@@ -118,8 +122,10 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         <Section title={t('Signing in with another account')}>
           <Prose>
             <p>
-              If you sign in with {joinWithOr(providers)}, that service learns that you use this site, and tells us your
-              name and email address. We keep nothing more than when you sign in by email.
+              {t(
+                'If you sign in with {providers}, that service learns that you use this site, and tells us your name and email address. We keep nothing more than when you sign in by email.',
+                { providers: joinWithOr(providers) },
+              )}
             </p>
           </Prose>
         </Section>
@@ -127,10 +133,14 @@ export default async function PrivacyPage(): Promise<ReactNode> {
       <Section title={t('What you can do')}>
         <Prose>
           <p>
-            <TextLink href={paths.settings()}>{t('In your settings')}</TextLink>, you can download everything we keep
-            about you, correct it, or delete it. What you wrote together with others stays, without your name. If
-            something here is wrong, <ContactLink contact={site.contactEmail} />. You can also complain to the data
-            protection authority where you live.
+            {tRich(
+              '<link>In your settings</link>, you can download everything we keep about you, correct it, or delete it. What you wrote together with others stays, without your name.',
+              { link: <TextLink href={paths.settings()} /> },
+            )}{' '}
+            {email
+              ? tRich('If something here is wrong, email {email}.', { email })
+              : t('If something here is wrong, talk to the organizers.')}{' '}
+            {t('You can also complain to the data protection authority where you live.')}
           </p>
         </Prose>
       </Section>
@@ -145,27 +155,13 @@ export default async function PrivacyPage(): Promise<ReactNode> {
         ) : (
           <Prose>
             <p>
-              The organizers of <bdi>{site.name}</bdi>
-              {site.contactEmail ? '.' : '. They haven’t added a contact address yet, so talk to them at an event.'}
+              {tRich('The organizers of {community}.', { community: <bdi>{site.name}</bdi> })}
+              {email ? null : ` ${t('They haven’t added a contact address yet, so talk to them at an event.')}`}
             </p>
           </Prose>
         )}
-        {site.contactEmail ? (
-          <p className="mt-4">
-            Email <ObfuscatedEmailAddress {...splitEmailAddress(site.contactEmail)} />
-          </p>
-        ) : null}
+        {email ? <p className="mt-4">{tRich('Email {email}', { email })}</p> : null}
       </Section>
     </Page>
-  )
-}
-
-function ContactLink({ contact }: { contact: string | null }): ReactNode {
-  return contact ? (
-    <>
-      email <ObfuscatedEmailAddress {...splitEmailAddress(contact)} />
-    </>
-  ) : (
-    <>talk to the organizers</>
   )
 }

@@ -15,7 +15,6 @@ import { offerListQuery } from '#lib/people/offers/schema'
 import { offerStateNames } from '#lib/people/offers/view'
 import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { match, move } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: offers'), robots: { index: false } })
@@ -38,7 +37,7 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
       <PageHeader title={t('Offers')} lead={t('People who’d like to volunteer, speak, learn, or lend a room.')} />
       <OfferFilter listQuery={listQuery} counts={counts} now={new Date()} />
       <OfferTable
-        caption={`${offerStateNames()[listQuery.state]}, latest first`}
+        caption={t('{state}, latest first', { state: offerStateNames()[listQuery.state] })}
         offers={offers}
         zone={zone}
         next={(offer) => <NextOfferStateButton offer={offer} shown={shown} action={move} />}
@@ -51,8 +50,11 @@ export default async function OffersPage({ searchParams }: PageProps<'/organize/
       ) : null}
       {unconfirmed > 0 ? (
         <p className="mt-8 text-fine text-muted">
-          {formatCount(unconfirmed, 'more person hasn’t', 'more people haven’t')} confirmed their email address yet.
-          Unconfirmed offers expire after 7 days.
+          {t(
+            '{count, plural, one {# more person hasn’t confirmed their email address yet.} other {# more people haven’t confirmed their email address yet.}}',
+            { count: unconfirmed },
+          )}{' '}
+          {t('Unconfirmed offers expire after 7 days.')}
         </p>
       ) : null}
     </Page>

@@ -23,7 +23,6 @@ import {
 } from '#lib/people/view-people-list'
 import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { add } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: people'), robots: { index: false } })
@@ -89,15 +88,17 @@ export default async function PeoplePage({ searchParams }: PageProps<'/organize/
   )
 }
 
-const filterNouns: Record<PeopleFilter, [one: string, several: string]> = {
-  everybody: ['person', 'people'],
-  organizers: ['organizer', 'organizers'],
-  subscribers: ['subscriber', 'subscribers'],
-  unsubscribed: ['unsubscribed', 'unsubscribed'],
-  removed: ['blocked', 'blocked'],
+const captions: Record<PeopleFilter, (count: number) => string> = {
+  everybody: (count) => t('{count, plural, one {# person} other {# people}}', { count }),
+  organizers: (count) => t('{count, plural, one {# organizer} other {# organizers}}', { count }),
+  subscribers: (count) => t('{count, plural, one {# subscriber} other {# subscribers}}', { count }),
+  unsubscribed: (count) => t('{count, plural, one {# unsubscribed} other {# unsubscribed}}', { count }),
+  removed: (count) => t('{count, plural, one {# blocked} other {# blocked}}', { count }),
 }
 
 function peopleTableCaption({ found, similar }: Found, { search, show }: PeopleQuery): string {
-  const people = formatCount(found, ...filterNouns[search ? 'everybody' : show])
-  return search ? `${people} with ${similar ? 'a name like ' : ''}“${search}”` : people
+  if (!search) return captions[show](found)
+  return similar
+    ? t('{count, plural, one {# person} other {# people}} with a name like “{search}”', { count: found, search })
+    : t('{count, plural, one {# person} other {# people}} with “{search}”', { count: found, search })
 }

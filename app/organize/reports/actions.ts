@@ -4,8 +4,9 @@ import { redirect } from 'next/navigation'
 import { runForm } from '#app/run-form'
 import type { FormState } from '#components/organize/form-state.ts'
 import { paths } from '#lib/paths'
-import { getReport, saveReportNoteAndStatus } from '#lib/people/conduct-reports'
+import { getReport, type ReportView, saveReportNoteAndStatus } from '#lib/people/conduct-reports'
 import { reportAnswer } from '#lib/people/schema-conduct-reports'
+import { t } from '#lib/translation/t'
 
 /** Saves the note on a report, and closes or reopens it. */
 export async function saveReport(_before: FormState, form: FormData): Promise<FormState> {
@@ -16,8 +17,17 @@ export async function saveReport(_before: FormState, form: FormData): Promise<Fo
     stale: async (actor, { id }) => {
       const theirs = await getReport(actor, id)
       if (!theirs) return null
-      const saved = `The report is ${theirs.closedAt ? 'closed' : 'open'}, and the saved note is ${theirs.note ? `“${theirs.note}”` : 'empty'}.`
-      return { fields: { note: [saved] }, values: { revision: String(theirs.revision) } }
+      return { fields: { note: [savedReportText(theirs)] }, values: { revision: String(theirs.revision) } }
     },
   })
+}
+
+function savedReportText({ closedAt, note }: ReportView): string {
+  if (closedAt)
+    return note
+      ? t('The report is closed, and the saved note is “{note}”.', { note })
+      : t('The report is closed, and the saved note is empty.')
+  return note
+    ? t('The report is open, and the saved note is “{note}”.', { note })
+    : t('The report is open, and the saved note is empty.')
 }

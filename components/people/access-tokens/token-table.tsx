@@ -29,7 +29,7 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
           </span>,
           <span key="created">
             <Timestamp at={createdAt} zone={zone} />
-            <span className="block text-fine text-muted wrap-anywhere">by {owner}</span>
+            <span className="block text-fine text-muted wrap-anywhere">{t('by {name}', { name: owner })}</span>
           </span>,
           usedAt ? <Timestamp key="used" at={usedAt} zone={zone} /> : t('Never'),
           <SingleButtonForm key="revoke" action={revoke} fields={{ id }} className="grid justify-items-start gap-2">
@@ -37,7 +37,7 @@ export function TokenTable({ tokens, zone, revoke }: Props): ReactNode {
               variant="quiet"
               size="small"
               question={t('Revoke this token?')}
-              text={`Programs that use “${name}” stop working right away.`}
+              text={t('Programs that use “{name}” stop working right away.', { name })}
               yes={t('Revoke')}
             >
               {t('Revoke')}

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { PageHeader } from '#components/layout/page.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -45,21 +46,17 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
   if (oldIsGone && state === 'open' && side === 'old')
     return {
       title: t('Change your email address?'),
-      lead: (
-        <>
-          Unless you stop it, we’ll change it to {address} after three days. Stopping also signs out the browser that
-          asked.
-        </>
+      lead: tRich(
+        'Unless you stop it, we’ll change it to {address} after three days. Stopping also signs out the browser that asked.',
+        { address },
       ),
     }
   if (oldIsGone && state === 'waiting' && side === 'new')
     return {
       title: t('You’re all set'),
-      lead: (
-        <>
-          We’ll switch to {address} three days after you confirmed, unless your old address objects. Until then, stay
-          signed in, and don’t sign in or RSVP with the new one.
-        </>
+      lead: tRich(
+        'We’ll switch to {address} three days after you confirmed, unless your old address objects. Until then, stay signed in, and don’t sign in or RSVP with the new one.',
+        { address },
       ),
     }
   if (oldIsGone && state === 'ended')
@@ -69,33 +66,39 @@ function headerTextOf({ side, state, newEmail, oldEmail, oldIsGone }: Link): { t
       return side === 'old'
         ? {
             title: t('Change your email address?'),
-            lead: (
-              <>
-                We’ll change it from <strong className="wrap-anywhere">{oldEmail}</strong> to {address}, once you’ve
-                confirmed from both addresses. You’ll stay signed in only in the browser where you asked for this.
-              </>
+            lead: tRich(
+              'We’ll change it from {oldAddress} to {address}, once you’ve confirmed from both addresses. You’ll stay signed in only in the browser where you asked for this.',
+              { address, oldAddress: <strong className="wrap-anywhere">{oldEmail}</strong> },
             ),
           }
         : {
             title: t('Is this your email address?'),
-            lead: (
-              <>
-                Someone wants to use {address} for their account. It changes{' '}
-                {oldIsGone ? 'three days after you confirm.' : 'once the old address has confirmed, too.'}
-              </>
-            ),
+            lead: oldIsGone
+              ? tRich('Someone wants to use {address} for their account. It changes three days after you confirm.', {
+                  address,
+                })
+              : tRich(
+                  'Someone wants to use {address} for their account. It changes once the old address has confirmed, too.',
+                  { address },
+                ),
           }
     case 'waiting':
       return {
         title: t('One more step'),
-        lead: `Now confirm from your ${side === 'old' ? 'new' : 'old'} address. We emailed you there, too. Nothing changes until you do.`,
+        lead:
+          side === 'old'
+            ? t('Now confirm from your new address. We emailed you there, too. Nothing changes until you do.')
+            : t('Now confirm from your old address. We emailed you there, too. Nothing changes until you do.'),
       }
     case 'done':
-      return { title: t('Your email address has changed'), lead: <>From now on, sign in with {address}.</> }
+      return {
+        title: t('Your email address has changed'),
+        lead: tRich('From now on, sign in with {address}.', { address }),
+      }
     case 'taken':
       return {
         title: t('This email address already has an account'),
-        lead: <>Nothing changed. To use that account, sign in with {address}.</>,
+        lead: tRich('Nothing changed. To use that account, sign in with {address}.', { address }),
       }
     case 'ended':
       return {

@@ -23,7 +23,7 @@ export function EmailChangeForm({ action }: { action: FormAction }): ReactNode {
         required
       />
       <Checkbox
-        key={`gone ${typed.oldIsGone}`}
+        key={`gone-${typed.oldIsGone}`}
         scope="address"
         name="oldIsGone"
         label={t('I can’t open my old mailbox')}

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { PendingAddressChange as Waiting } from '#lib/people/view'
 import { t } from '#lib/translation/t'
 
@@ -8,23 +9,11 @@ type Props = { change: Waiting; cancel: () => Promise<void> }
 
 /** A pending change of email address, with a button to cancel it. */
 export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNode {
-  const { newEmail, oldAgreed, newAgreed, oldIsGone } = change
-  const missing = [
-    oldAgreed || oldIsGone ? null : 'your old address',
-    newAgreed ? null : oldIsGone ? 'your new address' : 'the new one',
-  ].filter(Boolean)
   return (
     <div className="grid max-w-[36rem] gap-5">
-      <Notice
-        title={
-          <>
-            {missing.length > 0 ? `Confirm from ${missing.join(' and ')} to` : t('We’ll')} switch to{' '}
-            <span className="wrap-anywhere">{newEmail}</span>.
-          </>
-        }
-      >
+      <Notice title={nextStepText(change)}>
         <p>
-          {oldIsGone
+          {change.oldIsGone
             ? t(
                 'It takes three days from your confirmation, and we’ll email you. Until then, stay signed in, and don’t use the new address here.',
               )
@@ -36,4 +25,16 @@ export function PendingEmailChange({ change, cancel: callOff }: Props): ReactNod
       </form>
     </div>
   )
+}
+
+function nextStepText({ newEmail, oldAgreed, newAgreed, oldIsGone }: Waiting): ReactNode {
+  const email = <span className="wrap-anywhere">{newEmail}</span>
+  if (!oldAgreed && !oldIsGone)
+    return newAgreed
+      ? tRich('Confirm from your old address to switch to {email}.', { email })
+      : tRich('Confirm from your old address and the new one to switch to {email}.', { email })
+  if (newAgreed) return tRich('We’ll switch to {email}.', { email })
+  return oldIsGone
+    ? tRich('Confirm from your new address to switch to {email}.', { email })
+    : tRich('Confirm from the new one to switch to {email}.', { email })
 }

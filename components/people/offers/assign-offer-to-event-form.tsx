@@ -28,6 +28,8 @@ export function AssignOfferToEventForm({ id, state, speaks, chosen, events, acti
   })
   // Show the form only for a planned offer, or to display an error even though the offer's state has since changed.
   if (state !== 'planned' && !failure) return null
+  const saved = events.find((event) => event.id === chosen)
+  const savedNow = saved ? t('Saved now: {event}', { event: saved.label }) : t('Saved now: no event')
   return (
     <form action={submit} className="mt-6 grid max-w-[28rem] gap-4">
       <FormErrors failure={failure} scope="plan" />
@@ -40,7 +42,7 @@ export function AssignOfferToEventForm({ id, state, speaks, chosen, events, acti
         label={t('Planned for')}
         hint={
           failure
-            ? `Saved now: ${events.find((event) => event.id === chosen)?.label ?? 'no event'}`
+            ? savedNow
             : speaks
               ? t('They become its speaker and get a seat, even if it’s full. We’ll email them.')
               : undefined

@@ -8,7 +8,7 @@ import { paths } from '#lib/paths'
 import type { OfferListQuery } from '#lib/people/offers/schema'
 import { type OfferPage, offerStateNames, offerStates } from '#lib/people/offers/view'
 import { offerFilters } from '#lib/people/offers/view-forms'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const kindLabels = perLanguage(() => ({
   all: t('All'),
@@ -18,6 +18,17 @@ const kindLabels = perLanguage(() => ({
   host: t('Rooms'),
 }))
 
+function filterSummary(listQuery: OfferListQuery): string {
+  const state = offerStateNames()[listQuery.state]
+  return {
+    all: t('Filter: {state}, all', { state }),
+    volunteer: t('Filter: {state}, volunteers', { state }),
+    speaker: t('Filter: {state}, talks', { state }),
+    learn: t('Filter: {state}, talks wanted', { state }),
+    host: t('Filter: {state}, rooms', { state }),
+  }[listQuery.kind]
+}
+
 type OfferFilterProps = { listQuery: OfferListQuery; counts: OfferPage['counts']; now: Date }
 
 /** Filters the list of offers. Plain links and a plain form, which work without JavaScript. */
@@ -25,9 +36,7 @@ export function OfferFilter({ listQuery, counts, now }: OfferFilterProps): React
   const { page: _page, ...kept } = listQuery
   return (
     <details className="fold mb-4" open={listQuery.state !== 'new' || listQuery.kind !== 'all'}>
-      <summary className="mb-2">
-        Filter: {offerStateNames()[listQuery.state]}, {kindLabels()[listQuery.kind].toLowerCase()}
-      </summary>
+      <summary className="mb-2">{filterSummary(listQuery)}</summary>
       <FilterLinks
         label={t('Where they stand')}
         links={offerStates.map((state) => ({
@@ -70,7 +79,12 @@ function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: Room
           />
         </div>
         <div className="w-48">
-          <Select scope="room" name="month" label={t('Free in')} defaultValue={month ?? ''}>
+          <Select
+            scope="room"
+            name="month"
+            label={tIn('room is available in a month', 'Free in')}
+            defaultValue={month ?? ''}
+          >
             <option value="">{t('Any month')}</option>
             {nextMonths(now).map(({ value, label }) => (
               <option key={value} value={value}>
@@ -80,7 +94,7 @@ function RoomFilter({ listQuery: { state, people, month, stepFree }, now }: Room
           </Select>
         </div>
         <div className="py-3">
-          <Checkbox scope="room" name="stepFree" label={t('No steps')} defaultChecked={stepFree} />
+          <Checkbox scope="room" name="stepFree" label={tIn('stairs', 'No steps')} defaultChecked={stepFree} />
         </div>
         <Button type="submit" variant="secondary">
           {t('Find rooms')}

@@ -66,8 +66,8 @@ export function OfferForm({ kind, side, topic, draft, own }: Props): ReactNode {
       <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
         <SubmitButton>{button}</SubmitButton>
         <p className="max-w-[26rem] text-fine text-muted">
-          Only organizers read this.{' '}
-          {kind === 'speaker' ? 'They may pass on the topic, but never your name or email address. ' : null}
+          {t('Only organizers read this.')}{' '}
+          {kind === 'speaker' ? `${t('They may pass on the topic, but never your name or email address.')} ` : null}
           <TextLink href={paths.privacy()}>{t('What we keep, and for how long')}</TextLink>
         </p>
       </div>

@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { TextArea } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
+import { t, tIn } from '#lib/translation/t'
 
 type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
@@ -20,22 +21,26 @@ type Props = {
 
 export function OfferReplyForm({ who, action, id, seen, replyTo }: Props): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'answer' })
-  const what = seen === 0 ? 'answer' : 'email'
   return (
     <form action={submit} className="grid gap-6">
-      <UnsavedDraft who={who} name={`answer ${id}`} answer={state} />
+      <UnsavedDraft
+        who={who}
+        // Not translated: a storage key.
+        name={`answer ${id}`}
+        answer={state}
+      />
       <ErrorSummary failure={failure} scope="answer" />
       <input type="hidden" name="id" value={id} />
       <input key={seen} type="hidden" name="seen" value={seen} readOnly />
       <TextArea
         {...field('text')}
-        label={`Your ${what}`}
-        hint={`We’ll email it exactly as you write it. Replies go to ${replyTo}.`}
+        label={seen === 0 ? t('Your answer') : tIn('message', 'Your email')}
+        hint={t('We’ll email it exactly as you write it. Replies go to {email}.', { email: replyTo })}
         rows={6}
         required
       />
       <div>
-        <SubmitButton>Send {what}</SubmitButton>
+        <SubmitButton>{seen === 0 ? t('Send answer') : t('Send email')}</SubmitButton>
       </div>
     </form>
   )

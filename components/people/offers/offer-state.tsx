@@ -45,10 +45,11 @@ export function NextOfferStateButton({
 }): ReactNode {
   const to = nextStates[state]
   if (!to) return null
+  const label = t('Move to {state}', { state: offerStateNames()[to] })
   return (
     <SingleButtonForm action={action} fields={{ ...shown, id, state: to, shown: state, seenState: state }}>
-      <SubmitButton variant="secondary" size="small" aria-label={`Move to ${offerStateNames()[to]}: ${name}`}>
-        Move to {offerStateNames()[to]}
+      <SubmitButton variant="secondary" size="small" aria-label={`${label}: ${name}`}>
+        {label}
       </SubmitButton>
     </SingleButtonForm>
   )

@@ -6,7 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { ListedOffer } from '#lib/people/offers/view'
 import { offerSummaryOf } from '#lib/people/offers/view-forms'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { OfferKindLabel } from './offer-details.tsx'
 
 type Props = {
@@ -23,11 +23,11 @@ export function OfferTable({ caption, offers, zone, next }: Props): ReactNode {
       caption={caption}
       empty={<EmptyState>{t('Nothing here. People can offer help on the “Get involved” page.')}</EmptyState>}
       columns={[
-        { label: t('From') },
+        { label: tIn('sender', 'From') },
         { label: t('What') },
         { label: t('Message') },
         { label: t('When') },
-        { label: t('Next'), hideLabel: true },
+        { label: tIn('next step', 'Next'), hideLabel: true },
       ]}
       rows={offers.map((offer) => ({
         key: offer.id,

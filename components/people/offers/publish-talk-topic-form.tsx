@@ -8,18 +8,22 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const textsByKind = perLanguage(() => ({
   topic: {
     title: t('On “Get involved”'),
     label: t('Topic'),
     hint: t('Everyone can read it on the “Get involved” page, until the talk is planned or closed. Leave names out.'),
+    publish: t('Publish topic'),
+    save: t('Save topic'),
   },
   talk: {
     title: t('As a line of text'),
-    label: t('Talk'),
+    label: tIn('presentation', 'Talk'),
     hint: t('Shown on the event’s page only. Ask the speaker before you publish their name.'),
+    publish: t('Publish talk'),
+    save: t('Save talk'),
   },
 }))
 
@@ -40,7 +44,7 @@ export function PublishTalkTopicForm({ id, kind, isOpen, topic, published, actio
     defaults: ({ values }) => ({ topic: published ?? topic, ...values }),
   })
   if (!isOpen && !failure) return null
-  const { title, label, hint } = textsByKind()[kind]
+  const { title, label, hint, publish, save } = textsByKind()[kind]
   return (
     <Section title={title}>
       <form action={submit} className="grid max-w-[36rem] gap-4">
@@ -50,7 +54,7 @@ export function PublishTalkTopicForm({ id, kind, isOpen, topic, published, actio
         <TextInput key={published} {...field('topic')} label={label} hint={hint} maxLength={210} autoComplete="off" />
         <div className="flex flex-wrap gap-3">
           <SubmitButton name="intent" value="publish" variant="secondary">
-            {published === null ? `Publish ${kind}` : `Save ${kind}`}
+            {published === null ? publish : save}
           </SubmitButton>
           {published === null ? null : (
             <SubmitButton name="intent" value="withdraw" variant="secondary">

@@ -3,6 +3,7 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { MatchedTalk, TalkMatch } from '#lib/people/offers/view'
@@ -30,19 +31,19 @@ export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode
             className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3 border-line border-b py-4"
           >
             <div className="grid min-w-0 gap-1">
-              <MatchedPerson talk={learn}>wants to learn</MatchedPerson>
-              <MatchedPerson talk={explain}>can explain</MatchedPerson>
+              <p className="wrap-anywhere">{tRich('{name} wants to learn {topic}', nameAndTopicOf(learn))}</p>
+              <p className="wrap-anywhere">{tRich('{name} can explain {topic}', nameAndTopicOf(explain))}</p>
             </div>
             {introducedAt ? (
               <p className="text-fine text-muted">
-                Both got an email, <Timestamp at={introducedAt} zone={zone} />
+                {tRich('Both got an email, {time}', { time: <Timestamp at={introducedAt} zone={zone} /> })}
               </p>
             ) : (
               <SingleButtonForm action={action} fields={{ ...fields, learnId: learn.id, explainId: explain.id }}>
                 <SubmitButton
                   variant="secondary"
                   size="small"
-                  aria-label={`Write to both: ${learn.name}, ${explain.name}`}
+                  aria-label={`${t('Write to both')}: ${learn.name}, ${explain.name}`}
                 >
                   {t('Write to both')}
                 </SubmitButton>
@@ -55,13 +56,13 @@ export function TalkMatches({ matches, fields, zone, action }: Props): ReactNode
   )
 }
 
-function MatchedPerson({ talk: { id, name, topic }, children }: { talk: MatchedTalk; children: string }): ReactNode {
-  return (
-    <p className="wrap-anywhere">
-      <bdi>{name}</bdi> {children}{' '}
+function nameAndTopicOf({ id, name, topic }: MatchedTalk) {
+  return {
+    name: <bdi>{name}</bdi>,
+    topic: (
       <TextLink href={paths.organizeOffer(id)}>
         <bdi>{topic}</bdi>
       </TextLink>
-    </p>
-  )
+    ),
+  }
 }

@@ -10,9 +10,10 @@ import { TextArea } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { mailtoLink } from '#components/ui/mailto.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import type { ReportView } from '#lib/people/conduct-reports'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 type Props = {
   /** The signed-in organizer's id, under which the unsaved draft is stored. */
@@ -34,7 +35,9 @@ export function IncidentReportCard({ who, report, zone, save }: Props): ReactNod
         <h2 className="heading text-lead">
           <Timestamp at={report.createdAt} zone={zone} />
         </h2>
-        <Badge tone={report.closedAt ? 'quiet' : 'now'}>{report.closedAt ? 'closed' : 'open'}</Badge>
+        <Badge tone={report.closedAt ? 'quiet' : 'now'}>
+          {report.closedAt ? tIn('status', 'closed') : tIn('status', 'open')}
+        </Badge>
       </header>
       <p dir="auto" className="whitespace-pre-wrap wrap-anywhere">
         {report.what}
@@ -45,21 +48,22 @@ export function IncidentReportCard({ who, report, zone, save }: Props): ReactNod
         </p>
       ) : null}
       <p className="text-muted wrap-anywhere">
-        {report.contact ? (
-          <>
-            Reply to <a href={mailtoLink(report.contact)}>{report.contact}</a>
-          </>
-        ) : (
-          t('Sent without an email address, so you can’t reply.')
-        )}
+        {report.contact
+          ? tRich('Reply to {email}', { email: <a href={mailtoLink(report.contact)}>{report.contact}</a> })
+          : t('Sent without an email address, so you can’t reply.')}
       </p>
       <form action={submit} className="grid gap-4 border-line border-t pt-4">
-        <UnsavedDraft who={who} name={`report ${report.id}`} answer={state} />
+        <UnsavedDraft
+          who={who}
+          // Not translated: a storage key.
+          name={`report ${report.id}`}
+          answer={state}
+        />
         <FormErrors failure={failure} scope={scope} />
         <input type="hidden" name="id" value={report.id} />
         <input key={typed.revision} type="hidden" name="revision" value={typed.revision} readOnly />
         <TextArea
-          key={`note ${typed.note}`}
+          key={`note-${typed.note}`}
           {...field('note')}
           label={t('Note')}
           optional

@@ -5,7 +5,7 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { LabeledDetailsList } from '#components/ui/labeled-details-list.tsx'
 import { type Subscriber, subscriptionOriginLabel } from '#lib/people/subscriptions/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 type Props = { subscriber: Subscriber; zone: string; remove: FormAction }
 
@@ -14,7 +14,10 @@ export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactN
   const { id, email, source, importedFrom, confirmedAt, confirmedFrom, endedAt, undeliverable } = subscriber
   const proof = [
     { label: t('Subscribed'), value: <Timestamp at={confirmedAt} zone={zone} /> },
-    { label: t('Signed up on'), value: <SubscriptionOrigin source={source} importedFrom={importedFrom} /> },
+    {
+      label: tIn('on which page', 'Signed up on'),
+      value: <SubscriptionOrigin source={source} importedFrom={importedFrom} />,
+    },
     ...(confirmedFrom
       ? [{ label: t('IP address'), value: <span className="wrap-anywhere">{confirmedFrom}</span> }]
       : []),
@@ -31,7 +34,10 @@ export function SubscriptionDetails({ subscriber, zone, remove }: Props): ReactN
         <ConfirmButton
           variant="secondary"
           question={t('Remove this subscriber?')}
-          text={`This deletes the subscription of ${email} and the record that they agreed. They get no emails about new events unless they sign up again.`}
+          text={t(
+            'This deletes the subscription of {email} and the record that they agreed. They get no emails about new events unless they sign up again.',
+            { email },
+          )}
           yes={t('Remove')}
         >
           {t('Remove subscriber')}

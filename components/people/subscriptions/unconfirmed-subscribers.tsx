@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import type { UnconfirmedImports } from '#lib/people/subscriptions/view'
 import { t } from '#lib/translation/t'
-import { formatCount, formatNumber } from '#lib/wording'
 
 /**
  * Shows who has yet to confirm a subscription. People whom an organizer asked are listed by email address. People who
@@ -18,7 +17,7 @@ export function UnconfirmedSubscribers({
     <>
       {asked.count > 0 ? (
         <details className="fold mb-6">
-          <summary>Asked, but not confirmed yet: {formatNumber(asked.count)}</summary>
+          <summary>{t('Asked, but not confirmed yet: {count, number}', { count: asked.count })}</summary>
           <ul className="text-fine wrap-anywhere md:columns-3">
             {asked.emails.map((email) => (
               <li key={email}>{email}</li>
@@ -31,8 +30,11 @@ export function UnconfirmedSubscribers({
       ) : null}
       {fromForms > 0 ? (
         <p className="mb-6 text-fine text-muted">
-          {formatCount(fromForms, 'person has', 'people have')} signed up, but not confirmed yet. Requests expire after
-          7 days.
+          {t(
+            '{count, plural, one {# person has signed up, but not confirmed yet.} other {# people have signed up, but not confirmed yet.}}',
+            { count: fromForms },
+          )}{' '}
+          {t('Requests expire after 7 days.')}
         </p>
       ) : null}
     </>

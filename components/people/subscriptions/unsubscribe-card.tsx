@@ -4,6 +4,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { paths } from '#lib/paths'
 import type { UnsubscribeLink } from '#lib/people/subscriptions/queries'
 import type { Failure } from '#lib/result'
@@ -19,7 +20,9 @@ export function UnsubscribeCard({ token, link, failure }: UnsubscribeCardProps):
       {link.state === 'subscribed' ? (
         <SubscriptionActionForm token={token} action="unsubscribe" label={t('Unsubscribe')}>
           <p>
-            We email <strong className="wrap-anywhere">{link.email}</strong> when we announce an event. Want us to stop?
+            {tRich('We email {email} when we announce an event. Want us to stop?', {
+              email: <strong className="wrap-anywhere">{link.email}</strong>,
+            })}
           </p>
         </SubscriptionActionForm>
       ) : (

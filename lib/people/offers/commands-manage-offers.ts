@@ -82,7 +82,9 @@ export async function publishTalkTopic(
     if (offer.publicTopic === topic) return ok(null)
     if (seen !== undefined && seen !== (offer.publicTopic ?? ''))
       return offerEditConflictError(
-        offer.publicTopic === null ? 'unpublished this' : `published this as “${offer.publicTopic}”`,
+        offer.publicTopic === null
+          ? t('Someone else just unpublished this.')
+          : t('Someone else just published this as “{topic}”.', { topic: offer.publicTopic }),
       )
     await setPublicTopic(tx, id, topic)
     const act = topic === null ? 'topic-withdrawn' : 'topic-published'

@@ -8,10 +8,7 @@ import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
 import { offerConfirmationExpiryOf, offerTokenScope } from './rules.ts'
 import { countNewOffers, findOffer, findOfferMessage } from './store.ts'
-import { type OfferForm, type OfferKind, offerFormFor } from './view-forms.ts'
-
-const formOf = ({ kind, answers }: { kind: string; answers: unknown }): OfferForm =>
-  offerFormFor(kind as OfferKind, answers as Record<string, string>)
+import { offerEmailTextsOf } from './view-email-texts.ts'
 
 export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' | 'offer-answered' | 'offer-email'> = {
   // This email quotes nothing from the form, because a stranger may have entered someone else's address.
@@ -20,11 +17,12 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     if (!offer || offer.confirmedAt) return null
     const site = await getSite(visitor)
     const token = makeToken(offer.id, offerConfirmationExpiryOf(offer.createdAt), offerTokenScope(offer))
+    const texts = offerEmailTextsOf(offer)
     return renderMail(
-      `Confirm your ${formOf(offer).noun}: ${isolateBidi(site.name)}`,
+      `${texts.confirmSubject}: ${isolateBidi(site.name)}`,
       site,
       [
-        { text: `Confirm to send your ${formOf(offer).noun}. We read it once you do.` },
+        { text: texts.confirm },
         { link: { label: t('Review and confirm'), url: env().siteUrl + paths.offer(token) } },
         { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
       ],
@@ -39,7 +37,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const site = await getSite(visitor)
     if (waiting > 1 || offer.state !== 'new')
       return renderMail(
-        waiting === 1 ? t('New offer') : `${waiting} new offers`,
+        t('{count, plural, one {New offer} other {# new offers}}', { count: waiting }),
         site,
         [
           {
@@ -50,11 +48,12 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
         ],
         organizerFooter(),
       )
+    const texts = offerEmailTextsOf(offer)
     return renderMail(
-      `Someone ${formOf(offer).verb}`,
+      texts.arrivedSubject,
       site,
       [
-        { text: `Someone ${formOf(offer).verb}. Read what they wrote and answer on the site.` },
+        { text: texts.arrived },
         { link: { label: t('Read and answer'), url: env().siteUrl + paths.organizeOffer(offer.id) } },
       ],
       organizerFooter(),
@@ -63,23 +62,23 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
   'offer-answered': async ({ offerId }) => {
     const offer = await findOffer(offerId)
     if (!offer?.answer) return null
-    const { noun, verb } = formOf(offer)
+    const texts = offerEmailTextsOf(offer)
     return renderMail(
-      `Answer to your ${noun}`,
+      texts.answerSubject,
       await getSite(visitor),
-      [{ text: `An organizer answered your ${noun}:` }, { text: offer.answer }],
-      `You got this email because you ${verb}.`,
+      [{ text: texts.answer }, { text: offer.answer }],
+      texts.footer,
     )
   },
   'offer-email': async ({ messageId }) => {
     const message = await findOfferMessage(messageId)
     if (!message) return null
-    const { noun, verb } = formOf(message.offer)
+    const texts = offerEmailTextsOf(message.offer)
     return renderMail(
-      `About your ${noun}`,
+      texts.messageSubject,
       await getSite(visitor),
-      [{ text: `An organizer wrote to you about your ${noun}:` }, { text: message.text }],
-      `You got this email because you ${verb}.`,
+      [{ text: texts.message }, { text: message.text }],
+      texts.footer,
     )
   },
 }

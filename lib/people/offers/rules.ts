@@ -67,11 +67,26 @@ export function buildTalkMatchEmailTexts(
   explainTopic: string,
   readsReplies: boolean,
 ): { learn: string; explain: string } {
-  const reachUs = readsReplies ? t('Reply to this email') : t('Find an organizer at an event')
-  return {
-    learn: `You’d like to learn about “${learnTopic}”. Someone offered to explain “${explainTopic}”. Is that what you had in mind? ${reachUs} and tell us what you’d like to hear.`,
-    explain: `You offered to explain “${explainTopic}”. Someone would like to learn about “${learnTopic}”. Would you explain it at one of our events? ${reachUs}, and we’ll plan it with you.`,
-  }
+  const topics = { learnTopic, explainTopic }
+  const learn = [
+    t(
+      'You’d like to learn about “{learnTopic}”. Someone offered to explain “{explainTopic}”. Is that what you had in mind?',
+      topics,
+    ),
+    readsReplies
+      ? t('Reply to this email and tell us what you’d like to hear.')
+      : t('Find an organizer at an event and tell us what you’d like to hear.'),
+  ]
+  const explain = [
+    t(
+      'You offered to explain “{explainTopic}”. Someone would like to learn about “{learnTopic}”. Would you explain it at one of our events?',
+      topics,
+    ),
+    readsReplies
+      ? t('Reply to this email, and we’ll plan it with you.')
+      : t('Find an organizer at an event, and we’ll plan it with you.'),
+  ]
+  return { learn: learn.join(' '), explain: explain.join(' ') }
 }
 
 export function isTalkOffer(offer: { kind: string; answers: unknown }): boolean {
@@ -85,7 +100,7 @@ export function eventIdOfTalk(
   return isTalkOffer(offer) && ['planned', 'done'].includes(offerStateOf(offer)) ? offer.eventId : null
 }
 
-/** The error for a concurrent edit. `did` says what the other organizer did, such as "unpublished this". */
-export function offerEditConflictError(did: string): ReturnType<typeof fail> {
-  return editConflict(`Someone else just ${did}.`, t('Check their change, then try again.'))
+/** The error for a concurrent edit. `happened` is a whole sentence. */
+export function offerEditConflictError(happened: string): ReturnType<typeof fail> {
+  return editConflict(happened, t('Check their change, then try again.'))
 }

@@ -1,16 +1,16 @@
 import { z } from 'zod'
 import { personName } from '#lib/people/schema'
 import { checkbox, emailAddress, id, label, linkToken, optional, optionalBoolean, pageNumber, prose } from '#lib/text'
-import { tField, tLater } from '#lib/translation/t'
+import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { mapLegacyOfferStateName } from './rules-states.ts'
 import { offerStates } from './view.ts'
 import { offerFilters, talkSides } from './view-forms.ts'
 
 const senderFields = { name: personName, email: emailAddress }
-const requiredText = (what: string, max: number) =>
-  prose(what, max).refine((text) => text !== '', `${what} is missing.`)
-const requiredLine = (what: string, max: number) =>
-  prose(what, max, 'one').refine((text) => text !== '', `${what} is missing.`)
+const requiredText = (what: LazyText, max: number) =>
+  prose(what, max).refine((text) => text !== '', { error: () => t('{field} is missing.', { field: what() }) })
+const requiredLine = (what: LazyText, max: number) =>
+  prose(what, max, 'one').refine((text) => text !== '', { error: () => t('{field} is missing.', { field: what() }) })
 
 const capacity = z
   .string({ error: tLater('The number is missing.') })
@@ -25,8 +25,8 @@ export const offerBody = z.discriminatedUnion(
   [
     z.object({
       kind: z.literal('volunteer'),
-      help: requiredText('What you would like to do', 2000),
-      when: optional(requiredLine('The time', 200)),
+      help: requiredText(tField('What you would like to do'), 2000),
+      when: optional(requiredLine(tField('The time'), 200)),
       ...senderFields,
     }),
     z.object({
@@ -35,9 +35,9 @@ export const offerBody = z.discriminatedUnion(
         .enum(talkSides, { error: tLater('Choose whether you’d like to explain or to learn.') })
         .default('explain'),
       topic: label(tField('The topic'), 140),
-      about: requiredText('What it is about', 2000),
-      format: optional(requiredLine('The format', 200)),
-      links: optional(requiredText('The links', 1000)),
+      about: requiredText(tField('What it is about'), 2000),
+      format: optional(requiredLine(tField('The format'), 200)),
+      links: optional(requiredText(tField('The links'), 1000)),
       ...senderFields,
     }),
     z
@@ -49,11 +49,11 @@ export const offerBody = z.discriminatedUnion(
         stepFree: optionalBoolean,
         restroom: optionalBoolean,
         hearingLoop: optionalBoolean,
-        accessibility: requiredText('The answer about accessibility', 1000),
+        accessibility: requiredText(tField('The answer about accessibility'), 1000),
         from: optional(day),
         until: optional(day),
-        dates: requiredLine('The time', 300),
-        av: optional(requiredLine('The equipment', 300)),
+        dates: requiredLine(tField('The time'), 300),
+        av: optional(requiredLine(tField('The equipment'), 300)),
         ...senderFields,
       })
       .refine(({ from, until }) => !from || !until || from <= until, {
@@ -61,7 +61,7 @@ export const offerBody = z.discriminatedUnion(
         error: tLater('The last day is before the first.'),
       }),
   ],
-  'Choose what you’d like to offer.',
+  { error: tLater('Choose what you’d like to offer.') },
 )
 export type OfferInput = z.output<typeof offerBody>
 
@@ -70,7 +70,7 @@ export const offerParams = z.object({ token: linkToken })
 /** An organizer's email about an offer. `seen` is how many earlier emails the organizer has read. */
 export const offerAnswer = z.object({
   id,
-  text: requiredText('The email', 4000),
+  text: requiredText(tField('The email'), 4000),
   seen: z.coerce.number().int().min(0).max(10_000).default(0),
 })
 
@@ -96,9 +96,9 @@ export const offerTopic = z.discriminatedUnion(
     z.object({ id, seen, intent: z.literal('publish'), topic: label(tField('The topic'), 210) }),
     z.object({ id, seen, intent: z.literal('withdraw') }),
   ],
-  'Choose whether to publish it.',
+  { error: tLater('Choose whether to publish it.') },
 )
-export const offerNote = z.object({ id, text: requiredText('The note', 4000) })
+export const offerNote = z.object({ id, text: requiredText(tField('The note'), 4000) })
 export const offerNoteId = z.object({ id, noteId: id })
 
 /** The query string of the list of offers. Invalid values are ignored. */

@@ -1,6 +1,6 @@
 import { formatDay, formatMonthAndDay } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 export const offerKinds = ['volunteer', 'speaker', 'host'] as const
 export type OfferKind = (typeof offerKinds)[number]
@@ -22,26 +22,23 @@ export type OfferField = {
   max?: number
 }
 
-/** The texts and fields of an offer's form, and the words that emails and the organizers' pages use for it. */
+/** The texts and fields of an offer's form. */
 export type OfferForm = {
   title: string
   lead: string
   button: string
-  /** A noun phrase that follows "your", such as "offer to speak". */
-  noun: string
-  /** A verb phrase that follows "someone", such as "offered to speak". */
-  verb: string
+  /** What the organizers' pages call such an offer. */
+  kindLabel: string
   fields: readonly OfferField[]
 }
 
 const offerForms = perLanguage(
   (): Record<OfferKind, OfferForm> => ({
     volunteer: {
-      title: t('Volunteer'),
+      title: tIn('verb', 'Volunteer'),
       lead: t('Greet people, keep time, take notes, spread the word. An hour a month helps.'),
-      button: t('Offer to volunteer'),
-      noun: 'offer to volunteer',
-      verb: 'offered to volunteer',
+      button: tIn('verb', 'Offer to volunteer'),
+      kindLabel: t('offer to volunteer'),
       fields: [
         {
           name: 'help',
@@ -60,13 +57,12 @@ const offerForms = perLanguage(
       ],
     },
     speaker: {
-      title: t('Speak'),
+      title: tIn('give a talk', 'Speak'),
       lead: t(
         'All you need is a question you’ve wrestled with. No experience or slides required. We’ll help with both.',
       ),
-      button: t('Offer to speak'),
-      noun: 'offer to speak',
-      verb: 'offered to speak',
+      button: tIn('verb', 'Offer to speak'),
+      kindLabel: t('offer to speak'),
       fields: [
         { name: 'topic', label: t('What’s it about?'), hint: t('A working title.'), max: 140 },
         {
@@ -97,8 +93,7 @@ const offerForms = perLanguage(
       title: t('Lend a room'),
       lead: t('Any room with chairs, lights, and a door that opens will do. We can bring the coffee.'),
       button: t('Offer a room'),
-      noun: 'offer to lend a room',
-      verb: 'offered to lend a room',
+      kindLabel: t('offer to lend a room'),
       fields: [
         { name: 'venue', label: t('Which room?'), hint: t('Its name, or whose it is.'), max: 140 },
         { name: 'city', label: t('City'), max: 80 },
@@ -133,8 +128,7 @@ const talkRequestForm = perLanguage(
     title: t('Ask for a talk'),
     lead: t('Tell us what you’d like to learn. We’ll look for someone who can explain it.'),
     button: t('Ask for a talk'),
-    noun: 'request for a talk',
-    verb: 'asked for a talk',
+    kindLabel: t('request for a talk'),
     fields: [
       {
         name: 'topic',
@@ -199,10 +193,10 @@ export function offerSummaryOf(kind: OfferKind, answers: Record<string, string>)
   const facts = [
     venue,
     city,
-    capacity && `${capacity} people`,
-    from && `free from ${shortDay(from)}`,
-    until && `${from ? '' : 'free '}until ${shortDay(until)}`,
-    stepFree && 'no steps',
+    capacity && t('{capacity} people', { capacity }),
+    from && t('free from {date}', { date: shortDay(from) }),
+    until && (from ? t('until {date}', { date: shortDay(until) }) : t('free until {date}', { date: shortDay(until) })),
+    stepFree && tIn('stairs', 'no steps'),
   ]
   return facts.filter(Boolean).join(', ')
 }

@@ -1,5 +1,5 @@
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { tIn } from '#lib/translation/t'
 import type { OfferKind } from './view-forms.ts'
 
 export const offerStates = ['new', 'talking', 'planned', 'done', 'declined'] as const
@@ -7,11 +7,11 @@ export type OfferState = (typeof offerStates)[number]
 
 export const offerStateNames = perLanguage(
   (): Readonly<Record<OfferState, string>> => ({
-    new: t('New'),
-    talking: t('Talking'),
-    planned: t('Planned'),
-    done: t('Done'),
-    declined: t('Declined'),
+    new: tIn('state of an offer', 'New'),
+    talking: tIn('state of an offer', 'Talking'),
+    planned: tIn('state of an offer', 'Planned'),
+    done: tIn('state of an offer', 'Done'),
+    declined: tIn('state of an offer', 'Declined'),
   }),
 )
 

@@ -26,13 +26,15 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
       subscribeRequestTokenScope(request),
     )
     return renderMail(
-      `Want invitations from ${isolateBidi(site.name)}?`,
+      t('Want invitations from {community}?', { community: isolateBidi(site.name) }),
       site,
       [
         ...message.split(/\n+/).map((text) => ({ text })),
         { link: { label: t('Review and confirm'), url: env().siteUrl + paths.subscribeLink(token) } },
         {
-          small: `This link works for ${importRequestDays} days. Not interested? Ignore this email, and nothing happens.`,
+          small: t('This link works for {days} days. Not interested? Ignore this email, and nothing happens.', {
+            days: importRequestDays,
+          }),
         },
       ],
       importedListFooter(source),
@@ -48,10 +50,14 @@ export const subscriptionMails: Pick<MailTemplates, 'subscribe-request' | 'subsc
       subscribeRequestTokenScope(request),
     )
     return renderMail(
-      `Confirm your subscription to ${isolateBidi(site.name)}`,
+      t('Confirm your subscription to {community}', { community: isolateBidi(site.name) }),
       site,
       [
-        { text: `Would you like an email whenever ${isolateBidi(site.name)} announces a new event?` },
+        {
+          text: t('Would you like an email whenever {community} announces a new event?', {
+            community: isolateBidi(site.name),
+          }),
+        },
         { link: { label: t('Review and confirm'), url: env().siteUrl + paths.subscribeLink(token) } },
         { small: t('This link works for 7 days. Not you? Ignore this email, and nothing happens.') },
       ],

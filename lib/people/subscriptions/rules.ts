@@ -43,5 +43,5 @@ export function badSubscriptionLink(): ReturnType<typeof fail> {
 }
 
 export function importedListFooter(source: string): string {
-  return `You got this email because our organizers have your email address from “${source}”.`
+  return t('You got this email because our organizers have your email address from “{source}”.', { source })
 }

@@ -97,7 +97,7 @@ const count = async (table: string) => {
 
 describe('deletes expired data only', () => {
   const plain = retentionRules.filter(({ table, only }) => table !== 'RsvpRequest' && !only?.includes('At" IS NULL'))
-  it.each(plain.map((kept) => [kept.what, kept] as const))('%s', async (_what, { table, seconds }) => {
+  it.each(plain.map((kept) => [kept.what(), kept] as const))('%s', async (_what, { table, seconds }) => {
     const make = makers[table]
     if (!make) throw new Error(`No factory for ${table}.`)
     await make(fromNow(-seconds * 1000 - minutes(1)), seconds)

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { defaultLanguage, setSiteLanguage } from '#lib/language'
 import { suggestHostAndContact } from '#lib/people/rules-handover'
 
 const ana = { name: 'Ana Lima', email: 'ana@example.org' }
@@ -20,4 +21,12 @@ it('suggests the successor’s address only in place of that of the organizer wh
     (contactEmail) => suggestHostAndContact({ hosts: '', contactEmail }, ana, noor).contactEmail,
   )
   expect(suggested).toEqual([noor.email, 'team@example.org', null])
+})
+
+it('replaces a host in a list in the site’s language', () => {
+  setSiteLanguage('de-DE')
+  onTestFinished(() => setSiteLanguage(defaultLanguage))
+  expect(suggestHostAndContact({ hosts: 'Ana und Bo', contactEmail: null }, ana, noor).hosts).toBe(
+    `${noor.name} und Bo`,
+  )
 })

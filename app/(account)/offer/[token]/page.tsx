@@ -7,6 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
@@ -40,8 +41,10 @@ export default async function OfferLinkPage({ params, searchParams }: PageProps<
           </Notice>
         ) : (
           <p>
-            Send this to the organizers as <bdi className="font-semibold">{name}</bdi>,{' '}
-            <span className="wrap-anywhere">{email}</span>?
+            {tRich('Send this to the organizers as {name}, {email}?', {
+              name: <bdi className="font-semibold">{name}</bdi>,
+              email: <span className="wrap-anywhere">{email}</span>,
+            })}
           </p>
         )}
         <OfferDetails kind={kind} answers={answers} />

@@ -6,6 +6,7 @@ import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentBrowserHash, currentFormDraft } from '#lib/auth/current-request'
 import { env } from '#lib/env'
@@ -48,11 +49,9 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
     <Page width="narrow">
       <PageHeader
         title={t('Check your email')}
-        lead={
-          <>
-            We emailed <strong className="wrap-anywhere">{open.email}</strong>. Open the link, or enter the code here.
-          </>
-        }
+        lead={tRich('We emailed {email}. Open the link, or enter the code here.', {
+          email: <strong className="wrap-anywhere">{open.email}</strong>,
+        })}
       />
       <Card tone="act">
         <form method="post" action={paths.api.signInCode()} className="grid gap-5">
@@ -85,7 +84,9 @@ export default async function SignInCodePage({ searchParams }: PageProps<'/sign-
       </Card>
       {env().mode === 'local' ? (
         <p className="mt-6">
-          This site runs in local mode: <TextLink href={paths.localMail()}>your email is here</TextLink>.
+          {tRich('This site runs in local mode: <link>your email is here</link>.', {
+            link: <TextLink href={paths.localMail()} />,
+          })}
         </p>
       ) : null}
     </Page>

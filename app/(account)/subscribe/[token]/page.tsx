@@ -7,6 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
@@ -41,21 +42,25 @@ export default async function ConfirmPage({
         {link.unsubscribe ? (
           <>
             <Notice tone="success" title={t('You’re on the list.')}>
-              We’ll email {email} when we announce an event.
+              {tRich('We’ll email {email} when we announce an event.', { email })}
             </Notice>
             <ButtonLink href={paths.events()} wide>
               {t('See upcoming events')}
             </ButtonLink>
             <p className="text-fine text-muted">
-              Changed your mind? <TextLink href={paths.unsubscribe(link.unsubscribe)}>{t('Unsubscribe')}</TextLink>
+              {t('Changed your mind?')}{' '}
+              <TextLink href={paths.unsubscribe(link.unsubscribe)}>{t('Unsubscribe')}</TextLink>
             </p>
           </>
         ) : (
           <form method="post" action={paths.api.subscription(token)} className="grid gap-5">
             <input type="hidden" name="action" value="confirm" />
             <p>
-              We’ll email {email} when we announce an event, until you unsubscribe. We keep a record of when and from
-              where you confirmed. <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
+              {tRich(
+                'We’ll email {email} when we announce an event, until you unsubscribe. We keep a record of when and from where you confirmed.',
+                { email },
+              )}{' '}
+              <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </p>
             <SubmitButton wide>{t('Confirm')}</SubmitButton>
           </form>

@@ -16,6 +16,7 @@ import { OfferBadge, OfferStateButtons } from '#components/people/offers/offer-s
 import { PublishTalkTopicForm } from '#components/people/offers/publish-talk-topic-form.tsx'
 import { TalkMatches } from '#components/people/offers/talk-matches.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Actor } from '#lib/auth/actor'
 import { formatMonthAndDay } from '#lib/date-format'
@@ -29,7 +30,7 @@ import { isTalkOffer } from '#lib/people/offers/rules'
 import type { OfferView } from '#lib/people/offers/view'
 import { isTalkRequestForm } from '#lib/people/offers/view-forms'
 import { currentSite } from '#lib/site/cached-settings'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { addWithRow, answer, change, deleteNote, match, note, plan, publish } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: offer'), robots: { index: false } })
@@ -68,9 +69,9 @@ export default async function OrganizeOfferPage({
         }
       />
       <div className="mb-10">
-        <OfferStateButtons key={`state ${round}`} id={id} state={offer.state} action={change} />
+        <OfferStateButtons key={`state-${round}`} id={id} state={offer.state} action={change} />
         <AssignOfferToEventForm
-          key={`plan ${round}`}
+          key={`plan-${round}`}
           id={id}
           state={offer.state}
           speaks={speaks}
@@ -80,10 +81,13 @@ export default async function OrganizeOfferPage({
         />
         {offer.state === 'done' && offer.event ? (
           <p className="mt-6 wrap-anywhere">
-            For{' '}
-            <TextLink href={paths.organizeEvent(offer.event.id)}>
-              <bdi>{offer.event.title}</bdi>
-            </TextLink>
+            {tRich('For {event}', {
+              event: (
+                <TextLink href={paths.organizeEvent(offer.event.id)}>
+                  <bdi>{offer.event.title}</bdi>
+                </TextLink>
+              ),
+            })}
           </p>
         ) : null}
       </div>
@@ -100,19 +104,23 @@ export default async function OrganizeOfferPage({
       {talkEvent ? <TalkWithRow offer={offer} eventId={talkEvent.id} saved={row} action={addWithRow} /> : null}
       {offer.kind === 'speaker' ? (
         <PublishTalkTopicForm
-          key={`topic ${round}`}
+          key={`topic-${round}`}
           id={id}
           kind={speaks ? 'talk' : 'topic'}
           isOpen={!speaks || (talkEvent !== null && (!row || offer.publicTopic !== null))}
-          topic={speaks ? `${offer.answers.topic}, by ${offer.name}` : (offer.answers.topic ?? '')}
+          topic={
+            speaks
+              ? t('{topic}, by {name}', { topic: offer.answers.topic ?? '', name: offer.name })
+              : (offer.answers.topic ?? '')
+          }
           published={offer.publicTopic}
           action={publish}
         />
       ) : null}
-      <Section title={offer.emails.length > 0 ? t('Emails') : t('Answer')}>
+      <Section title={offer.emails.length > 0 ? t('Emails') : tIn('noun', 'Answer')}>
         <OfferMessages messages={offer.emails} zone={zone} />
         <OfferReplyForm
-          key={`answer ${round}`}
+          key={`answer-${round}`}
           who={actor.id}
           action={answer}
           id={id}
@@ -120,7 +128,7 @@ export default async function OrganizeOfferPage({
           replyTo={site.contactEmail ?? env().mailFrom}
         />
       </Section>
-      <Section title={t('Notes')}>
+      <Section title={tIn('private remarks', 'Notes')}>
         <OfferMessages messages={offer.notes} zone={zone}>
           {({ id: noteId }) => (
             <SingleButtonForm action={deleteNote} fields={{ id, noteId }}>
@@ -136,7 +144,7 @@ export default async function OrganizeOfferPage({
             </SingleButtonForm>
           )}
         </OfferMessages>
-        <OfferNoteForm key={`note ${round}`} who={actor.id} id={id} action={note} />
+        <OfferNoteForm key={`note-${round}`} who={actor.id} id={id} action={note} />
       </Section>
     </Page>
   )
@@ -152,6 +160,6 @@ async function eventSelectOptionsOf(
     .map((event) => ({ ...event, startsAt: new Date(event.startsAt), canceled: false }))
   return [...(chosen ? [chosen] : []), ...others].map(({ id, title, startsAt, timeZone, canceled }) => ({
     id,
-    label: `${title}, ${canceled ? 'canceled' : formatMonthAndDay(startsAt, timeZone)}`,
+    label: canceled ? t('{title}, canceled', { title }) : `${title}, ${formatMonthAndDay(startsAt, timeZone)}`,
   }))
 }

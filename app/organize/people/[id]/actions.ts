@@ -35,8 +35,12 @@ export async function stepDown(_before: FormState, form: FormData): Promise<Form
       const { hosts, contactEmail, revision } = await getSite(actor)
       return {
         fields: {
-          hosts: [`The saved host is: ${hosts || 'none'}.`],
-          contactEmail: [`The saved contact is: ${contactEmail ?? 'none'}.`],
+          hosts: [hosts ? t('The saved host is: {hosts}.', { hosts }) : t('The saved host is: none.')],
+          contactEmail: [
+            contactEmail
+              ? t('The saved contact is: {email}.', { email: contactEmail })
+              : t('The saved contact is: none.'),
+          ],
         },
         values: { revision: String(revision) },
       }
@@ -68,7 +72,8 @@ export async function changeTags(_before: FormState, form: FormData): Promise<Fo
       const theirs = await getPersonDetails(actor, personId)
       if (!theirs.ok) return null
       const { tags } = theirs.value
-      const saved = tags.length > 0 ? `The saved tags are: ${tags.join(', ')}.` : t('They removed all tags.')
+      const saved =
+        tags.length > 0 ? t('The saved tags are: {tags}.', { tags: tags.join(', ') }) : t('They removed all tags.')
       return { fields: { tags: [saved] }, values: { seen: tags.join() } }
     },
   })

@@ -24,7 +24,7 @@ import { paths } from '#lib/paths'
 import { getAccountAndSubscription, getSuccessors } from '#lib/people/queries'
 import type { ManagedPerson } from '#lib/people/view-people-list'
 import { currentSite } from '#lib/site/cached-settings'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { changeName, changeRole, changeTags, remove, removeSubscription, stepDown } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: person'), robots: { index: false } })
@@ -82,7 +82,7 @@ export default async function PersonPage({
                 </TextLink>
                 <span className="block text-fine text-muted">
                   <Timestamp at={event.startsAt} zone={event.timeZone} hours={false} />,{' '}
-                  {event.came ? 'came' : 'had a seat'}
+                  {event.came ? tIn('one guest', 'came') : tIn('one guest', 'had a seat')}
                 </span>
               </li>
             ))}

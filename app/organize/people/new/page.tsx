@@ -25,11 +25,13 @@ export default async function AddPersonPage(): Promise<ReactNode> {
         title={t('Add someone')}
         lead={t('They’ll get invitations to your events.')}
       />
-      <AddPersonForm
-        action={add}
-        who={actor.id}
-        message={`Hi, this is ${actor.name || 'an organizer'} from ${site.name}. Would you like invitations to our events?`}
-      />
+      <AddPersonForm action={add} who={actor.id} message={defaultMessage(actor.name, site.name)} />
     </Page>
   )
+}
+
+function defaultMessage(name: string, community: string): string {
+  return name
+    ? t('Hi, this is {name} from {community}. Would you like invitations to our events?', { name, community })
+    : t('Hi, this is an organizer from {community}. Would you like invitations to our events?', { community })
 }

@@ -7,6 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { paths } from '#lib/paths'
@@ -36,15 +37,7 @@ export default async function SignInLinkPage({
     )
   return (
     <Page width="narrow">
-      <PageHeader
-        title={t('Sign in')}
-        lead={
-          <>
-            You’ll be signed in as <strong dir="auto">{link.name || 'a new member'}</strong>, with{' '}
-            <strong className="wrap-anywhere">{link.email}</strong>.
-          </>
-        }
-      />
+      <PageHeader title={t('Sign in')} lead={signInLead(link)} />
       <CookiesBlockedWarning />
       <Card tone="act">
         <form method="post" action={paths.api.signInLink()} className="grid gap-5">
@@ -65,11 +58,20 @@ export default async function SignInLinkPage({
           <SubmitButton wide>{t('Sign in on this device')}</SubmitButton>
           {actor.kind === 'member' ? (
             <p className="text-fine text-muted">
-              You’re signed in as <bdi>{actor.name}</bdi> right now. This switches accounts.
+              {tRich('You’re signed in as {name} right now. This switches accounts.', {
+                name: <bdi>{actor.name}</bdi>,
+              })}
             </p>
           ) : null}
         </form>
       </Card>
     </Page>
   )
+}
+
+function signInLead({ name, email }: { name: string | null; email: string }): ReactNode {
+  const values = { name, strong: <strong dir="auto" />, email: <strong className="wrap-anywhere">{email}</strong> }
+  return name
+    ? tRich('You’ll be signed in as <strong>{name}</strong>, with {email}.', values)
+    : tRich('You’ll be signed in as <strong>a new member</strong>, with {email}.', values)
 }
