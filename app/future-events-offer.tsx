@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { getFutureEventsOptions } from '#lib/events/future-events'
@@ -25,7 +26,7 @@ type Props = {
 
 /** Offers future events to a guest whose seat was just saved, or confirms what they chose. */
 export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chose }: Props): Promise<ReactNode> {
-  const settings = <TextLink href={paths.settings()}>{t('Settings')}</TextLink>
+  const link = <TextLink href={paths.settings()} />
   if (chose === 'invitations')
     return (
       <Notice tone="success" title={t('We’ll invite you to future events.')}>
@@ -35,13 +36,13 @@ export async function FutureEventsOffer({ eventId, email, path, seriesOnly, chos
   if (chose === 'series')
     return (
       <Notice tone="success" title={t('We’ll save you a seat every time.')}>
-        You get an email before each event. Change that anytime in {settings}.
+        {tRich('You get an email before each event. Change that anytime in <link>Settings</link>.', { link })}
       </Notice>
     )
   if (chose === 'refused')
     return (
       <Notice tone="warning" title={t('That button no longer works.')}>
-        You can choose future events in {settings}.
+        {tRich('You can choose future events in <link>Settings</link>.', { link })}
       </Notice>
     )
   const options = (await getFutureEventsOptions(await currentActor(), eventId, email)).filter(

@@ -20,7 +20,7 @@ function useMinutesLeft(ms: number): number {
 export function StartsIn({ ms }: { ms: number }): ReactNode {
   const minutes = useMinutesLeft(ms)
   if (minutes <= 0) return t('Happening now')
-  return minutes === 1 ? t('Starts in 1 minute') : `Starts in ${minutes} minutes`
+  return t('Starts in {count, plural, one {# minute} other {# minutes}}', { count: minutes })
 }
 
 /** Loads the page's data again, once, when `ms` have passed. */

@@ -11,8 +11,8 @@ export function EmbedSnippetsSection({ name, siteUrl }: { name: string; siteUrl:
     <CollapsibleFields title={t('On other sites')} summary={t('Snippets to copy')}>
       <div>
         <p>
-          <strong>{t('On a website.')}</strong> Paste this HTML to show your next three events. It stays up to date, and
-          has no scripts or cookies.{' '}
+          <strong>{t('On a website.')}</strong>{' '}
+          {t('Paste this HTML to show your next three events. It stays up to date, and has no scripts or cookies.')}{' '}
           <a className="text-link" href={paths.embed()}>
             {t('See what it shows')}
           </a>
@@ -22,7 +22,8 @@ export function EmbedSnippetsSection({ name, siteUrl }: { name: string; siteUrl:
       </div>
       <div>
         <p>
-          <strong>{t('In a README.')}</strong> Paste this Markdown to show a picture that is always of your next event.
+          <strong>{t('In a README.')}</strong>{' '}
+          {t('Paste this Markdown to show a picture that is always of your next event.')}
         </p>
         {/* biome-ignore lint/performance/noImgElement: it is the picture that other sites get */}
         <img

@@ -5,10 +5,10 @@ import { HostedBy } from '#components/site/hosted-by.tsx'
 import { Avatars } from '#components/ui/avatar.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { peopleCountText, rsvpCountText } from '#lib/events/seats/view'
+import { rsvpCountText } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
-import { formatNumber } from '#lib/wording'
+import { t } from '#lib/translation/t'
 
 type Props = {
   event: EventView
@@ -40,7 +40,7 @@ export function EventHostsAndGuests({ event, site, gathering: { names, showsAvat
 
 /** Returns "12 came", "12 RSVPs" (attendance wasn't counted) or "12 going". Never "0 going", which puts people off. */
 function attendanceText({ came, going }: EventView, past: boolean): string {
-  if (past && came !== null) return `${peopleCountText(came)} came`
+  if (past && came !== null) return t('{count, plural, one {# person} other {# people}} came', { count: came })
   if (going === 0) return ''
-  return past ? rsvpCountText(going) : `${formatNumber(going)} going`
+  return past ? rsvpCountText(going) : t('{count, plural, one {# going} other {# going}}', { count: going })
 }

@@ -3,8 +3,9 @@ import { JsonLd } from '#components/ui/json-ld.tsx'
 import { formatWithOffset, localDateOf } from '#lib/dates'
 import { type EventPageView, eventDescriptionExcerptOf } from '#lib/events/view'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
 import { comma } from '#lib/unicode'
+
+// Not translated in this file: the vocabulary of schema.org.
 
 const attendanceModes = {
   'in-person': 'https://schema.org/OfflineEventAttendanceMode',
@@ -24,7 +25,7 @@ type Props = { event: EventPageView; url: string; community: string }
 /** Structured data about the event for search engines (schema.org Event). */
 export function EventJsonLd({ event, url, community }: Props): ReactNode {
   const online = event.mode === 'in-person' ? [] : [{ '@type': 'VirtualLocation', url }]
-  const place = event.place ? [{ '@type': t('Place'), ...splitVenueNameAndAddress(event.place) }] : []
+  const place = event.place ? [{ '@type': 'Place', ...splitVenueNameAndAddress(event.place) }] : []
   const picture = new URL(paths.eventPicture(event.slug), url).href
   // Contributors get no `@type`, because each may be a person or an organization.
   const contributor = event.with.map((row) => ({
@@ -35,7 +36,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
   }))
   const data = {
     '@context': 'https://schema.org',
-    '@type': t('Event'),
+    '@type': 'Event',
     name: event.title,
     description: eventDescriptionExcerptOf(event, 300),
     image: event.cover ? [new URL(event.cover.url, url).href, picture] : picture,
@@ -48,7 +49,7 @@ export function EventJsonLd({ event, url, community }: Props): ReactNode {
     eventAttendanceMode: attendanceModes[event.mode],
     location: [...place, ...online],
     url,
-    organizer: { '@type': t('Organization'), name: community },
+    organizer: { '@type': 'Organization', name: community },
     ...(contributor.length > 0 && { contributor }),
     isAccessibleForFree: true,
   }

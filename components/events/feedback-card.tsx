@@ -5,6 +5,7 @@ import { TextArea } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import type { FeedbackLink } from '#lib/notes/feedback'
@@ -18,7 +19,7 @@ type Props = { token: string; link: FeedbackLink; draft: Draft | null }
 /** Asks a guest to rate the event, and offers emails about the next ones. Plain forms, which work without JavaScript. */
 export function FeedbackCard({ token, link, draft }: Props): ReactNode {
   const { rating, comment, subscribed, email, next } = link
-  const when = next ? 'about future events' : 'when we announce one'
+  const address = <strong className="wrap-anywhere">{email}</strong>
   return (
     <div className="grid gap-6">
       <FormErrors failure={draft?.failure} />
@@ -27,7 +28,7 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
           {t('Was the hour worth your time?')}
         </h2>
         {rating ? (
-          <Notice tone="success" title={`Thank you. You gave it ${rating} out of 5.`}>
+          <Notice tone="success" title={t('Thank you. You gave it {rating} out of 5.', { rating })}>
             {t('You can still change it.')}
           </Notice>
         ) : null}
@@ -42,8 +43,7 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
                 wide
                 variant={value === rating ? 'primary' : 'secondary'}
               >
-                {value}
-                <span className="sr-only"> of 5</span>
+                {tRich('{rating}<hidden> of 5</hidden>', { rating: value, hidden: <span className="sr-only" /> })}
               </SubmitButton>
             ))}
           </div>
@@ -79,7 +79,7 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
         </h2>
         {next ? (
           <>
-            <p>We meet again on {next.when}.</p>
+            <p>{t('We meet again on {date}.', { date: next.when })}</p>
             <ButtonLink href={paths.event(next.slug)} variant={rating ? 'secondary' : 'primary'} wide>
               {t('See the next event')}
             </ButtonLink>
@@ -87,13 +87,17 @@ export function FeedbackCard({ token, link, draft }: Props): ReactNode {
         ) : null}
         {subscribed ? (
           <p>
-            We’ll email <strong className="wrap-anywhere">{email}</strong> {when}.
+            {next
+              ? tRich('We’ll email {address} about future events.', { address })
+              : tRich('We’ll email {address} when we announce one.', { address })}
           </p>
         ) : (
           <form method="post" action={paths.api.feedback(token)} className="grid gap-5">
             <input type="hidden" name="action" value="subscribe" />
             <p>
-              Want an email to <strong className="wrap-anywhere">{email}</strong> {when}? Unsubscribe anytime.
+              {next
+                ? tRich('Want an email to {address} about future events? Unsubscribe anytime.', { address })
+                : tRich('Want an email to {address} when we announce one? Unsubscribe anytime.', { address })}
             </p>
             <SubmitButton wide variant="secondary">
               {t('Email me about new events')}

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { rememberCallLink } from './remembered-call-link.ts'
 
 // The Join controls in this file open the video call in a new tab, and the event's board in the current tab.
@@ -33,7 +33,7 @@ export function JoinCallForm({ token, event, name }: Props): ReactNode {
 
   return (
     <form method="post" action={paths.api.join(token)} target="_blank" onSubmit={() => void openBoard()} rel="noopener">
-      <SubmitButton wide>{t('Join')}</SubmitButton>
+      <SubmitButton wide>{tIn('online meeting', 'Join')}</SubmitButton>
     </form>
   )
 }

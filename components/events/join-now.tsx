@@ -2,10 +2,11 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { buttonClass } from '#components/ui/button-class.ts'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { type JoinOption, meetingOpensAt } from '#lib/events/api-meeting-links'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { RefreshAfter, StartsIn } from './countdown.tsx'
 import { JoinCallForm, JoinCallLink } from './join-call.tsx'
 
@@ -48,16 +49,20 @@ function JoinButton({ event: { id, slug }, option }: { event: EventView; option:
   return (
     <>
       {option.kind === 'call' ? (
-        <JoinCallLink url={option.url} slug={slug} className={buttonClass({ wide: true })} label={t('Join')} />
+        <JoinCallLink
+          url={option.url}
+          slug={slug}
+          className={buttonClass({ wide: true })}
+          label={tIn('online meeting', 'Join')}
+        />
       ) : (
         <JoinCallForm token={option.token} event={{ id, slug }} name={option.boardName} />
       )}
       <p className="text-fine text-muted">
-        The call opens in a new tab, and{' '}
-        <a href={paths.board(slug)} className="text-link">
-          the board
-        </a>{' '}
-        in this one.
+        {tRich('The call opens in a new tab, and <link>the board</link> in this one.', {
+          // biome-ignore lint/a11y/useAnchorContent: tRich adds the words
+          link: <a href={paths.board(slug)} className="text-link" />,
+        })}
       </p>
     </>
   )

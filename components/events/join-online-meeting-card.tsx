@@ -3,6 +3,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { joinBarrierMessages } from '#lib/events/api-meeting-links'
 import type { JoinView } from '#lib/events/meeting-links'
 import { paths } from '#lib/paths'
@@ -45,11 +46,7 @@ export function JoinOnlineMeetingCard({ token, link, now, failure, children }: P
         </p>
       ) : null}
       <p>
-        {name ? (
-          <>
-            You’re joining as <strong dir="auto">{name}</strong>.{' '}
-          </>
-        ) : null}
+        {name ? <>{tRich('You’re joining as {name}.', { name: <strong dir="auto">{name}</strong> })} </> : null}
         {now < new Date(overAt)
           ? t(
               'The call opens in a new tab, and the board in this one. The organizers, and people on the board, see that you’re here.',
@@ -69,7 +66,7 @@ function LinksWhenUnableToJoin({ token, link, now }: { token: string; link: Join
     return (
       <>
         <p>
-          It opens 15 minutes before the start:
+          {t('It opens 15 minutes before the start:')}
           <br />
           <EventDateTime
             event={{ startsAt: opensAt, endsAt: opensAt, timeZone, hasTime: true }}

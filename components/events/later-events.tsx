@@ -4,13 +4,13 @@ import { cx } from '#components/ui/cx.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDayWithYearIfFar, formatTime, shortZoneName } from '#lib/date-format'
-import { placeName } from '#lib/events/api-venue'
 import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { directionOf } from '#lib/unicode'
 import { EventCover } from './event-cover.tsx'
 import { DraftOrCanceledBadge } from './past-events.tsx'
+import { placeName } from './place-name.ts'
 
 export function LaterEvents({ events }: { events: readonly EventView[] }): ReactNode {
   const now = new Date()

@@ -2,11 +2,11 @@ import { CircleDot, Coffee, MessagesSquare, NotebookPen, StickyNote } from 'luci
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const steps = perLanguage(() => [
   { icon: StickyNote, title: t('Collect'), text: t('Everyone can add topics.') },
-  { icon: CircleDot, title: t('Vote'), text: t('The most wanted topic goes first.') },
+  { icon: CircleDot, title: tIn('verb', 'Vote'), text: t('The most wanted topic goes first.') },
   {
     icon: MessagesSquare,
     title: t('Discuss'),
@@ -19,7 +19,7 @@ const steps = perLanguage(() => [
   },
   {
     icon: NotebookPen,
-    title: t('Keep'),
+    title: tIn('step of Lean Coffee', 'Keep'),
     text: t('We share the notes afterward.'),
   },
 ])

@@ -1,6 +1,6 @@
 import type { LinkPreviewContent } from '#components/ui/link-preview-image.tsx'
 import { formatDate, formatDay, formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
-import { isFull, peopleCountText, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
+import { isFull, rsvpCountText, seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { accentShades } from '#lib/site/rules-accent-color'
 import type { SiteView } from '#lib/site/view'
@@ -23,7 +23,12 @@ const brandingOf = ({ accent, logoVersion }: PreviewSite) => {
 /** The dots that show taken seats in a link preview. Without a seat limit, there is one per guest, and at least 7. */
 function seatDotsOf(event: PreviewEvent, past: boolean): Pick<LinkPreviewContent, 'count' | 'total' | 'filled'> {
   const { going, came, capacity } = event
-  if (past && came !== null) return { count: `${peopleCountText(came)} came`, total: Math.max(came, 7), filled: came }
+  if (past && came !== null)
+    return {
+      count: t('{count, plural, one {# person} other {# people}} came', { count: came }),
+      total: Math.max(came, 7),
+      filled: came,
+    }
   if (past) return { count: going > 0 ? rsvpCountText(going) : '', total: Math.max(going, 7), filled: going }
   // Don't say "full": other sites cache a preview forever, but seats can open up again.
   const count = isFull(event) ? '' : seatsLeftLabelOrEmpty(event)
@@ -56,7 +61,7 @@ export function notesPreviewContent(
   const day = formatDate(new Date(event.startsAt), event.timeZone)
   return {
     ...eventPreviewContent(event, site, true),
-    lines: [`Notes · ${day}`],
+    lines: [`${t('Notes')} · ${day}`],
     fallbackTitle: t('What we talked about'),
     topics,
   }
@@ -67,7 +72,9 @@ export function sitePreviewContent(
   next: PreviewEvent | null,
 ): LinkPreviewContent {
   const nextPicture = next && eventPreviewContent(next, site, false)
-  const lines = nextPicture ? [`Next: ${nextPicture.lines[0]}`, nextPicture.lines[1] ?? ''] : [site.tagline]
+  const lines = nextPicture
+    ? [t('Next: {day}', { day: nextPicture.lines[0] ?? '' }), nextPicture.lines[1] ?? '']
+    : [site.tagline]
   return {
     ...brandingOf(site),
     kicker: 'Lean Coffee',

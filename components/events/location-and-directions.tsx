@@ -1,12 +1,13 @@
 import { MapPin, Video } from 'lucide'
 import type { ReactNode } from 'react'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
-import { type EventAccess, mapUrl, splitPlaceLabel } from '#lib/events/api-venue'
+import { type EventAccess, mapUrl } from '#lib/events/api-venue'
 import type { EventMode } from '#lib/events/schema'
 import type { PictureView } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { JoinCallLink } from './join-call.tsx'
+import { splitPlaceLabel } from './place-name.ts'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
 type Props = { event: { mode: EventMode; place: string | null }; words: string; map: boolean }

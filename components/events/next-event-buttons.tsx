@@ -40,9 +40,11 @@ function ButtonsBeforeMeeting({ next, state, later, board }: Props): ReactNode {
     return <ButtonLink href={rsvpFormUrl(next)}>{next.approves ? t('Ask for a seat') : t('Save a seat')}</ButtonLink>
   return (
     <>
-      {free ? <ButtonLink href={rsvpFormUrl(free)}>Save a seat for {shortEventDay(free)}</ButtonLink> : null}
+      {free ? (
+        <ButtonLink href={rsvpFormUrl(free)}>{t('Save a seat for {day}', { day: shortEventDay(free) })}</ButtonLink>
+      ) : null}
       <ButtonLink href={rsvpFormUrl(next)} variant={free ? 'secondary' : 'primary'}>
-        Join the waitlist for {shortEventDay(next)}
+        {t('Join the waitlist for {day}', { day: shortEventDay(next) })}
       </ButtonLink>
     </>
   )

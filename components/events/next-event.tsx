@@ -5,12 +5,11 @@ import { Card } from '#components/ui/card.tsx'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { seatsLeftLabelOrEmpty } from '#lib/events/seats/view'
+import { freeSeatCount, seatsLeftLabel } from '#lib/events/seats/view'
 import { type EventView, formatShortPlace } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatNumber } from '#lib/wording'
 import { EventCover } from './event-cover.tsx'
 import { DateTimeRow } from './event-date-time.tsx'
 import { LocationRow } from './location-and-directions.tsx'
@@ -27,8 +26,8 @@ export function NextEvent({
   readerZone: string | null
   children: ReactNode
 }): ReactNode {
-  const going = event.going > 0 ? `${formatNumber(event.going)} going` : ''
-  const numbers = [...new Set([going, seatsLeftLabelOrEmpty(event)])].filter(Boolean)
+  const going = event.going > 0 ? t('{count, plural, one {# going} other {# going}}', { count: event.going }) : ''
+  const numbers = [going, freeSeatCount(event) === null ? '' : seatsLeftLabel(event)].filter(Boolean)
   return (
     <div className="@container">
       <Card as="article" className="next-event">

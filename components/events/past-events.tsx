@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { cx } from '#components/ui/cx.ts'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { formatDate } from '#lib/date-format'
 import type { EventView } from '#lib/events/view'
@@ -8,7 +9,6 @@ import type { Teaser } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { cutAtWord, directionOf } from '#lib/unicode'
-import { formatNumber } from '#lib/wording'
 import { EventCover } from './event-cover.tsx'
 
 type Props = {
@@ -42,14 +42,15 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
               <time dateTime={startsAt} className="block">
                 {formatDate(new Date(startsAt), timeZone)}
               </time>
-              {came ? `${formatNumber(came)} came${hasNotes ? ' · ' : ''}` : null}
+              {came
+                ? `${t('{count, plural, one {# came} other {# came}}', { count: came })}${hasNotes ? ' · ' : ''}`
+                : null}
               {hasNotes ? <TextLink href={paths.notes(slug)}>{t('Notes')}</TextLink> : null}{' '}
               <DraftOrCanceledBadge status={status} />
             </p>
             {topic ? (
               <p className="max-sm:hidden">
-                <q dir={directionOf(topic)}>{cutAtWord(topic, 80)}</q>
-                {topics > 1 ? ` and ${topics - 1} more` : null}
+                <TopicTeaser topic={topic} more={topics - 1} />
               </p>
             ) : null}
           </li>
@@ -57,6 +58,13 @@ export function PastEvents({ events, teasers }: Props): ReactNode {
       })}
     </ul>
   )
+}
+
+function TopicTeaser({ topic, more }: { topic: string; more: number }): ReactNode {
+  const quote = <q dir={directionOf(topic)}>{cutAtWord(topic, 80)}</q>
+  return more > 0
+    ? tRich('{topic} and {count, plural, one {# more} other {# more}}', { topic: quote, count: more })
+    : quote
 }
 
 export function DraftOrCanceledBadge({ status }: { status: EventView['status'] }): ReactNode {

@@ -4,6 +4,7 @@ import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft
 // server can't supply the link, because using it doesn't sign the guest in. It is stored like a form's draft, so that
 // signing out deletes it.
 
+// Not translated: a storage key.
 const storageKeyOf = (eventId: string) => draftKey('guest', `call link ${eventId}`)
 
 export const rememberCallLink = (eventId: string, path: string): void => storeTabDraft(storageKeyOf(eventId), path)

@@ -35,7 +35,7 @@ function SeatCountLine({ seats, name }: { seats: PoolView; name: string }): Reac
       <span>
         {name}
         {capacity === null && going === 0 ? t('No one yet. Be the first.') : seatsLeftLabel(seats)}
-        {waiting > 0 ? `, ${waiting} on the waitlist` : ''}
+        {waiting > 0 ? `, ${t('{count} on the waitlist', { count: waiting })}` : ''}
       </span>
     </p>
   )

@@ -4,6 +4,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonth, formatMonthAndDay, isFarAhead } from '#lib/date-format'
 import type { Highlights } from '#lib/notes/queries-highlights'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { cutAtWord, directionOf } from '#lib/unicode'
 
 export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights }): ReactNode {
@@ -21,7 +22,7 @@ export function TakeawaysCard({ heading, of }: { heading: string; of: Highlights
         ))}
       </ul>
       <p className="fact font-semibold">
-        <TextLink href={paths.notes(slug)}>Notes from {day}</TextLink>
+        <TextLink href={paths.notes(slug)}>{t('Notes from {day}', { day })}</TextLink>
       </p>
     </Card>
   )

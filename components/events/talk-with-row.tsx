@@ -3,6 +3,7 @@ import { Section } from '#components/layout/page.tsx'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { WithRow } from '#lib/events/with/rules'
 import { paths } from '#lib/paths'
@@ -22,8 +23,9 @@ export function TalkWithRow({ offer, eventId, saved, action }: Props): ReactNode
       <WithList rows={[saved ?? { name: offer.name, line: offer.answers.topic }]} />
       {saved ? (
         <p className="mt-4">
-          <TextLink href={paths.organizeEdit(eventId)}>{t('Edit the event')}</TextLink> to add a picture or link, or to
-          remove this row.
+          {tRich('<link>Edit the event</link> to add a picture or link, or to remove this row.', {
+            link: <TextLink href={paths.organizeEdit(eventId)} />,
+          })}
         </p>
       ) : (
         <SingleButtonForm action={action} fields={{ id: offer.id }} className="mt-4 grid justify-items-start gap-3">

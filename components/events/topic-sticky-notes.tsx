@@ -3,7 +3,6 @@ import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 
 /** A topic to display. `votes` is missing while votes are secret. `mine` is true if the viewer voted for it. */
 export type DisplayedTopic = { id: string; title: string; votes?: number; mine: boolean }
@@ -23,7 +22,11 @@ export function TopicStickyNotes({ topics, waiting }: Props): ReactNode {
               <CountDots
                 filled={votes}
                 own={mine ? 1 : 0}
-                label={formatCount(votes, 'vote') + (mine ? ', one is yours' : '')}
+                label={
+                  mine
+                    ? t('{count, plural, one {# vote} other {# votes}}, one is yours', { count: votes })
+                    : t('{count, plural, one {# vote} other {# votes}}', { count: votes })
+                }
               />
             </p>
           ) : null}

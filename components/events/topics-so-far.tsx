@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { BoardLink } from './board-link.tsx'
 import { type DisplayedTopic, TopicStickyNotes } from './topic-sticky-notes.tsx'
 
@@ -48,7 +47,9 @@ export function TopicsSoFar({
       </Section>
     )
   const remarks = [
-    topics.length > most ? `${formatCount(topics.length - most, 'more topic')} on the board.` : '',
+    topics.length > most
+      ? t('{count, plural, one {# more topic} other {# more topics}} on the board.', { count: topics.length - most })
+      : '',
     topics.length === 0 && secret > 0 ? hiddenTopicsText(secret) : '',
     earlier.length > 0 ? t('Bring back a topic that we didn’t get to, or add your own.') : '',
   ]
@@ -64,5 +65,8 @@ export function TopicsSoFar({
 }
 
 function hiddenTopicsText(secret: number): string {
-  return `${formatCount(secret, 'topic')} so far. You’ll see ${secret === 1 ? 'it' : 'them'} when voting starts.`
+  return t(
+    '{count, plural, one {# topic so far. You’ll see it} other {# topics so far. You’ll see them}} when voting starts.',
+    { count: secret },
+  )
 }

@@ -1,3 +1,4 @@
+import { t } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
 import type { FormValues } from './form-state.ts'
 
@@ -25,7 +26,7 @@ const normalizeText = (text = '') => text.replace(/\r\n?/g, '\n').trim()
 /**
  * A field that only the other editor changed gets their value. A field that both changed keeps the submitted value and
  * gets an error that quotes the saved one. Without `opened`, every difference is an error.
- * @param fieldLabels - each field's name, as used within a sentence
+ * @param fieldLabels - each field's translated name, as used within a sentence
  * @param valueLabel - returns the label of a value, such as an option of a select, or null to show the value itself
  */
 export function mergeConcurrentEdit(
@@ -45,9 +46,13 @@ export function mergeConcurrentEdit(
     ]
     if (mine === theirs || theirs === base) continue
     if (mine === base) values[name] = saved[name] ?? ''
-    else fields[name] = [`The saved ${word} is ${valueLabel(name, theirs) ?? quoted(theirs)}.`]
+    else fields[name] = [savedValueText(word, theirs, valueLabel(name, theirs))]
   }
   return { fields, values }
 }
 
-const quoted = (value: string) => (value === '' ? 'empty' : `“${cutAtWord(value, 160)}”`)
+function savedValueText(field: string, value: string, label: string | null): string {
+  if (label !== null) return t('The saved {field} is {value}.', { field, value: label })
+  if (value === '') return t('The saved {field} is empty.', { field })
+  return t('The saved {field} is “{value}”.', { field, value: cutAtWord(value, 160) })
+}

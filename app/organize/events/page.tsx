@@ -19,8 +19,7 @@ import { paths } from '#lib/paths'
 import { filterListBySearch } from '#lib/search/queries'
 import { searchQuery } from '#lib/search/schema'
 import { pageNumber } from '#lib/text'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: events'), robots: { index: false } })
 
@@ -73,7 +72,10 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
         </Section>
       )}
       {filter || series.length === 0 || aheadPage > 1 || pastPage > 1 ? null : (
-        <Section title={t('Series')} aside={<TextLink href={paths.organizeNewSeries()}>{t('New series')}</TextLink>}>
+        <Section
+          title={tIn('plural', 'Series')}
+          aside={<TextLink href={paths.organizeNewSeries()}>{t('New series')}</TextLink>}
+        >
           <SeriesTable series={series} />
         </Section>
       )}
@@ -103,5 +105,5 @@ export default async function OrganizeEventsPage({ searchParams }: PageProps<'/o
 
 function eventCountText(events: number): string | null {
   if (events === 0) return null
-  return formatCount(events, 'event')
+  return t('{count, plural, one {# event} other {# events}}', { count: events })
 }

@@ -6,6 +6,7 @@ import { Button } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import {
   type CheckInGuest,
@@ -17,7 +18,6 @@ import {
 import { guestDisplayName } from '#lib/events/guests/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { useCheckIns } from './use-check-ins.ts'
 import { WalkInForm, type WalkInStart } from './walk-in-form.tsx'
 
@@ -47,8 +47,9 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
           {signedOut ? (
             <p>
               {waiting > 0 ? `${unsavedCheckInsText(waiting)} ` : null}
-              <TextLink href={paths.signIn(paths.organizeDoor(eventId))}>{t('Sign in')}</TextLink> to go on. Nothing is
-              lost.
+              {tRich('<link>Sign in</link> to go on. Nothing is lost.', {
+                link: <TextLink href={paths.signIn(paths.organizeDoor(eventId))} />,
+              })}
             </p>
           ) : (
             t('We’ll keep trying. You can go on, and even reload this page.')
@@ -97,7 +98,9 @@ export function CheckInList({ eventId, guests, opens, isOrganizer }: CheckInList
         ))}
       </ul>
       {found.length > maxShownGuests ? (
-        <p className="text-muted">{found.length - maxShownGuests} more. Type a name to find them.</p>
+        <p className="text-muted">
+          {t('{count} more. Type a name to find them.', { count: found.length - maxShownGuests })}
+        </p>
       ) : null}
     </div>
   )
@@ -121,5 +124,5 @@ function CheckInButton({ guest, isOrganizer, onClick }: CheckInButtonProps): Rea
 }
 
 function unsavedCheckInsText(waiting: number): string {
-  return formatCount(waiting, 'check-in isn’t saved yet.', 'check-ins aren’t saved yet.')
+  return t('{count, plural, one {# check-in isn’t} other {# check-ins aren’t}} saved yet.', { count: waiting })
 }

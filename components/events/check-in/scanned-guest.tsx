@@ -7,7 +7,6 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type CheckInGuest, checkInButtonLabel } from '#lib/events/check-in/view'
 import type { RsvpState } from '#lib/events/guests/rules'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { peopleCountText } from '#lib/events/seats/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
@@ -43,7 +42,7 @@ export function ScannedGuest({ action, eventId, guest, isOrganizer }: Props): Re
       </h2>
       <p>
         {rsvpStateTexts()[state]}
-        {plusOnes > 0 ? ` Brings ${peopleCountText(plusOnes)}.` : null}
+        {plusOnes > 0 ? ` ${t('Brings {count, plural, one {# person} other {# people}}.', { count: plusOnes })}` : null}
       </p>
       {came ? <Notice tone="success" title={t('Checked in.')} /> : null}
       {label ? (

@@ -64,6 +64,7 @@ type CheckInState = {
 
 /** Check-ins wait in localStorage until they are saved, so they survive a lost connection or an expired session. */
 export function useCheckIns(eventId: string, initialGuests: readonly CheckInGuest[]): CheckInState {
+  // Not translated: a storage key.
   const key = `door ${eventId}`
   const [guests, setGuests] = useState(initialGuests)
   const [checkIns, setCheckIns] = useState<readonly PendingCheckIn[]>([])

@@ -46,11 +46,11 @@ export function WalkInForm({ opens, missing, add, undo }: Props): ReactNode {
       {last ? (
         <Notice tone="success" title={<bdi>{last.name}</bdi>}>
           <span className="flex flex-wrap items-center gap-3">
-            Added and checked in.
+            {t('Added and checked in.')}
             <Button
               variant="secondary"
               size="small"
-              aria-label={`Undo adding ${last.name}`}
+              aria-label={t('Undo adding {name}', { name: last.name })}
               onClick={() => {
                 undo(last.id)
                 setLast(null)

@@ -24,9 +24,11 @@ type Props = {
 /** Asks for a reason and says who will get an email, before the event is canceled. */
 export function CancelForm({ who, action, eventId, confirmation }: Props): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'cancel' })
+  // Not translated: a storage key.
+  const draftName = `cancel ${eventId}`
   return (
     <form action={submit} className="grid gap-6">
-      <UnsavedDraft who={who} name={`cancel ${eventId}`} answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope="cancel" />
       <input type="hidden" name="id" value={eventId} />
       <p>{t('The event and its board stay on the site, marked as canceled.')}</p>

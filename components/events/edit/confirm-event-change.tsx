@@ -4,10 +4,9 @@ import { Fragment, type ReactNode, useEffect, useRef } from 'react'
 import type { FormState, FormValues } from '#components/organize/form-state.ts'
 import { Checkbox, Select, TextArea } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { Confirmation } from '#lib/events/changes/view'
-import { peopleCountText } from '#lib/events/seats/view'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 
 /** Lists a change's consequences, and asks the organizer whom to email. Goes inside the form that saves the change. */
 export function ConfirmChange({
@@ -39,11 +38,10 @@ export function ConfirmChange({
           key={values.samePlace}
           scope={scope}
           name="samePlace"
-          label={
-            <>
-              Is <bdi>{place.to}</bdi> the same place as <bdi>{place.from}</bdi>?
-            </>
-          }
+          label={tRich('Is {newPlace} the same place as {oldPlace}?', {
+            newPlace: <bdi>{place.to}</bdi>,
+            oldPlace: <bdi>{place.from}</bdi>,
+          })}
           hint={t('Only the same place keeps the directions, door code, and photo.')}
           defaultValue={values.samePlace ?? ''}
           required
@@ -58,7 +56,7 @@ export function ConfirmChange({
           {...{ scope, values }}
           name="emailGuests"
           label={t('Email guests')}
-          hint={`${readers}. The email also updates calendars.`}
+          hint={`${readers}. ${t('The email also updates calendars.')}`}
         />
       ) : null}
       {invited ? (
@@ -67,11 +65,10 @@ export function ConfirmChange({
             {...{ scope, values }}
             name="emailInvited"
             label={t('Email invited people')}
-            hint={
-              invited.count === 1
-                ? '1 person was invited and hasn’t answered.'
-                : `${peopleCountText(invited.count)} were invited and haven’t answered.`
-            }
+            hint={t(
+              '{count, plural, one {# person was invited and hasn’t} other {# people were invited and haven’t}} answered.',
+              { count: invited.count },
+            )}
           />
           <InvitedNames {...invited} />
         </div>
@@ -110,18 +107,18 @@ function SendEmailCheckbox({ values, ...box }: SendEmailCheckboxProps): ReactNod
 
 function InvitedNames({ count, names }: NonNullable<Confirmation['invited']>): ReactNode {
   const more = count - names.length
+  const list = names.map((name, at) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name
+    <Fragment key={at}>
+      {at > 0 ? ', ' : null}
+      <bdi>{name}</bdi>
+    </Fragment>
+  ))
   return (
     <details className="fold">
       <summary>{t('See who')}</summary>
       <p className="text-fine text-muted wrap-anywhere">
-        {names.map((name, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: two people can have the same name
-          <Fragment key={at}>
-            {at > 0 ? ', ' : null}
-            <bdi>{name}</bdi>
-          </Fragment>
-        ))}
-        {more > 0 ? `, and ${formatNumber(more)} more` : null}
+        {more > 0 ? tRich('{names}, and {count, number} more', { names: list, count: more }) : list}
       </p>
     </details>
   )

@@ -15,6 +15,7 @@ import { PictureFields } from './picture-fields.tsx'
 import { SelectField } from './select-field.tsx'
 import { ShuffleCoverButton } from './shuffle-cover.tsx'
 
+// Not translated: names of form fields.
 const hiddenFieldNames =
   'id revision opened copyOf coverSeen placeSeen placeRevision coverAltWas photoAltWas directionsWas doorCodeWas'.split(
     ' ',

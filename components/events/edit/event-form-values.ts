@@ -10,6 +10,7 @@ import { type EventView, modeLabel } from '#lib/events/view'
 import { serializeWithRows, type WithRow, withRowsToFormValues } from '#lib/events/with/rules'
 import { perLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 
 type EventAndSeriesFields = Pick<
@@ -82,22 +83,25 @@ export function newEventFormDefaults(timeZone: string, last: EventView | null): 
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
 export const eventFieldLabels = perLanguage(
   (): Readonly<Record<string, string>> => ({
-    title: 'title',
-    summary: 'summary',
-    date: 'day',
-    startTime: 'start',
-    endTime: 'end',
-    timeZone: 'zone',
-    mode: 'format',
-    ...mapSettings((name) => eventSettings[name].words.saved),
-    links: 'list of links',
+    title: t('title'),
+    summary: t('summary'),
+    date: t('day'),
+    startTime: t('start'),
+    endTime: t('end'),
+    timeZone: t('zone'),
+    mode: t('format'),
+    ...mapSettings((name) => eventSettings[name].words.saved()),
+    links: t('list of links'),
   }),
 )
 
 function valueLabel(name: string, value: string): string | null {
   if (name !== 'with') return name === 'mode' ? modeLabel(value as EventMode) : null
   const rows: WithRow[] = JSON.parse(value || '[]')
-  return joinWithAnd(rows.map((row) => `“${[row.name, row.line, row.url].filter(Boolean).join(', ')}”`)) || 'empty'
+  return (
+    joinWithAnd(rows.map((row) => t('“{text}”', { text: [row.name, row.line, row.url].filter(Boolean).join(', ') }))) ||
+    t('empty')
+  )
 }
 
 /** The form's state after someone else saved first: merges their changes, and marks fields that both people changed. */
@@ -107,7 +111,11 @@ export function stateAfterEditConflict(
   saved: FormValues,
   words = eventFieldLabels(),
 ): FormState {
-  const extras = { directions: 'text of the directions', doorCode: 'door code', coverAlt: 'description of the cover' }
+  const extras = {
+    directions: t('text of the directions'),
+    doorCode: t('door code'),
+    coverAlt: t('description of the cover'),
+  }
   // The fields in `extras` are saved only if this user changed them, so the unchanged ones cannot conflict.
   const edited = Object.entries(extras).filter(([name]) => typed[name] !== typed[`${name}Was`])
   const { seen: _seen, ...mine } = typed

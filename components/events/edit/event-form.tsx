@@ -3,11 +3,7 @@
 import type { ReactNode } from 'react'
 import { isRepeating, repeatPatternOfForm, seriesDefaults } from '#components/events/series/repeat-values.ts'
 import type { SeriesAction } from '#components/events/series/series-form-values.ts'
-import {
-  describeInvitationTiming,
-  SeriesOptions,
-  seriesOptionNames,
-} from '#components/events/series/series-options.tsx'
+import { SeriesOptions, seriesOptionNames } from '#components/events/series/series-options.tsx'
 import { SeriesPreview } from '#components/events/series/series-preview.tsx'
 import { type FormValues, initialFormState } from '#components/organize/form-state.ts'
 import { useForm } from '#components/organize/use-form.ts'
@@ -50,10 +46,12 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
   const { state, field, hasError } = fields
   const { confirmation, plan } = state
   const { id } = values
+  // Not translated: a storage key.
+  const draftName = `event ${id ?? `new ${values.copyOf ?? ''}`}`
   return (
     <EventFormLayout
       {...{ fields, extras }}
-      draft={{ who, name: `event ${id ?? `new ${values.copyOf ?? ''}`}` }}
+      draft={{ who, name: draftName }}
       when={<EventTimeFields field={field} zones={zones} isNew={!id} />}
       options={(live) => (
         <>
@@ -64,7 +62,7 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
           >
             {id ? (
               <p>
-                {seriesId ? 'Changes here are for this event only. ' : null}
+                {seriesId ? `${t('Changes here are for this event only.')} ` : null}
                 <TextLink href={seriesId ? paths.organizeSeries(seriesId) : paths.organizeNewSeries(id)}>
                   {seriesId ? t('Edit the series') : t('Start a series like this event')}
                 </TextLink>
@@ -129,11 +127,7 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
                     : button}
               </SubmitButton>
               {confirmation ? null : (
-                <p className="max-w-[30rem] text-fine text-muted">
-                  {repeats
-                    ? `${describeInvitationTiming(live)}${live.inviteDays?.trim() ? ', or right away if an event is closer' : ''}.`
-                    : hint}
-                </p>
+                <p className="max-w-[30rem] text-fine text-muted">{repeats ? invitationHintOf(live) : hint}</p>
               )}
             </div>
           </>
@@ -146,6 +140,15 @@ export function EventForm({ who, action, values, extras, seriesId = null, zones,
 function describeRecurrence(values: FormValues): string {
   if (!isRepeating(values)) return t('Never')
   return values.date ? describePattern(repeatPatternOfForm(values)) : t('Choose the first date')
+}
+
+function invitationHintOf({ inviteDays }: FormValues): string {
+  const count = Number.parseInt(inviteDays ?? '', 10)
+  if (Number.isNaN(count)) return t('Invites no one.')
+  return t(
+    'Invites subscribers {count, plural, one {# day} other {# days}} before, or right away if an event is closer.',
+    { count },
+  )
 }
 
 const scope = 'event'

@@ -7,8 +7,7 @@ import { eventRoles, wantedFields } from '#lib/events/roles/rules'
 import { questionSlots } from '#lib/events/rules-rsvp-questions'
 import { withRowNumbers } from '#lib/events/with/rules'
 import type { PictureView } from '#lib/site/pictures/rules'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 import type { EventFormFields } from './event-form-state.ts'
 import { PictureFields } from './picture-fields.tsx'
 import { RsvpQuestionRows } from './rsvp-question-rows.tsx'
@@ -32,16 +31,18 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
   ).length
   const needed = eventRoles.reduce((sum, role) => sum + (Number(live[wantedFields[role]]) || 0), 0)
   const rsvps = [
-    live.approves === 'on' && 'with approval',
-    Number(live.plusOnes) > 0 && `plus ${live.plusOnes}`,
-    deadline !== 'end' && `close ${deadlineLabel(deadline).toLowerCase()}`,
-    live.mode === 'hybrid' && live.separateSeats === 'yes' && `${live.onlineSeats || 'unlimited'} online`,
+    live.approves === 'on' && t('with approval'),
+    Number(live.plusOnes) > 0 && tIn('people a guest can bring', 'plus {count}', { count: Number(live.plusOnes) }),
+    deadline !== 'end' && deadlineSummary(+deadline),
+    live.mode === 'hybrid' &&
+      live.separateSeats === 'yes' &&
+      (live.onlineSeats ? t('{count} online', { count: live.onlineSeats }) : t('unlimited online')),
   ]
   const isElsewhere = Boolean(typed.placeSeen) && live.place !== typed.placeSeen
   const directionParts = [
-    live.directions && 'directions',
-    live.doorCode && 'door code',
-    Boolean(photo || typed.photoId) && 'photo',
+    live.directions && t('directions'),
+    live.doorCode && t('door code'),
+    Boolean(photo || typed.photoId) && t('photo'),
   ]
   return (
     <>
@@ -89,7 +90,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
       <div className="group-has-[option[value=in-person]:checked]/event:hidden">
         <CollapsibleFields
           title={t('Passcode or dial-in')}
-          summary={live.joinDetails ? t('Set') : t('None')}
+          summary={live.joinDetails ? tIn('status', 'Set') : t('None')}
           open={hasError('joinDetails')}
         >
           <TextArea
@@ -154,7 +155,7 @@ export function EventOptions({ fields, live, photo }: Props): ReactNode {
       </CollapsibleFields>
       <CollapsibleFields
         title={t('Roles')}
-        summary={needed > 0 ? `${needed} needed` : t('None')}
+        summary={needed > 0 ? t('{count} needed', { count: needed }) : t('None')}
         open={hasError('wanted')}
       >
         <WantedRoleCountFields field={field} />
@@ -171,6 +172,14 @@ const deadlineOptions = (saved = 'end') => (deadlines.includes(saved) ? deadline
 function deadlineLabel(hours: string): string {
   if (hours === 'end') return t('When the event ends')
   if (hours === '0') return t('When it starts')
-  const [count, unit] = +hours % 24 === 0 ? [+hours / 24, 'day'] : [+hours, 'hour']
-  return `${formatCount(count, unit)} before`
+  return +hours % 24 === 0
+    ? t('{count, plural, one {# day} other {# days}} before', { count: +hours / 24 })
+    : t('{count, plural, one {# hour} other {# hours}} before', { count: +hours })
+}
+
+function deadlineSummary(hours: number): string {
+  if (hours === 0) return tIn('RSVPs', 'close when it starts')
+  return hours % 24 === 0
+    ? tIn('RSVPs', 'close {count, plural, one {# day} other {# days}} before', { count: hours / 24 })
+    : tIn('RSVPs', 'close {count, plural, one {# hour} other {# hours}} before', { count: hours })
 }

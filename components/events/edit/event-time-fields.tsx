@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react'
 import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-input.tsx'
 import { type FieldProps, TextInput } from '#components/ui/field.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 type Props = {
   field: (name: string) => Pick<FieldProps, 'scope' | 'name' | 'errors'> & { defaultValue: string | undefined }
@@ -43,7 +43,7 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
             {...date}
             onChange={changeDate}
             type="date"
-            label={ofSeries ? t('From') : t('Date')}
+            label={ofSeries ? tIn('date', 'From') : t('Date')}
             min="1900-01-01"
             max="2999-12-31"
             required
@@ -54,14 +54,14 @@ export function EventTimeFields({ field, zones, isNew = false, ofSeries = false 
           {...watch('startTime')}
           {...hours}
           hint={!typed.startTime && !ofSeries && t('A past event needs none.')}
-          label={t('Start')}
+          label={tIn('noun', 'Start')}
         />
         <TextInput
           {...endTime}
           {...watch('endTime')}
           {...hours}
           hint={isOvernight && (ofSeries ? t('On the next day.') : endTimeHintOf(typed))}
-          label={t('End')}
+          label={tIn('noun', 'End')}
         />
         <div className="col-span-2 @min-[42.5rem]:col-span-1">
           <AutocompleteInput
@@ -89,5 +89,5 @@ export function endTimeHintOf({
   if (!startTime || !endTime || endTime >= startTime) return t('If it’s before the start, it’s the next day.')
   const start = new Date(`${date}T12:00:00Z`)
   if (Number.isNaN(start.getTime())) return t('The next day.')
-  return `The next day, ${formatMonthAndDay(new Date(start.getTime() + 86_400_000), 'UTC')}.`
+  return t('The next day, {day}.', { day: formatMonthAndDay(new Date(start.getTime() + 86_400_000), 'UTC') })
 }

@@ -37,7 +37,7 @@ export function PictureFields({ fields: { field, typed }, name, label, saved, ch
       <div className={saved || uploaded || chosen ? undefined : 'hidden noscript:block'}>
         <TextInput
           {...field(`${name}Alt`)}
-          label={`What the ${name} shows`}
+          label={name === 'cover' ? t('What the cover shows') : t('What the photo shows')}
           optional
           hint={t('For people who can’t see it.')}
           maxLength={300}
@@ -47,7 +47,7 @@ export function PictureFields({ fields: { field, typed }, name, label, saved, ch
         <Checkbox
           scope={scope}
           name={`${name}Removed`}
-          label={`Remove the ${name}`}
+          label={name === 'cover' ? t('Remove the cover') : t('Remove the photo')}
           defaultChecked={typed[`${name}Removed`] === 'on'}
         />
       ) : null}

@@ -12,10 +12,10 @@ export function RsvpQuestionRows({ fields, slot = 1 }: { fields: EventFormFields
   const { defaultValue: isRequired, ...required } = field(`questionRequired${slot}`)
   const rows = (
     <>
-      <fieldset aria-label={`Row ${slot}`} className="group/question grid min-w-0 gap-3">
+      <fieldset aria-label={t('Row {number}', { number: slot })} className="group/question grid min-w-0 gap-3">
         <TextInput
           {...field(`questionText${slot}`)}
-          label={`Question ${slot}`}
+          label={t('Question {number}', { number: slot })}
           maxLength={300}
           hint={typed[`questionText${slot}`] && t('Clear it to remove it.')}
         />

@@ -24,8 +24,13 @@ export function WithRowFields({ fields, slot = 1 }: { fields: EventFormFields; s
   const pictureId = field('pictureId').defaultValue
   const rows = (
     <>
-      <fieldset aria-label={`With ${slot}`} className="grid min-w-0 gap-3">
-        <TextInput {...field('name')} label={`Name ${slot}`} maxLength={withLimits.name} autoComplete="off" />
+      <fieldset aria-label={t('With {number}', { number: slot })} className="grid min-w-0 gap-3">
+        <TextInput
+          {...field('name')}
+          label={t('Name {number}', { number: slot })}
+          maxLength={withLimits.name}
+          autoComplete="off"
+        />
         <TextInput
           {...field('line')}
           label={t('One line')}

@@ -5,9 +5,9 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Avatar } from '#components/ui/avatar.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { guestDisplayName, type ManagedGuest } from '#lib/events/guests/view'
 import type { ManagedEvent } from '#lib/events/queries'
-import { peopleCountText } from '#lib/events/seats/view'
 import { modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -24,7 +24,7 @@ type Props = {
 export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props): ReactNode {
   if (guests.length === 0) return null
   return (
-    <Section title={`${peopleCountText(total)} to approve`}>
+    <Section title={t('{count, plural, one {# person} other {# people}} to approve', { count: total })}>
       {approve && guests.length > 1 ? (
         <SingleButtonForm
           action={approve}
@@ -32,7 +32,7 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
           className="mb-5"
         >
           <SubmitButton size="small">
-            {total > guests.length ? `Approve these ${guests.length}` : t('Approve all')}
+            {total > guests.length ? t('Approve these {count}', { count: guests.length }) : t('Approve all')}
           </SubmitButton>
         </SingleButtonForm>
       ) : null}
@@ -48,7 +48,11 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
                 {guestDisplayName(who)}
               </span>
               <span className="block text-fine text-muted wrap-anywhere">
-                {[who.email, mode && modeLabel(mode), plusOnes > 0 && `brings ${peopleCountText(plusOnes)}`]
+                {[
+                  who.email,
+                  mode && modeLabel(mode),
+                  plusOnes > 0 && t('brings {count, plural, one {# person} other {# people}}', { count: plusOnes }),
+                ]
                   .filter(Boolean)
                   .join(', ')}
               </span>
@@ -64,11 +68,17 @@ export function RsvpsAwaitingApproval({ event, guests, total, approve }: Props):
               <span className="flex flex-wrap gap-3">
                 <SingleButtonForm action={approve} fields={{ id: event.id, personId: id }}>
                   <SubmitButton size="small" variant={guests.length > 1 ? 'secondary' : 'primary'}>
-                    Approve <span className="sr-only">{guestDisplayName(who)}</span>
+                    {tRich('Approve <hidden>{name}</hidden>', {
+                      name: guestDisplayName(who),
+                      hidden: <span className="sr-only" />,
+                    })}
                   </SubmitButton>
                 </SingleButtonForm>
                 <ButtonLink href={paths.organizeGuests(event.id, { remove: id })} variant="secondary" size="small">
-                  Decline <span className="sr-only">{guestDisplayName(who)}</span>
+                  {tRich('Decline <hidden>{name}</hidden>', {
+                    name: guestDisplayName(who),
+                    hidden: <span className="sr-only" />,
+                  })}
                 </ButtonLink>
               </span>
             ) : null}

@@ -1,5 +1,5 @@
 import type { RsvpState } from '#lib/events/guests/rules'
-import { peopleCountText } from '#lib/events/seats/view'
+import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 
 /** Counts of the guests who get an email if the event is moved or canceled. */
@@ -23,9 +23,19 @@ export function countSeatedPeople(parties: readonly Party[]): number {
  * since the phrase may be singular or plural.
  */
 export function expectedGuestsText({ going, waiting, toApprove }: GuestCounts): string | null {
-  const groups = Object.entries({ going, 'on the waitlist': waiting, 'to approve': toApprove }).filter(
-    ([, count]) => count > 0,
-  )
-  const words = groups.map(([what, count], at) => `${at === 0 ? peopleCountText(count) : count} ${what}`)
-  return joinWithAnd(words) || null
+  const groups: string[] = []
+  if (going > 0) groups.push(t('{count, plural, one {# person} other {# people}} going', { count: going }))
+  if (waiting > 0)
+    groups.push(
+      groups.length === 0
+        ? t('{count, plural, one {# person} other {# people}} on the waitlist', { count: waiting })
+        : t('{count} on the waitlist', { count: waiting }),
+    )
+  if (toApprove > 0)
+    groups.push(
+      groups.length === 0
+        ? t('{count, plural, one {# person} other {# people}} to approve', { count: toApprove })
+        : t('{count} to approve', { count: toApprove }),
+    )
+  return joinWithAnd(groups) || null
 }

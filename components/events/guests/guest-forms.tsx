@@ -7,6 +7,7 @@ import { useForm } from '#components/organize/use-form.ts'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Select, TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { t } from '#lib/translation/t'
 
@@ -59,14 +60,17 @@ type RemoveGuestFormProps = {
 
 export function RemoveGuestForm({ who, action, eventId, guest, declines, back }: RemoveGuestFormProps): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope: 'remove' })
+  // Not translated: a storage key.
+  const draftName = `remove ${eventId} ${guest.id}`
   return (
     <form action={submit} className="grid max-w-[36rem] gap-4">
-      <UnsavedDraft who={who} name={`remove ${eventId} ${guest.id}`} answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope="remove" />
       <input type="hidden" name="id" value={eventId} />
       <input type="hidden" name="personId" value={guest.id} />
       <p className="wrap-anywhere">
-        We’ll email <bdi>{guest.email}</bdi>.{declines ? null : ' If they have a seat, it goes to the waitlist.'}
+        {tRich('We’ll email {address}.', { address: <bdi>{guest.email}</bdi> })}
+        {declines ? null : ` ${t('If they have a seat, it goes to the waitlist.')}`}
       </p>
       <TextArea
         {...field('reason')}

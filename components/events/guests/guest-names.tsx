@@ -1,6 +1,7 @@
 import { createElement, type ReactNode } from 'react'
+import { tRich } from '#components/ui/t-rich.ts'
 import { perLanguage } from '#lib/language'
-import { formatCount } from '#lib/wording'
+import { t } from '#lib/translation/t'
 
 /** How many names the summary shows. The rest are collapsed. */
 const maxShownNames = 2
@@ -13,12 +14,11 @@ export function GuestNames({ names, going }: { names: readonly string[]; going: 
   // `going` and `names` come from separate queries, so `going` can be lower if a guest canceled in between. Plus-ones
   // count as others.
   const others = Math.max(going, names.length) - shown.length
-  const rest = others === 0 ? [] : [formatCount(others, 'other')]
-  const sentence = (
-    <>
-      {joinNames([...shown, ...rest])} {shown.length + others === 1 ? 'is' : 'are'} going.
-    </>
-  )
+  const rest = others === 0 ? [] : [t('{count, plural, one {# other} other {# others}}', { count: others })]
+  const sentence = tRich('{names} {count, plural, one {is} other {are}} going.', {
+    names: joinNames([...shown, ...rest]),
+    count: shown.length + others,
+  })
   if (names.length <= maxShownNames) return <span className="wrap-anywhere">{sentence}</span>
   return (
     <details className="fold fold-head">

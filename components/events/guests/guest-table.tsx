@@ -6,6 +6,7 @@ import { WithAvatar } from '#components/organize/with-avatar.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { isActiveRsvp, isEndedByOrganizer, isOnWaitlist } from '#lib/events/guests/rules'
@@ -20,7 +21,6 @@ import { peopleCountText } from '#lib/events/seats/view'
 import { modeNames } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 type GuestTableProps = {
   eventId: string
@@ -78,7 +78,7 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
             ? [
                 <span key="mode">
                   {guest.mode ? modeNames()[guest.mode] : ''}
-                  {guest.wanted ? <span className="text-muted">, waits to switch</span> : null}
+                  {guest.wanted ? <span className="text-muted">{`, ${t('waits to switch')}`}</span> : null}
                 </span>,
               ]
             : []),
@@ -89,11 +89,10 @@ export function GuestTable({ eventId, found, listQuery, zone, past, seat, addres
               {seat && isOnWaitlist(guest.state) ? (
                 <SingleButtonForm action={seat} fields={{ id: eventId, personId: guest.id }}>
                   <SubmitButton variant="secondary" size="small">
-                    Give seat
-                    <span className="sr-only">
-                      {' to '}
-                      <bdi>{guestDisplayName(guest)}</bdi>
-                    </span>
+                    {tRich('Give seat<hidden> to {name}</hidden>', {
+                      name: <bdi>{guestDisplayName(guest)}</bdi>,
+                      hidden: <span className="sr-only" />,
+                    })}
                   </SubmitButton>
                 </SingleButtonForm>
               ) : null}
@@ -123,27 +122,32 @@ type GuestStatusProps = {
 }
 
 function GuestStatus({ guest: { state, came, cameOnline, stillComing }, past, counted }: GuestStatusProps): ReactNode {
-  if (came && !isEndedByOrganizer(state))
-    return (
-      <Badge tone="yes">
-        {past ? t('Came') : t('Here')}
-        {cameOnline ? ' online' : null}
-      </Badge>
-    )
+  if (came && !isEndedByOrganizer(state)) {
+    if (cameOnline) return <Badge tone="yes">{past ? t('Came online') : t('Here online')}</Badge>
+    return <Badge tone="yes">{past ? t('Came') : t('Here')}</Badge>
+  }
   if (state === 'going' && past)
     return <span className="text-muted">{counted ? t('Didn’t come') : t('Had a seat')}</span>
   if (state === 'going') return <Badge tone="yes">{stillComing ? t('Still coming') : t('Going')}</Badge>
   return <span className="text-muted">{guestStateLabels()[state]}</span>
 }
 
-function guestTableCaption({ found, similar }: GuestsPage, { search, show }: GuestListOptions): string {
-  const rsvps = formatCount(found, t('RSVP'))
-  if (search) return `${rsvps} with ${similar ? 'a name like ' : ''}“${search}”`
-  if (show === 'waitlisted') return `${rsvps} on the waitlist, next first`
-  if (show === 'came' || show === 'absent') return show === 'came' ? `${rsvps} checked in` : `${rsvps} not checked in`
-  return show === 'going'
-    ? `${rsvps} with a seat`
-    : show === 'all'
-      ? rsvps
-      : `${rsvps} ${guestStateLabels()[show].toLowerCase()}`
+function guestTableCaption({ found: count, similar }: GuestsPage, { search, show }: GuestListOptions): string {
+  if (search)
+    return similar
+      ? t('{count, plural, one {# RSVP} other {# RSVPs}} with a name like “{search}”', { count, search })
+      : t('{count, plural, one {# RSVP} other {# RSVPs}} with “{search}”', { count, search })
+  const captions = {
+    all: t('{count, plural, one {# RSVP} other {# RSVPs}}', { count }),
+    going: t('{count, plural, one {# RSVP} other {# RSVPs}} with a seat', { count }),
+    waitlisted: t('{count, plural, one {# RSVP} other {# RSVPs}} on the waitlist, next first', { count }),
+    'to-approve': t('{count, plural, one {# RSVP} other {# RSVPs}} to approve', { count }),
+    cancelled: t('{count, plural, one {# RSVP} other {# RSVPs}} canceled', { count }),
+    declined: t('{count, plural, one {# RSVP} other {# RSVPs}} declined', { count }),
+    removed: t('{count, plural, one {# RSVP} other {# RSVPs}} removed', { count }),
+    blocked: t('{count, plural, one {# RSVP} other {# RSVPs}} blocked', { count }),
+    came: t('{count, plural, one {# RSVP} other {# RSVPs}} checked in', { count }),
+    absent: t('{count, plural, one {# RSVP} other {# RSVPs}} not checked in', { count }),
+  }
+  return captions[show]
 }

@@ -8,7 +8,6 @@ import { TextArea, TextInput } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { t } from '#lib/translation/t'
-import { subscriberCountText } from './announcement-texts.ts'
 
 const scope = 'invitation'
 
@@ -28,9 +27,11 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
     scope,
     defaults: (result) => (result.failure ? result.values : values),
   })
+  // Not translated: a storage key.
+  const draftName = `invitation ${values.id}`
   return (
     <form action={submit} className="grid max-w-[46rem] gap-5">
-      <UnsavedDraft who={who} name={`invitation ${values.id}`} answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="id" value={values.id} />
       <input type="hidden" name="topics" value={values.topics} />
@@ -52,7 +53,9 @@ export function InviteSubscribersCard({ who, values, recipients, late, action }:
         </SubmitButton>
         {recipients > 0 ? (
           <SubmitButton name="intent" value={late ? 'send-late' : 'send'}>
-            Send to {subscriberCountText(recipients, late ? 'new' : undefined)}
+            {late
+              ? t('Send to {count, plural, one {# new subscriber} other {# new subscribers}}', { count: recipients })
+              : t('Send to {count, plural, one {# subscriber} other {# subscribers}}', { count: recipients })}
           </SubmitButton>
         ) : null}
       </div>

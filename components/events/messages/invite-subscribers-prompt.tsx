@@ -5,7 +5,6 @@ import { formatMonthAndDay } from '#lib/date-format'
 import type { AnnouncementState } from '#lib/events/announcements/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { subscriberCountText } from './announcement-texts.ts'
 
 type Props = {
   eventId: string
@@ -22,13 +21,15 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
       <div className="grid justify-items-start gap-3">
         <p>
           {announcement.sendsAt
-            ? `We’ll invite subscribers on ${formatMonthAndDay(announcement.sendsAt, timeZone)}. You can also do it now.`
+            ? t('We’ll invite subscribers on {day}. You can also do it now.', {
+                day: formatMonthAndDay(announcement.sendsAt, timeZone),
+              })
             : announcement.held
               ? t('The invitation is on hold.')
               : t('Your subscribers haven’t heard of this event yet.')}
         </p>
         <ButtonLink href={paths.organizeAnnounce(eventId)} variant={announcement.sendsAt ? 'secondary' : 'primary'}>
-          Invite {subscriberCountText(announcement.recipients)}
+          {t('Invite {count, plural, one {# subscriber} other {# subscribers}}', { count: announcement.recipients })}
         </ButtonLink>
         <p className="text-fine text-muted">{t('You’ll see the email first.')}</p>
       </div>
@@ -37,14 +38,14 @@ export function InviteSubscribersPrompt({ eventId, timeZone, announcement, child
     announcement?.state !== 'sent'
       ? t('There are no subscribers to invite.')
       : announcement.finished
-        ? `Emailed to ${subscriberCountText(announcement.mailed)}.`
+        ? t('Emailed to {count, plural, one {# subscriber} other {# subscribers}}.', { count: announcement.mailed })
         : t('We’re emailing subscribers now.')
   return (
     <>
       {children}
       {announcement?.state === 'sent' && announcement.late > 0 ? (
         <TextLink href={paths.organizeAnnounce(eventId)}>
-          Invite {subscriberCountText(announcement.late, 'new')}
+          {t('Invite {count, plural, one {# new subscriber} other {# new subscribers}}', { count: announcement.late })}
         </TextLink>
       ) : null}
       {announcement ? (

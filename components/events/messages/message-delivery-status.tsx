@@ -6,8 +6,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import type { MessageView } from '#lib/events/messages/queries'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 
 const deliveryStatusLabels = perLanguage(
   () =>
@@ -26,10 +25,10 @@ export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNod
   const { counts, rows, page, pages } = outcome
   const { sent, waiting, failed, dropped } = counts
   const numbers = [
-    `${formatNumber(sent)} sent`,
-    `${formatNumber(waiting)} waiting`,
-    `${formatNumber(failed)} failed`,
-    ...(dropped > 0 ? [`${formatNumber(dropped)} not needed anymore`] : []),
+    t('{count, plural, one {# sent} other {# sent}}', { count: sent }),
+    t('{count, plural, one {# waiting} other {# waiting}}', { count: waiting }),
+    t('{count, plural, one {# failed} other {# failed}}', { count: failed }),
+    ...(dropped > 0 ? [t('{count, plural, one {# not needed} other {# not needed}} anymore', { count: dropped })] : []),
   ]
   return (
     <>
@@ -40,7 +39,7 @@ export function MessageDeliveryStatus({ eventId, id, outcome }: Props): ReactNod
       <Table
         caption={t('Recipients, failed ones first')}
         empty={<EmptyState>{t('We keep delivery records for 30 days.')}</EmptyState>}
-        columns={[{ label: t('To') }, { label: t('Status') }, { label: t('Reason') }]}
+        columns={[{ label: tIn('recipient', 'To') }, { label: t('Status') }, { label: t('Reason') }]}
         rows={rows.map((row) => ({
           key: row.id,
           cells: [

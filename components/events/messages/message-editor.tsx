@@ -6,10 +6,10 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { zoneName } from '#lib/date-format'
 import type { MessageView } from '#lib/events/messages/queries'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { LinkedInPost } from './linkedin-post.tsx'
 import { MessageDeliveryStatus } from './message-delivery-status.tsx'
 import { MessageForm } from './message-form.tsx'
@@ -35,8 +35,11 @@ export function MessageEditor({ id, message, who, later, write, stop }: Props): 
         <Notice title={t('This message is scheduled.')} className="mb-12">
           <SingleButtonForm action={stop} fields={ids} className="grid justify-items-start gap-3">
             <p>
-              It goes to {formatCount(saved.recipients, 'person', 'people')} on{' '}
-              <Timestamp at={saved.sendAt} zone={timeZone} /> ({zoneName(timeZone)}).
+              {tRich('It goes to {count, plural, one {# person} other {# people}} on {date} ({zone}).', {
+                count: saved.recipients,
+                date: <Timestamp at={saved.sendAt} zone={timeZone} />,
+                zone: zoneName(timeZone),
+              })}
             </p>
             <SubmitButton variant="secondary">{t('Change or stop it')}</SubmitButton>
           </SingleButtonForm>

@@ -9,7 +9,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { UnsavedDraft } from '#components/ui/unsaved-draft.tsx'
 import { type Audience, audiences } from '#lib/events/messages/rules'
 import { t } from '#lib/translation/t'
-import { formatCount, formatNumber } from '#lib/wording'
+import { formatNumber } from '#lib/wording'
 import { audienceLabels } from './message-labels.ts'
 
 const scope = 'message'
@@ -46,18 +46,26 @@ export function MessageForm({
     scope,
     defaults: (result) => (result.failure ? result.values : values),
   })
+  // Not translated: a storage key.
+  const draftName = isNew ? `new message ${values.eventId}` : `message ${values.id}`
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
-      <UnsavedDraft who={who} name={isNew ? `new message ${values.eventId}` : `message ${values.id}`} answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="id" value={typed.id} readOnly />
       <input type="hidden" name="eventId" value={typed.eventId} readOnly />
-      <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
+      <input key={`revision-${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
       <TextInput {...field('subject')} label={t('Subject')} maxLength={150} required />
       <TextArea
         {...field('markdown')}
         label={t('Message')}
-        hint={`Markdown: **bold**, - for a list, [words](https://…) for a link.${values.eventId ? ' We add the event’s date and place below.' : ''}`}
+        hint={
+          values.eventId
+            ? t(
+                'Markdown: **bold**, - for a list, [words](https://…) for a link. We add the event’s date and place below.',
+              )
+            : t('Markdown: **bold**, - for a list, [words](https://…) for a link.')
+        }
         rows={12}
         required
       />
@@ -90,7 +98,7 @@ export function MessageForm({
         {hasPools ? (
           <Select
             {...field('pool')}
-            key={`pool ${typed.pool}`}
+            key={`pool-${typed.pool}`}
             label={t('Which guests?')}
             hint={t('For seats and the waitlist.')}
           >
@@ -102,7 +110,7 @@ export function MessageForm({
         {tags.length > 0 ? (
           <Select
             {...field('tag')}
-            key={`tag ${typed.tag}`}
+            key={`tag-${typed.tag}`}
             label={t('People with a tag')}
             hint={t('Without those who unsubscribed from our emails.')}
             optional
@@ -132,7 +140,7 @@ export function MessageForm({
         </SubmitButton>
         {recipients > 0 ? (
           <SubmitButton name="intent" value="send">
-            Send to {formatCount(recipients, 'person', 'people')}
+            {t('Send to {count, plural, one {# person} other {# people}}', { count: recipients })}
           </SubmitButton>
         ) : isNew ? null : (
           <p className="self-center text-muted">{t('No one would get it yet.')}</p>

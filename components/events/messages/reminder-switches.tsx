@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatTime, formatUpcomingDay, shortZoneName } from '#lib/date-format'
@@ -9,7 +10,6 @@ import type { ReminderView } from '#lib/events/reminders/queries'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 const reminderTexts = perLanguage(() => ({
   week: { title: t('A week before'), text: t('Reminds guests of the event and its topics.') },
@@ -27,12 +27,12 @@ const reminderTexts = perLanguage(() => ({
     text: t('Thanks guests when you publish the notes, and asks for a rating.'),
   },
 }))
-const order = Object.keys(reminderTexts())
 
 type Props = { reminders: readonly ReminderView[]; event?: { id: string; timeZone: string }; action: FormAction }
 
 /** Lists the reminder emails, each with an on/off button that applies to `event`, or to all events if it is omitted. */
 export function ReminderSwitches({ reminders, event, action }: Props): ReactNode {
+  const order = Object.keys(reminderTexts())
   return (
     <ul className="grid max-w-[46rem] gap-6">
       {reminders
@@ -70,16 +70,15 @@ export function ReminderSwitches({ reminders, event, action }: Props): ReactNode
 }
 
 function reminderStatusText({ at, over, sent, on, offForSite }: ReminderView, timeZone: string): ReactNode {
-  if (sent > 0) return `Sent to ${formatCount(sent, 'guest')}.`
+  if (sent > 0) return t('Sent to {count, plural, one {# guest} other {# guests}}.', { count: sent })
   if (!on || offForSite) return t('Off.')
   if (!at) return t('Goes out with the notes.')
-  if (over) return `Was due ${formatUpcomingDay(at, timeZone)}. No one got it.`
-  if (at <= new Date())
-    return `Was due ${formatUpcomingDay(at, timeZone)}. Guests who got their seat since don’t need it.`
-  return (
-    <>
-      {formatUpcomingDay(at, timeZone)}, <TimeText write={(hourCycle) => formatTime(at, timeZone, hourCycle)} />{' '}
-      {shortZoneName(timeZone)}. If you move the event, this moves too.
-    </>
-  )
+  const day = formatUpcomingDay(at, timeZone)
+  if (over) return t('Was due {day}. No one got it.', { day })
+  if (at <= new Date()) return t('Was due {day}. Guests who got their seat since don’t need it.', { day })
+  return tRich('{day}, {time} {zone}. If you move the event, this moves too.', {
+    day,
+    time: <TimeText write={(hourCycle) => formatTime(at, timeZone, hourCycle)} />,
+    zone: shortZoneName(timeZone),
+  })
 }

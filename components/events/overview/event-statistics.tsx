@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
 import { seatModes } from '#lib/events/schema'
-import { type EventView, modeLabel } from '#lib/events/view'
-import { formatCount } from '#lib/wording'
+import type { EventView } from '#lib/events/view'
+import { t, tIn } from '#lib/translation/t'
+import { formatRating } from './format-rating.ts'
 
 type Figure = [label: string, value: ReactNode]
 
@@ -11,7 +12,7 @@ const mutedText = (words: string) => <span className="font-normal font-text text
 const seatsTakenValue = ({ going, capacity }: { going: number; capacity: number | null }) => (
   <>
     {going}
-    {capacity === null ? null : mutedText(` of ${capacity}`)}
+    {capacity === null ? null : mutedText(` ${t('of {capacity}', { capacity })}`)}
   </>
 )
 
@@ -27,12 +28,19 @@ type Props = {
 export function EventStatistics({ event, past, invited, topics, ratings }: Props): ReactNode {
   const { going, waiting, pools, came } = event
   const seats: Figure[] = pools
-    ? seatModes.map((mode) => [`going ${modeLabel(mode)}`, seatsTakenValue(pools[mode])])
-    : [['going', seatsTakenValue(event)]]
+    ? seatModes.map((mode) => [
+        mode === 'online' ? t('going online') : t('going in person'),
+        seatsTakenValue(pools[mode]),
+      ])
+    : [[t('going'), seatsTakenValue(event)]]
   const figures: Figure[] = past
-    ? [['had a seat', going], ['came', came ?? mutedText('not counted')], ratingStatisticOf(ratings)]
-    : [...seats, ['waitlist', waiting], [topics === 1 ? 'topic' : 'topics', topics]]
-  if (invited !== null) figures.unshift(['invited', invited])
+    ? [[t('had a seat'), going], [t('came'), came ?? mutedText(t('not counted'))], ratingStatisticOf(ratings)]
+    : [
+        ...seats,
+        [t('waitlist'), waiting],
+        [t('{count, plural, one {topic} other {topics}}', { count: topics }), topics],
+      ]
+  if (invited !== null) figures.unshift([t('invited'), invited])
   return (
     <dl className="flex flex-wrap gap-x-5 gap-y-3 max-sm:justify-between sm:gap-x-10">
       {figures.map(([label, value]) => (
@@ -46,10 +54,13 @@ export function EventStatistics({ event, past, invited, topics, ratings }: Props
 }
 
 function ratingStatisticOf(ratings: Ratings | null): Figure {
-  if (!ratings) return ['rating', mutedText('none yet')]
+  if (!ratings) return [t('rating'), mutedText(t('none yet'))]
   const average = averageRatingOf(ratings)
-  const given = formatCount(ratings.count, 'rating')
+  const { count } = ratings
   return average === null
-    ? [`${given} so far`, mutedText(`needs ${MIN_RATINGS}`)]
-    : [`from ${given}`, average.toFixed(1)]
+    ? [
+        t('{count, plural, one {# rating} other {# ratings}} so far', { count }),
+        mutedText(tIn('ratings', 'needs {count}', { count: MIN_RATINGS })),
+      ]
+    : [t('from {count, plural, one {# rating} other {# ratings}}', { count }), formatRating(average)]
 }

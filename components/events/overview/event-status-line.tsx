@@ -24,7 +24,7 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
       {event.skippedFrom ? <Badge tone="no">{t('Skipped')}</Badge> : <StatusBadge event={state} now={now} />}
       <span className="text-pretty">
         <TimeText write={(hourCycle) => formatEventTime(times, hourCycle, past)} />
-        {startTime ? '' : ', time not recorded'}
+        {startTime ? '' : `, ${t('time not recorded')}`}
       </span>
       {!seats ? null : event.separateSeats ? (
         seatModes.map((mode) => (
@@ -39,7 +39,7 @@ export function EventStatusLine({ event, now, seats = true }: EventStatusLinePro
       ) : (
         <SeatsTaken capacity={event.capacity} going={countSeatedPeople(parties)} past={past} />
       )}
-      {toApprove > 0 ? <Badge tone="now">{toApprove} to approve</Badge> : null}
+      {toApprove > 0 ? <Badge tone="now">{t('{count} to approve', { count: toApprove })}</Badge> : null}
     </span>
   )
 }

@@ -123,7 +123,7 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
           <div className="grid max-w-[22rem] justify-items-start gap-3">
             <p className="text-muted">
               {who
-                ? `Next, you’ll give a reason. Then we’ll email the ${who}.`
+                ? t('Next, you’ll give a reason. Then we’ll email the {guestCounts}.', { guestCounts: who })
                 : t('It stays on the site, marked as canceled.')}
             </p>
             <ButtonLink href={paths.organizeCancel(event.id)} variant="secondary">
@@ -146,7 +146,9 @@ export function CancelOrDeleteEvent({ event, past, removing, withdraw, remove }:
             <SubmitButton variant="secondary">{t('Unpublish')}</SubmitButton>
           </SingleButtonForm>
         ) : who ? null : (
-          <p className="max-w-[22rem] text-muted">You can’t unpublish it. {removing.failure.message}</p>
+          <p className="max-w-[22rem] text-muted">
+            {t('You can’t unpublish it.')} {removing.failure.message}
+          </p>
         )}
       </div>
     </details>

@@ -36,11 +36,13 @@ export function EventSummary({ event, past, edits, url, names, unconfirmed }: Pr
     ...(edits ? [{ label: t('Copy event'), icon: Copy, href: paths.organizeEventCopy(id) }] : []),
     ...(edits && !seriesId ? [{ label: t('Repeat event'), icon: Repeat, href: paths.organizeNewSeries(id) }] : []),
   ]
+  const nameList = names.map(isolateBidi).join(', ')
   const guests = (
     <span className="flex flex-wrap items-center gap-x-3 gap-y-1 wrap-anywhere">
       <Avatars names={names} most={8} size="small" />
-      {names.map(isolateBidi).join(', ')}
-      {going > names.length ? `, and ${going - names.length} more` : null}
+      {going > names.length
+        ? t('{names}, and {count} more', { names: nameList, count: going - names.length })
+        : nameList}
     </span>
   )
   return (

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { EventCover } from '#components/events/event-cover.tsx'
 import { Timestamp } from '#components/organize/timestamp.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { TimeText } from '#components/ui/time-text.tsx'
@@ -9,6 +10,7 @@ import { seats } from '#lib/events/seats/view'
 import { type EventView, modeLabel } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
 import { StatusBadge } from './status-badge.tsx'
 
 type EventTableProps = {
@@ -74,7 +76,7 @@ export function EventName({ event, children }: { event: EventView; children: Rea
       />
       <span className="min-w-0 wrap-anywhere">
         <TextLink href={paths.organizeEvent(event.id)} className="title-link font-semibold">
-          <bdi>{event.title}</bdi>
+          <bdi dir={directionOf(event.title)}>{event.title}</bdi>
         </TextLink>
         <span className="block text-fine text-muted first-letter:uppercase">{children}</span>
       </span>
@@ -103,11 +105,17 @@ type RsvpCountsProps = { event: EventView; toApprove: number }
 function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: RsvpCountsProps): ReactNode {
   return (
     <span className="fact whitespace-nowrap">
-      {capacity === null ? going : going > capacity ? `${going}, ${seats(capacity)}` : `${going} of ${capacity}`}
-      {waiting > 0 ? <span className="block text-muted">{waiting} on the waitlist</span> : null}
+      {capacity === null
+        ? going
+        : going > capacity
+          ? `${going}, ${seats(capacity)}`
+          : t('{count} of {total}', { count: going, total: capacity })}
+      {waiting > 0 ? (
+        <span className="block text-muted">{t('{count} on the waitlist', { count: waiting })}</span>
+      ) : null}
       {toApprove > 0 ? (
         <TextLink href={paths.organizeGuests(id)} className="block py-1">
-          {toApprove} to approve
+          {t('{count} to approve', { count: toApprove })}
         </TextLink>
       ) : null}
     </span>
@@ -118,19 +126,17 @@ function RsvpCounts({ event: { id, going, capacity, waiting }, toApprove }: Rsvp
 function EventQuickActionLink({ event, now }: { event: EventView; now: Date }): ReactNode {
   const { id, slug, status, overAt, title } = event
   if (status === 'cancelled') return null
+  const name = <bdi>{title}</bdi>
+  const hidden = <span className="sr-only" />
   const [label, href] =
     status === 'draft'
-      ? [t('Edit'), paths.organizeEdit(id)]
+      ? [tRich('Edit<hidden> of {title}</hidden>', { title: name, hidden }), paths.organizeEdit(id)]
       : new Date(overAt) <= now
-        ? [t('Notes'), paths.organizeNotes(id)]
-        : [t('Board'), paths.board(slug)]
+        ? [tRich('Notes<hidden> of {title}</hidden>', { title: name, hidden }), paths.organizeNotes(id)]
+        : [tRich('Board<hidden> of {title}</hidden>', { title: name, hidden }), paths.board(slug)]
   return (
     <TextLink href={href} className="inline-flex min-h-8 items-center">
       {label}
-      <span className="sr-only">
-        {' '}
-        of <bdi>{title}</bdi>
-      </span>
     </TextLink>
   )
 }

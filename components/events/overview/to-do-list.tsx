@@ -8,17 +8,28 @@ import type { ToDo } from '#lib/events/organizer-to-dos'
 import type { Problem } from '#lib/health/rules'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 const links: Record<ToDo['kind'], (count: number, eventId: string) => [words: string, href: string]> = {
-  approve: (count, id) => [`Approve ${formatCount(count, 'RSVP')}`, paths.organizeGuests(id)],
+  approve: (count, id) => [
+    t('Approve {count, plural, one {# RSVP} other {# RSVPs}}', { count }),
+    paths.organizeGuests(id),
+  ],
   publish: (_, id) => [t('Finish the draft'), paths.organizeEvent(id)],
   announce: (_, id) => [t('Invite subscribers'), paths.organizeAnnounce(id)],
   notes: (_, id) => [t('Publish the notes'), paths.organizeNotes(id)],
-  'send-notes': (count, id) => [`Email the notes to ${count} who asked`, paths.organizeNotes(id)],
-  offers: (count) => [`Answer ${formatCount(count, 'offer')}`, paths.organizeOffers()],
-  reports: (count) => [`Handle ${formatCount(count, 'report')}`, paths.organizeReports()],
-  'failed-mails': (count) => [`Check ${formatCount(count, 'failed email')}`, paths.organizeMail()],
+  'send-notes': (count, id) => [
+    t('Email the notes to {count, plural, one {# who asked} other {# who asked}}', { count }),
+    paths.organizeNotes(id),
+  ],
+  offers: (count) => [t('Answer {count, plural, one {# offer} other {# offers}}', { count }), paths.organizeOffers()],
+  reports: (count) => [
+    t('Handle {count, plural, one {# report} other {# reports}}', { count }),
+    paths.organizeReports(),
+  ],
+  'failed-mails': (count) => [
+    t('Check {count, plural, one {# failed email} other {# failed emails}}', { count }),
+    paths.organizeMail(),
+  ],
 }
 
 type Props = {
@@ -33,7 +44,11 @@ type Props = {
 export function ToDoList({ problems, toDos, suggestions, children }: Props): ReactNode {
   const rows = toDos.map(({ kind, eventId, title, count }) => [...links[kind](count, eventId ?? ''), title] as const)
   if (suggestions > 0)
-    rows.push([`Review ${formatCount(suggestions, 'suggestion')} for the library`, paths.organizeSuggestions(), null])
+    rows.push([
+      t('Review {count, plural, one {# suggestion} other {# suggestions}} for the library', { count: suggestions }),
+      paths.organizeSuggestions(),
+      null,
+    ])
   return (
     <Card as="section" className="mb-5">
       <h2 className="mb-1 text-lead">{t('To do')}</h2>

@@ -7,20 +7,21 @@ import { perLanguage } from '#lib/language'
 import type { Turnout } from '#lib/notes/turnout'
 import { t } from '#lib/translation/t'
 import { EventName } from './event-table.tsx'
+import { formatRating } from './format-rating.ts'
 
 const barSegments = perLanguage(
   () =>
     [
-      ['returning', 'returning'],
-      ['first', 'first time'],
-      ['unknown', 'not known'],
+      ['returning', t('returning')],
+      ['first', t('first time')],
+      ['unknown', t('not known')],
     ] as const,
 )
 
 const unknownCell = () => (
   <span className="text-muted">
     <span aria-hidden="true">–</span>
-    <span className="sr-only">not known</span>
+    <span className="sr-only">{t('not known')}</span>
   </span>
 )
 
@@ -62,12 +63,12 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
             event.going || unknownCell(),
             event.came ?? (
               <span key="came" className="fact whitespace-nowrap text-muted">
-                not counted
+                {t('not counted')}
               </span>
             ),
             people?.first ?? unknownCell(),
             topics ?? unknownCell(),
-            rating?.toFixed(1) ?? unknownCell(),
+            rating === null ? unknownCell() : formatRating(rating),
           ],
         }))}
       />
@@ -87,7 +88,7 @@ export function TurnoutTable({ events, children }: { events: readonly Turnout[];
             )}
           </li>
           <li>{t('People who deleted their account still count only if they took part on the board.')}</li>
-          <li>A rating shows once {MIN_RATINGS} people have given one.</li>
+          <li>{t('A rating shows once {count} people have given one.', { count: MIN_RATINGS })}</li>
         </ul>
       </details>
     </Card>
@@ -98,7 +99,12 @@ function AttendanceBar({ came, people, most }: { came: number; people: Turnout['
   const { returning = 0, first = 0 } = people ?? {}
   const counts = { returning, first, unknown: came - returning - first }
   const shown = barSegments().filter(([part]) => counts[part] > 0)
-  const label = shown.map(([part, words]) => `${counts[part]} ${words}`).join(', ')
+  const countTexts = {
+    returning: t('{count, plural, one {# returning} other {# returning}}', { count: returning }),
+    first: t('{count} first time', { count: first }),
+    unknown: t('{count} not known', { count: counts.unknown }),
+  }
+  const label = shown.map(([part]) => countTexts[part]).join(', ')
   return (
     <span
       role="img"

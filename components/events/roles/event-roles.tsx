@@ -3,12 +3,14 @@ import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { guestDisplayName } from '#lib/events/guests/view'
-import { openRolesPhrase, type RoleHolderView, roleNames, roleWords } from '#lib/events/roles/view'
+import { openRolesPhrase, type RoleHolderView, roleNames } from '#lib/events/roles/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { AssignRoleForm } from './assign-role-form.tsx'
+import { roleRemovalTexts } from './role-removal-texts.ts'
 
 type EventRolesProps = {
   eventId: string
@@ -54,7 +56,7 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
       )}
       {needed || actions ? (
         <p>
-          {needed ? `Still needed: ${needed}. ` : null}
+          {needed ? `${t('Still needed: {roles}.', { roles: needed })} ` : null}
           {actions ? (
             <TextLink href={`${paths.organizeEdit(eventId)}#event-wantedModerators`}>
               {needed ? t('Change the numbers') : t('Let members claim roles')}
@@ -69,8 +71,8 @@ export function EventRoles({ eventId, people, invited, open, actions }: EventRol
 
 function roleHolderDetails({ role, name, email, waits, hasSeat }: RoleHolderView): string {
   const what = waits && role === 'moderator' ? t('Wants to moderate') : roleNames()[role].one
-  const claimed = waits && role === 'host' ? 'can check guests in once accepted' : null
-  const seat = hasSeat || role === 'moderator' ? null : 'no seat yet'
+  const claimed = waits && role === 'host' ? t('can check guests in once accepted') : null
+  const seat = hasSeat || role === 'moderator' ? null : t('no seat yet')
   return [what, claimed, seat, name ? email : null].filter(Boolean).join(' · ')
 }
 
@@ -101,7 +103,10 @@ function RoleButtons({ eventId, person, actions }: RoleButtonsProps): ReactNode 
           className="grid gap-2"
         >
           <SubmitButton size="small">
-            Accept <span className="sr-only">{guestDisplayName(person)}</span>
+            {tRich('Accept <hidden>{name}</hidden>', {
+              name: guestDisplayName(person),
+              hidden: <span className="sr-only" />,
+            })}
           </SubmitButton>
         </SingleButtonForm>
       ) : null}
@@ -126,22 +131,25 @@ type RemoveRoleButtonProps = {
 }
 
 function RemoveRoleButton({ action, fields, name, duty, waits = false }: RemoveRoleButtonProps): ReactNode {
-  const { one } = roleNames()[duty]
-  const verb = waits ? t('Decline') : t('Remove')
+  const { decline, remove, emailNotice } = roleRemovalTexts(name)[duty]
+  const { question, yes } = waits ? decline : remove
+  const hidden = <span className="sr-only" />
   return (
     <SingleButtonForm action={action} fields={fields} className="grid gap-2">
       <ConfirmButton
         variant="secondary"
         size="small"
-        question={`${verb} ${name} as a ${one.toLowerCase()}?`}
+        question={question}
         text={
           duty === 'moderator' && !waits
             ? t('They can no longer run this event’s board or see its guests.')
-            : `We’ll email them that they don’t need to ${roleWords()[duty].act}. If they have a seat, they keep it.`
+            : `${emailNotice} ${t('If they have a seat, they keep it.')}`
         }
-        yes={`${verb} ${one.toLowerCase()}`}
+        yes={yes}
       >
-        {verb} <span className="sr-only">{name}</span>
+        {waits
+          ? tRich('Decline <hidden>{name}</hidden>', { name, hidden })
+          : tRich('Remove <hidden>{name}</hidden>', { name, hidden })}
       </ConfirmButton>
     </SingleButtonForm>
   )

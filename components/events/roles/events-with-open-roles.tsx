@@ -22,7 +22,7 @@ export function EventsWithOpenRoles({ events }: { events: readonly EventWithOpen
               </TextLink>
               <span className="fact block text-muted">{formatUpcomingDay(startsAt, timeZone)}</span>
             </span>
-            <span>We need {needed}.</span>
+            <span>{t('We need {roles}.', { roles: needed })}</span>
           </li>
         ))}
       </ul>

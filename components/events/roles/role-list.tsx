@@ -5,8 +5,9 @@ import { Avatars } from '#components/ui/avatar.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { type RoleView, roleNames, roleWords } from '#lib/events/roles/view'
+import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 export type RoleActions = { claim: FormAction; giveBack: FormAction; showName: FormAction }
 
@@ -59,6 +60,13 @@ export function RoleList({ event, roles, actions: acts, over, showsAvatars }: Ro
   )
 }
 
+const roleNamesInParentheses = perLanguage(() => ({
+  moderator: tIn('role', 'moderator'),
+  'note-taker': tIn('role', 'note-taker'),
+  host: tIn('role', 'host'),
+  speaker: tIn('role', 'speaker'),
+}))
+
 const formClass = 'grid justify-items-start gap-3'
 
 const hiddenFieldsOf = (event: { id: string; slug: string }, { role }: RoleView) => ({
@@ -69,7 +77,7 @@ const hiddenFieldsOf = (event: { id: string; slug: string }, { role }: RoleView)
 
 /** The names of the role's holders. If there are none to show, a description of the role. */
 function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
-  const more = open > 0 ? `${open} more needed.` : ''
+  const more = open > 0 ? t('{count, plural, one {# more} other {# more}} needed.', { count: open }) : ''
   if (names.length > 0)
     return (
       <>
@@ -77,7 +85,9 @@ function roleDescription({ role, names, open, mine }: RoleView): ReactNode {
         {more ? `. ${more}` : null}
       </>
     )
-  return open > 0 || mine ? `${roleWords()[role].about}${open > 1 ? ` We need ${open}.` : ''}` : null
+  return open > 0 || mine
+    ? `${roleWords()[role].about}${open > 1 ? ` ${t('We need {count}.', { count: open })}` : ''}`
+    : null
 }
 
 type OwnRoleControlsProps = {
@@ -132,7 +142,7 @@ function OwnRoleControls({ event, view, mine, actions: acts, over }: OwnRoleCont
           <SingleButtonForm action={acts.giveBack} fields={fields} className={formClass}>
             <SubmitButton variant="secondary" size="small">
               {unaccepted ? t('Take it back') : t('Give it back')}{' '}
-              <span className="sr-only">({roleNames()[view.role].one.toLowerCase()})</span>
+              <span className="sr-only">({roleNamesInParentheses()[view.role]})</span>
             </SubmitButton>
           </SingleButtonForm>
         )}

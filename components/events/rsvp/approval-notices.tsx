@@ -8,5 +8,9 @@ export function AwaitingApprovalNotice(): ReactNode {
 }
 
 export function RsvpRejectedNotice({ state }: { state: GuestState }): ReactNode {
-  return <Notice title={`An organizer ${state === 'declined' ? 'declined' : 'canceled'} your RSVP.`} />
+  return (
+    <Notice
+      title={state === 'declined' ? t('An organizer declined your RSVP.') : t('An organizer canceled your RSVP.')}
+    />
+  )
 }

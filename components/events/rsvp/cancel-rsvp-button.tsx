@@ -32,7 +32,10 @@ const requestDialog = perLanguage(() => ({
 export function CancelRsvpButton({ state, roles }: { state: GuestState; roles: readonly EventRole[] }): ReactNode {
   const { question, text, yes, no } =
     state === 'going' ? seatDialog() : state === 'to-approve' ? requestDialog() : waitlistDialog()
-  const rolesWarning = roles.length > 0 ? ` You also give up ${rolesPhrase(roles)}, so we can ask someone else.` : ''
+  const rolesWarning =
+    roles.length > 0
+      ? ` ${t('You also give up {roles}, so we can ask someone else.', { roles: rolesPhrase(roles) })}`
+      : ''
   return (
     <ConfirmButton variant="quiet" wide question={question} text={text + rolesWarning} yes={yes} no={no}>
       {t('I can’t make it')}

@@ -4,7 +4,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { answersToFormFields, checkRsvpAnswers } from '#lib/events/rules-rsvp-questions'
-import { freeSeatCount, isFull, seats } from '#lib/events/seats/view'
+import { freeSeatCount, isFull } from '#lib/events/seats/view'
 import { type EventPageView, modeNames } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { t } from '#lib/translation/t'
@@ -23,9 +23,14 @@ function confirmButtonHintOf(event: EventPageView, mode: string | null, plusOnes
   const pool = mode === 'online' || mode === 'in-person' ? event.pools?.[mode] : null
   const free = freeSeatCount(pool ?? event) ?? Number.POSITIVE_INFINITY
   if (free === 0)
-    return `All ${mode} seats are taken. Confirm to join the waitlist, or change your details to a free seat.`
+    return mode === 'online'
+      ? t('All online seats are taken. Confirm to join the waitlist, or change your details to a free seat.')
+      : t('All in-person seats are taken. Confirm to join the waitlist, or change your details to a free seat.')
   if (free <= Math.min(plusOnes, event.plusOnes))
-    return `Only ${seats(free)} left. Confirm to join the waitlist together, or bring fewer people.`
+    return t(
+      'Only {count, plural, one {# seat} other {# seats}} left. Confirm to join the waitlist together, or bring fewer people.',
+      { count: free },
+    )
   return t('Confirm to save your seat. We’ll email you a calendar invite.')
 }
 
@@ -116,7 +121,7 @@ function ConfirmForm({ token, link, draft, board, signedInAs }: Props): ReactNod
               Number(draft?.values.plusOnes ?? link.plusOnes),
             )
           : t('Confirm to add these details to your RSVP.')}
-        {link.first && !signedInAs ? ' This also signs you in, so you can vote.' : null}
+        {link.first && !signedInAs ? ` ${t('This also signs you in, so you can vote.')}` : null}
       </p>
       {losesTopic ? <p>{t('The board is closed, so we can’t add your topic.')}</p> : null}
       {link.mayActForGuest ? null : <SignInToEdit link={link} />}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeatMode } from '#lib/events/schema'
 import { isFull } from '#lib/events/seats/view'
-import { type EventPageView, modeLabel } from '#lib/events/view'
+import type { EventPageView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -15,26 +15,22 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
   if (!pools || !mine?.mode) return null
   const { mode, wanted, place } = mine
   const other = mode === 'online' ? 'in-person' : 'online'
+  const texts = modeTexts(place ?? 1)
   const seated = mine.state === 'going'
   if (wanted)
     return (
       <InPersonOrOnlineSwitchForm
         token={token}
         mode={mode}
-        text={`You’re joining ${modeLabel(mode)}, and you’re #${place ?? 1} on the waitlist to join ${modeLabel(wanted)}. You keep your seat until then.`}
-        button={`Stay ${modeLabel(mode)}`}
+        text={texts[mode].waitingToSwitch}
+        button={texts[mode].stay}
       />
     )
-  const currentSeatText = seated ? `You’re joining ${modeLabel(mode)}.` : `You’re waiting for an ${mode} seat.`
+  const currentSeatText = seated ? texts[mode].seated : texts[mode].waiting
   const full = isFull(pools[other]) || pools[other].waiting > 0
   if (!full)
     return (
-      <InPersonOrOnlineSwitchForm
-        token={token}
-        mode={other}
-        text={currentSeatText}
-        button={`Switch to ${modeLabel(other)}`}
-      />
+      <InPersonOrOnlineSwitchForm token={token} mode={other} text={currentSeatText} button={texts[other].switchTo} />
     )
   const consequenceText = seated
     ? t('You’d keep your seat until you get one.')
@@ -44,8 +40,8 @@ export function InPersonOrOnlineSwitch({ token, event }: { token: string; event:
       token={token}
       mode={other}
       wait
-      text={`${currentSeatText} All ${other} seats are taken. ${consequenceText}`}
-      button={`Join the ${other} waitlist`}
+      text={`${currentSeatText} ${texts[other].full} ${consequenceText}`}
+      button={texts[other].joinWaitlist}
     />
   )
 }
@@ -75,3 +71,30 @@ function InPersonOrOnlineSwitchForm({
     </form>
   )
 }
+
+const modeTexts = (place: number) => ({
+  'in-person': {
+    seated: t('You’re joining in person.'),
+    waiting: t('You’re waiting for an in-person seat.'),
+    waitingToSwitch: t(
+      'You’re joining in person, and you’re #{place} on the waitlist to join online. You keep your seat until then.',
+      { place },
+    ),
+    stay: t('Stay in person'),
+    switchTo: t('Switch to in person'),
+    full: t('All in-person seats are taken.'),
+    joinWaitlist: t('Join the in-person waitlist'),
+  },
+  online: {
+    seated: t('You’re joining online.'),
+    waiting: t('You’re waiting for an online seat.'),
+    waitingToSwitch: t(
+      'You’re joining online, and you’re #{place} on the waitlist to join in person. You keep your seat until then.',
+      { place },
+    ),
+    stay: t('Stay online'),
+    switchTo: t('Switch to online'),
+    full: t('All online seats are taken.'),
+    joinWaitlist: t('Join the online waitlist'),
+  },
+})

@@ -7,6 +7,7 @@ import { TextInput } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { InvitationView } from '#lib/events/announcements/view'
 import type { JoinOption } from '#lib/events/api-meeting-links'
@@ -42,14 +43,20 @@ export function InvitationCard({
         <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>
       </Card>
     )
+  const person = (
+    <>
+      <strong>
+        <bdi>{name || email}</bdi>
+      </strong>
+      {name ? ` (${email})` : null}
+    </>
+  )
   return (
     <Card as="section" tone="act" className="grid gap-4">
       <div className="wrap-anywhere">
-        {forwarded ? t('This invitation went to another address. You’re signed in as') : t('This invitation is for')}{' '}
-        <strong>
-          <bdi>{name || email}</bdi>
-        </strong>
-        {name ? ` (${email})` : null}.{' '}
+        {forwarded
+          ? tRich('This invitation went to another address. You’re signed in as {person}.', { person })
+          : tRich('This invitation is for {person}.', { person })}{' '}
         {forwarded ? null : state ? (
           <NotYouButton slug={event.slug} />
         ) : (

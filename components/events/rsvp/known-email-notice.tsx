@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -16,20 +17,24 @@ export function KnownEmailNotice({ name, otherName, rsvp }: KnownEmailNoticeProp
     return (
       <Notice title={t('We know this email address by another name.')}>
         <span className="wrap-anywhere">
-          This RSVP will be for <bdi>{name}</bdi>, not <bdi>{otherName}</bdi>. A second person needs their own email
-          address.
+          {tRich('This RSVP will be for {name}, not {otherName}. A second person needs their own email address.', {
+            name: <bdi>{name}</bdi>,
+            otherName: <bdi>{otherName}</bdi>,
+          })}
         </span>
       </Notice>
     )
   return (
-    <Notice title={`This email address already has ${rsvp.state === 'going' ? 'a seat' : 'an RSVP'}.`}>
+    <Notice
+      title={
+        rsvp.state === 'going'
+          ? t('This email address already has a seat.')
+          : t('This email address already has an RSVP.')
+      }
+    >
       <span className="wrap-anywhere">
-        It’s for <bdi>{name}</bdi>.{' '}
-        {otherName ? (
-          <>
-            <bdi>{otherName}</bdi> doesn’t have an RSVP yet.
-          </>
-        ) : null}
+        {tRich('It’s for {name}.', { name: <bdi>{name}</bdi> })}{' '}
+        {otherName ? tRich('{name} doesn’t have an RSVP yet.', { name: <bdi>{otherName}</bdi> }) : null}
       </span>
     </Notice>
   )

@@ -3,7 +3,6 @@ import { Select } from '#components/ui/field.tsx'
 import { freeSeatCount } from '#lib/events/seats/view'
 import type { EventView } from '#lib/events/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 type Props = {
   /** The maximum number of plus-ones. */
@@ -23,11 +22,12 @@ export function PlusOnesField({ most, seats, scope, chosen, errors }: Props): Re
     <Select scope={scope} name="plusOnes" label={t('Who’s coming?')} defaultValue={chosen ?? 0} errors={errors}>
       {Array.from({ length: most + 1 }, (_, count) => count).map((count) => (
         <option key={count} value={count}>
-          {plusOnesLabel(count) + (free > 0 && count >= free ? ' (waitlist)' : '')}
+          {plusOnesLabel(count) + (free > 0 && count >= free ? ` (${t('waitlist')})` : '')}
         </option>
       ))}
     </Select>
   )
 }
 
-export const plusOnesLabel = (count: number) => (count === 0 ? t('Just me') : `Me and ${formatCount(count, 'guest')}`)
+export const plusOnesLabel = (count: number) =>
+  count === 0 ? t('Just me') : t('Me and {count, plural, one {# guest} other {# guests}}', { count })

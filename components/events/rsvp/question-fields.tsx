@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Select, TextInput } from '#components/ui/field.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import {
   type Answer,
   answerTo,
@@ -35,7 +36,10 @@ export function QuestionFields({ questions, answers = [], scope, draft = null }:
       ))}
       {earlier.map(({ question, answer }) => (
         <p key={question} className="text-fine text-muted wrap-anywhere">
-          Earlier, you answered <q dir="auto">{question}</q> with <q dir="auto">{answer}</q>.
+          {tRich('Earlier, you answered {question} with {answer}.', {
+            question: <q dir="auto">{question}</q>,
+            answer: <q dir="auto">{answer}</q>,
+          })}
         </p>
       ))}
     </>
@@ -56,7 +60,10 @@ function QuestionField({ question, slot, saved, scope, draft }: QuestionFieldPro
   const submittedSlot = questionSlots.find((each) => hasCurrentOrFormerText(question, draft?.values[`question${each}`]))
   const field = {
     ...{ scope, name: `answer${slot}`, label: <bdi>{text}</bdi>, optional: !required, required },
-    hint: saved && saved.question !== text ? `When you answered, this read “${saved.question}”` : undefined,
+    hint:
+      saved && saved.question !== text
+        ? t('When you answered, this read “{question}”', { question: saved.question })
+        : undefined,
     defaultValue: (submittedSlot && draft?.values[`answer${submittedSlot}`]) ?? saved?.answer ?? '',
     errors: submittedSlot && draft?.failure.fields?.[`answer${submittedSlot}`],
   }

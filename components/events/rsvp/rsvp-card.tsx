@@ -8,6 +8,7 @@ import { Checkbox } from '#components/ui/field.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { RememberedSeat } from '#lib/events/announcements/view'
 import { isActiveRsvp, isEndedByOrganizer } from '#lib/events/guests/rules'
@@ -140,11 +141,14 @@ function RsvpCardBody({
     return (
       <div className="grid gap-4">
         <div className="wrap-anywhere">
-          You RSVP’d as{' '}
-          <strong>
-            <bdi>{remembered.name}</bdi>
-          </strong>
-          . <NotYouButton slug={event.slug} />
+          {tRich('You RSVP’d as {name}.', {
+            name: (
+              <strong>
+                <bdi>{remembered.name}</bdi>
+              </strong>
+            ),
+          })}{' '}
+          <NotYouButton slug={event.slug} />
         </div>
         <InvitedRsvpStatus state={remembered.state} />
       </div>
@@ -190,7 +194,7 @@ function MemberRsvp({
         <input type="hidden" name="eventId" value={event.id} />
         <input type="hidden" name="slug" value={event.slug} />
         {mine.state === 'going' ? (
-          <Notice tone="success" title={mine.mode ? `Your ${mine.mode} seat is saved.` : t('Your seat is saved.')}>
+          <Notice tone="success" title={seatSavedText(mine.mode)}>
             {t('We’ve emailed you a calendar invite.')}
           </Notice>
         ) : mine.state === 'to-approve' ? (
@@ -198,7 +202,7 @@ function MemberRsvp({
         ) : mine.state === 'offered' ? (
           <Notice title={t('A seat opened up for you.')}>{t('Open your RSVP to accept it.')}</Notice>
         ) : (
-          <Notice title={`You’re #${mine.place ?? 1} on the waitlist.`}>
+          <Notice title={t('You’re #{place} on the waitlist.', { place: mine.place ?? 1 })}>
             {t('If a seat opens up for you, we’ll email you.')}
           </Notice>
         )}
@@ -209,7 +213,7 @@ function MemberRsvp({
         ) : null}
         {event.series?.regular ? (
           <p className="text-fine text-muted">
-            You’re counted in for every event of this series.{' '}
+            {t('You’re counted in for every event of this series.')}{' '}
             <TextLink href={`${paths.settings()}#series`}>{t('Change that')}</TextLink>
           </p>
         ) : null}
@@ -223,9 +227,7 @@ function MemberRsvp({
       <input type="hidden" name="eventId" value={event.id} />
       <input type="hidden" name="slug" value={event.slug} />
       {mine && isEndedByOrganizer(mine.state) ? <RsvpRejectedNotice state={mine.state} /> : null}
-      <p>
-        You’re signed in as <strong dir="auto">{name}</strong>. One click does it.
-      </p>
+      <p>{tRich('You’re signed in as {name}. One click does it.', { name: <strong dir="auto">{name}</strong> })}</p>
       <ExtraRsvpFields event={event} draft={draft} />
       {subscribed ? null : (
         <Checkbox
@@ -249,6 +251,11 @@ function MemberRsvp({
       <p className="text-fine text-muted">{t('We’ll email you the details. Got a topic? Add it on the board.')}</p>
     </form>
   )
+}
+
+function seatSavedText(mode: string | null): string {
+  if (!mode) return t('Your seat is saved.')
+  return mode === 'online' ? t('Your online seat is saved.') : t('Your in-person seat is saved.')
 }
 
 type UndoCancelFormProps = { event: EventPageView; undo: UndoView; act: MemberRsvpActions['undo'] }

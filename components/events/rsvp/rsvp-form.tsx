@@ -61,7 +61,8 @@ export function RsvpForm({ event, board, draft }: Props): ReactNode {
       <div className="grid items-center gap-x-6 gap-y-3 @md:grid-cols-[auto_1fr]">
         <SubmitButton>{rsvpButtonLabel(event)}</SubmitButton>
         <p className="text-muted text-fine">
-          No password. We’ll email you a link to confirm.{event.approves ? ' An organizer approves each RSVP.' : null}
+          {t('No password. We’ll email you a link to confirm.')}
+          {event.approves ? ` ${t('An organizer approves each RSVP.')}` : null}
         </p>
       </div>
     </form>

@@ -8,13 +8,13 @@ import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { QrCode } from '#components/ui/qr-code.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { JoinOption } from '#lib/events/api-meeting-links'
 import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { undoCancelPromptTexts } from '#lib/events/rsvp/view-undo-cancellation'
-import { freedSeatsText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
@@ -120,7 +120,9 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       ) : link.state === 'going' ? (
         <Notice tone="success" title={done === 'undo' ? t('You have your seat back.') : t('Your seat is saved.')}>
           {done === 'confirm' || done === 'accept' ? t('We’re emailing you a calendar invite.') : null}
-          {done === 'undo' && link.roles.length > 0 ? `You’re ${rolesPhrase(link.roles)} again. Thank you!` : null}
+          {done === 'undo' && link.roles.length > 0
+            ? t('You’re {roles} again. Thank you!', { roles: rolesPhrase(link.roles) })
+            : null}
           {done === 'unchanged' ? t('You already had a seat, so we didn’t add another.') : null}
           {done === 'keep' ? t('Thanks for telling us. See you there.') : null}
           {done === 'switch' ? t('We’re emailing you the details.') : null}
@@ -131,15 +133,15 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
       ) : link.state === 'to-approve' ? (
         <AwaitingApprovalNotice />
       ) : link.state === 'offered' ? null : (
-        <Notice title={`You’re #${link.place ?? 1} on the waitlist.`}>
-          {done === 'undo' ? 'Someone else has your seat now. ' : null}
-          {isSaved ? 'Your change is saved. ' : null}If a seat opens up for you, we’ll email you.
+        <Notice title={t('You’re #{place} on the waitlist.', { place: link.place ?? 1 })}>
+          {done === 'undo' ? `${t('Someone else has your seat now.')} ` : null}
+          {isSaved ? `${t('Your change is saved.')} ` : null}
+          {t('If a seat opens up for you, we’ll email you.')}
         </Notice>
       )}
       {link.heldTopics.map((title) => (
         <p key={title} className="wrap-anywhere">
-          <q dir={directionOf(title)}>{title}</q>{' '}
-          {link.state === 'to-approve' ? 'goes on the board once you’re approved.' : 'isn’t on the board yet.'}
+          {heldTopicText(title, link.state)}
         </p>
       ))}
       {link.state === 'to-approve' || join ? null : (
@@ -175,6 +177,20 @@ function ManageRsvp(props: RsvpLinkCardProps): ReactNode {
   )
 }
 
+function heldTopicText(title: string, state: RsvpLinkView['state']): ReactNode {
+  const topic = <q dir={directionOf(title)}>{title}</q>
+  return state === 'to-approve'
+    ? tRich('{topic} goes on the board once you’re approved.', { topic })
+    : tRich('{topic} isn’t on the board yet.', { topic })
+}
+
+function seatOfferTitle(count: number, mode: string | null): string {
+  if (!mode) return t('{count, plural, one {A seat} other {# seats}} opened up for you.', { count })
+  return mode === 'online'
+    ? t('{count, plural, one {An online seat} other {# online seats}} opened up for you.', { count })
+    : t('{count, plural, one {An in-person seat} other {# in-person seats}} opened up for you.', { count })
+}
+
 type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }
 
 /** The form to accept a seat that is held for a waitlisted guest until a deadline. */
@@ -183,8 +199,10 @@ function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferPr
   const { offeredUntil, plusOnes, wanted } = mine
   return (
     <RsvpActionForm token={token} action="accept">
-      <Notice title={`${freedSeatsText(1 + plusOnes, wanted)} opened up for you.`}>
-        Accept by <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />.{' '}
+      <Notice title={seatOfferTitle(1 + plusOnes, wanted)}>
+        {tRich('Accept by {deadline}.', {
+          deadline: <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />,
+        })}{' '}
         {wanted ? t('If you don’t, you keep the seat you have.') : t('After that, it goes to the next person.')}
       </Notice>
       <SubmitButton wide>{plusOnes === 0 ? t('Accept the seat') : t('Accept the seats')}</SubmitButton>

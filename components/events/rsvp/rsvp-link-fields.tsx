@@ -43,7 +43,11 @@ export function NameAndTopicFields({ link, draft, board, topicLabel }: NameAndTo
         <TextInput
           name="topic"
           label={topicLabel}
-          hint={`We’ll add it to the board${isHeld ? ' once you’re approved' : ''}, with your name unless the board hides names.`}
+          hint={
+            isHeld
+              ? t('We’ll add it to the board once you’re approved, with your name unless the board hides names.')
+              : t('We’ll add it to the board, with your name unless the board hides names.')
+          }
           optional
           maxLength={140}
           defaultValue={draft?.values.topic ?? link.topic}
@@ -76,7 +80,7 @@ export function SignInToEdit({ link }: { link: RsvpLinkView }): ReactNode {
                   <>
                     <q dir="auto">{link.topic}</q>
                     <span className="block text-muted">
-                      Not posted yet. <TextLink href={signIn}>{t('Sign in to post it')}</TextLink>
+                      {t('Not posted yet.')} <TextLink href={signIn}>{t('Sign in to post it')}</TextLink>
                     </span>
                   </>
                 ),

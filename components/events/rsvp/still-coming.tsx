@@ -22,8 +22,10 @@ export function StillComingPrompt({ token, roles, othersWait }: StillComingPromp
     <div className="grid gap-4">
       <h2 className="text-title">{t('Still coming?')}</h2>
       <p>
-        If you can’t make it, release your seat, so {othersWait ? 'someone else can have it' : 'we know who to expect'}.
-        {roles.length > 0 ? ` You’d also give up ${rolesPhrase(roles)}.` : null}
+        {othersWait
+          ? t('If you can’t make it, release your seat, so someone else can have it.')
+          : t('If you can’t make it, release your seat, so we know who to expect.')}
+        {roles.length > 0 ? ` ${t('You’d also give up {roles}.', { roles: rolesPhrase(roles) })}` : null}
       </p>
       <div className="grid gap-3 sm:grid-cols-2">
         <StillComingAnswerForm token={token} action="keep">

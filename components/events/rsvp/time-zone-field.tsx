@@ -5,7 +5,8 @@ export function TimeZoneField(): ReactNode {
   return <input type="hidden" name="timeZone" data-browser-zone />
 }
 
-const fillTimeZoneScript = () => `addEventListener('submit', ({ target }) => {
+// Not translated: a script.
+const fillTimeZoneScript = `addEventListener('submit', ({ target }) => {
   const field = target.querySelector('[data-browser-zone]')
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone
 }, true)`
@@ -15,7 +16,7 @@ export function TimeZoneScript({ nonce }: { nonce: string }): ReactNode {
   // Browsers hide the nonce attribute, which would cause a hydration warning.
   return (
     <script nonce={nonce} suppressHydrationWarning>
-      {fillTimeZoneScript()}
+      {fillTimeZoneScript}
     </script>
   )
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { RegularSeriesView } from '#lib/events/queries'
 import { t } from '#lib/translation/t'
 
@@ -31,16 +32,18 @@ export function AutoRsvpSwitches({ series, action }: Props): ReactNode {
                   )
                 : t('Coming every time? We’ll save you a seat at each event and email you.')}
             </p>
-            <SubmitButton variant="secondary">
-              {regular ? t('Stop counting me in') : t('Count me in by default')}
-              <span className="sr-only">
-                {' '}
-                for <bdi>{name}</bdi>
-              </span>
-            </SubmitButton>
+            <SubmitButton variant="secondary">{switchLabel(name, regular)}</SubmitButton>
           </SingleButtonForm>
         </li>
       ))}
     </ul>
   )
+}
+
+function switchLabel(name: string, regular: boolean): ReactNode {
+  const series = <bdi>{name}</bdi>
+  const hidden = <span className="sr-only" />
+  return regular
+    ? tRich('Stop counting me in<hidden> for {series}</hidden>', { series, hidden })
+    : tRich('Count me in by default<hidden> for {series}</hidden>', { series, hidden })
 }

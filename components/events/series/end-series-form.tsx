@@ -18,11 +18,13 @@ type Props = { who: string; action: FormAction; seriesId: string }
 export function EndSeriesForm({ who, action, seriesId }: Props): ReactNode {
   const { state, failure, submit, field } = useForm(action, { scope })
   const { confirmation } = state
+  // Not translated: a storage key.
+  const draftName = `end ${seriesId}`
   return (
     <details className="fold max-w-[46rem]" open={Boolean(failure || confirmation)}>
       <summary>{t('End series')}</summary>
       <form action={submit} className="mt-4 grid gap-6">
-        <UnsavedDraft who={who} name={`end ${seriesId}`} answer={state} />
+        <UnsavedDraft who={who} name={draftName} answer={state} />
         <ErrorSummary failure={failure} scope={scope} />
         <input type="hidden" name="id" value={seriesId} />
         <div className="max-w-[20rem]">

@@ -5,7 +5,6 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import type { SeriesDate } from '#lib/events/series/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 type Props = { seriesId: string; dates: readonly SeriesDate[]; publish: FormAction }
 
@@ -13,10 +12,15 @@ export function PublishSeriesDraftsNotice({ seriesId, dates, publish }: Props): 
   const drafts = dates.filter(({ event }) => event?.status === 'draft').length
   if (drafts === 0) return null
   return (
-    <Notice title={formatCount(drafts, 'event is a draft.', 'events are drafts.')} className="mb-8">
+    <Notice
+      title={t('{count, plural, one {# event is a draft} other {# events are drafts}}.', { count: drafts })}
+      className="mb-8"
+    >
       <SingleButtonForm action={publish} fields={{ id: seriesId }} className="grid justify-items-start gap-3">
         <p>{t('Only organizers see drafts.')}</p>
-        <SubmitButton variant="secondary">{drafts === 1 ? t('Publish it') : `Publish all ${drafts}`}</SubmitButton>
+        <SubmitButton variant="secondary">
+          {drafts === 1 ? t('Publish it') : t('Publish all {count}', { count: drafts })}
+        </SubmitButton>
       </SingleButtonForm>
     </Notice>
   )

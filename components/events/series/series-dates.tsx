@@ -79,11 +79,15 @@ function EventTitleCell({ date: { event, skippedEvent, timeZone } }: { date: Ser
       </TextLink>
       {event.unannounced ? (
         <span className="block text-fine text-muted">
-          Not announced{event.invitesAt ? `. Invitation due ${formatMonthAndDay(event.invitesAt, timeZone)}.` : null}
+          {event.invitesAt
+            ? t('Not announced. Invitation due {day}.', { day: formatMonthAndDay(event.invitesAt, timeZone) })
+            : t('Not announced')}
         </span>
       ) : null}
       {event.ownSettings.length > 0 ? (
-        <span className="block text-fine text-muted">Has its own {formatSettingNames(event.ownSettings)}</span>
+        <span className="block text-fine text-muted">
+          {t('Has its own {settings}', { settings: formatSettingNames(event.ownSettings) })}
+        </span>
       ) : null}
     </span>
   )
@@ -105,7 +109,7 @@ function SkipOrRestoreDateButton({
   if (event?.begun)
     return event.status === 'published' ? (
       <TextLink href={paths.organizeCancel(event.id)} className="inline-flex min-h-8 items-center">
-        Cancel event
+        {t('Cancel event')}
         {day}
       </TextLink>
     ) : null

@@ -12,6 +12,7 @@ import { monthlyPatternOf, patternOf } from '#lib/events/series/rules'
 import type { SeriesPlan } from '#lib/events/series/view'
 import type { EventView } from '#lib/events/view'
 import { perLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 import { seriesDefaults } from './repeat-values.ts'
 
 /** The state of the series form. `plan` previews what saving would do, for the organizer to confirm. */
@@ -53,10 +54,10 @@ export function newSeriesFormDefaults(
 /** Each field's name as used within a sentence, for messages about edit conflicts. */
 export const seriesFieldLabels = perLanguage(() => ({
   ...eventFieldLabels(),
-  repeat: 'rhythm',
-  weekday: 'day of the week',
-  from: 'first date',
-  until: 'last date',
-  inviteDays: 'number of days for invitations',
-  ahead: 'number of upcoming events',
+  repeat: t('rhythm'),
+  weekday: t('day of the week'),
+  from: t('first date'),
+  until: t('last date'),
+  inviteDays: t('number of days for invitations'),
+  ahead: t('number of upcoming events'),
 }))

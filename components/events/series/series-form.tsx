@@ -39,10 +39,12 @@ export function SeriesForm({ who, action, values, extras, zones, button }: Props
   })
   const { state } = fields
   const { plan } = state
+  // Not translated: a storage key.
+  const draftName = `series ${values.id ?? `new ${values.copyOf ?? ''}`}`
   return (
     <EventFormLayout
       {...{ fields, extras }}
-      draft={{ who, name: `series ${values.id ?? `new ${values.copyOf ?? ''}`}` }}
+      draft={{ who, name: draftName }}
       when={
         <>
           <div className="grid items-start gap-4 sm:grid-cols-2">

@@ -25,7 +25,9 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
       <TextInput
         {...field('ahead')}
         label={t('Upcoming events')}
-        hint={`How many to have on the site, up to ${maxEventsAhead}. A number after # in the title counts up.`}
+        hint={t('How many to have on the site, up to {max}. A number after # in the title counts up.', {
+          max: maxEventsAhead,
+        })}
         inputMode="numeric"
         autoComplete="off"
       />
@@ -42,7 +44,8 @@ export function SeriesOptions({ fields: { field } }: { fields: EventFormFields }
 }
 
 export function describeInvitationTiming({ inviteDays }: FormValues): string {
-  return inviteDays?.trim()
-    ? `Invites subscribers ${inviteDays} ${inviteDays === '1' ? 'day' : 'days'} before`
-    : t('Invites no one')
+  const count = Number.parseInt(inviteDays ?? '', 10)
+  return Number.isNaN(count)
+    ? t('Invites no one')
+    : t('Invites subscribers {count, plural, one {# day} other {# days}} before', { count })
 }

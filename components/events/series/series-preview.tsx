@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { PreviewBeforeSave } from '#components/events/edit/confirm-event-change.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TimeText } from '#components/ui/time-text.tsx'
 import { formatDay, formatEventTime } from '#lib/date-format'
 import { previewFingerprintOf } from '#lib/events/series/rules-preview-fingerprint'
@@ -39,7 +40,11 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
         ))}
         {exceptions.map(({ id, title, startsAt, timeZone: zone, ownSettingsText }) => (
           <p key={id}>
-            <bdi>{title}</bdi> on {formatDay(new Date(startsAt), zone)} keeps its own {ownSettingsText}.
+            {tRich('{title} on {day} keeps its own {settings}.', {
+              title: <bdi>{title}</bdi>,
+              day: formatDay(new Date(startsAt), zone),
+              settings: ownSettingsText,
+            })}
           </p>
         ))}
       </div>
@@ -63,16 +68,23 @@ export function SeriesPreview({ plan, again, children }: Props): ReactNode {
   )
 }
 
-const countPhrase = (count: number, one: string, more: string) => (count === 1 ? one : `${count} ${more}`)
-
 function describeEffectsOnEvents({ changed, removed, kept, emails, confirmation }: SeriesPlan): string[] {
   const sent =
-    emails > 0 ? ` We’ll send ${countPhrase(emails, 'one email', 'emails')} about it.` : ' No one gets an email.'
+    emails > 0
+      ? t('We’ll send {count, plural, one {one email} other {# emails}} about it.', { count: emails })
+      : t('No one gets an email.')
+  const changes = t('{count, plural, one {One event changes} other {# events change}}.', { count: changed })
   return [
     // If people were invited, the form's checkboxes decide how many emails go out, so no number is shown here.
-    changed > 0 && `${countPhrase(changed, 'One event changes', 'events change')}.${confirmation.invited ? '' : sent}`,
-    removed > 0 && `${countPhrase(removed, 'One event without RSVPs goes', 'events without RSVPs go')} away.`,
+    changed > 0 && (confirmation.invited ? changes : `${changes} ${sent}`),
+    removed > 0 &&
+      t('{count, plural, one {One event without RSVPs goes} other {# events without RSVPs go}} away.', {
+        count: removed,
+      }),
     kept > 0 &&
-      `${countPhrase(kept, 'One event keeps its date and time', 'events keep their dates and times')}, because of RSVPs, invitations, or your own edits. Cancel ${kept === 1 ? 'it if it' : 'them if they'} shouldn’t happen, or use End series.`,
+      t(
+        '{count, plural, one {One event keeps its date and time} other {# events keep their dates and times}}, because of RSVPs, invitations, or your own edits. Cancel {count, plural, one {it if it} other {them if they}} shouldn’t happen, or use End series.',
+        { count: kept },
+      ),
   ].filter((sentence) => sentence !== false)
 }

@@ -6,12 +6,12 @@ import { describePattern } from '#lib/events/series/rules'
 import { seriesName } from '#lib/events/series/rules-titles'
 import type { SeriesView } from '#lib/events/series/view'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 export function SeriesTable({ series }: { series: readonly SeriesView[] }): ReactNode {
   return (
     <Table
-      caption={t('Series')}
+      caption={tIn('plural', 'Series')}
       columns={[
         { label: t('Series') },
         { label: t('Next event'), className: 'lg:w-64' },

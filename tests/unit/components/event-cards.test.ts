@@ -6,9 +6,9 @@ import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.t
 import { LaterEvents } from '#components/events/later-events.tsx'
 import { NextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
+import { placeName, splitPlaceLabel } from '#components/events/place-name.ts'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
-import { placeName, splitPlaceLabel } from '#lib/events/api-venue'
 import { type EventView, missingNotesText } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
 
@@ -107,6 +107,8 @@ it('writes the day above the time, also across midnight and without a time', () 
 
 it.each([
   ['St. Mary’s Hall, 1 Pine St', 'St. Mary’s Hall, 1 Pine St', ['St. Mary’s Hall', ', ', '1 Pine St']],
+  ['Av. Paulista, 1578', 'Av. Paulista, 1578', ['Av. Paulista, 1578', '', '']],
+  ['Calle Mayor, 5, Madrid', 'Calle Mayor, 5, Madrid', ['Calle Mayor, 5', ', ', 'Madrid']],
   ['Back room', 'Back room', ['Back room', '', '']],
   ['Back room, or online', 'Back room', ['Back room', ', ', 'or online']],
   ['Online. We’ll email you the link.', null, ['Online', '. ', 'We’ll email you the link.']],

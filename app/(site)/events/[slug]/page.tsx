@@ -50,7 +50,7 @@ import { paths } from '#lib/paths'
 import { getIsSubscribed } from '#lib/people/subscriptions/queries'
 import { resolveLinks } from '#lib/resources/mentions/queries'
 import { currentSite } from '#lib/site/cached-settings'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { cancelSeat, claim, giveBack, publishDraft, saveSeat, showName, undoCancel } from './actions.ts'
 
 type Props = PageProps<'/events/[slug]'>
@@ -73,8 +73,8 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
       : linkPreviewMetadata((await currentSite()).name, {
           url: paths.eventPicture(event.slug),
           alt: event.cover
-            ? `${event.title}: the date, and a picture: ${event.cover.alt}`
-            : `${event.title}: the date, beside a café table from above`,
+            ? t('{title}: the date, and a picture: {description}', { title: event.title, description: event.cover.alt })
+            : t('{title}: the date, beside a café table from above', { title: event.title }),
         })),
   }
 }
@@ -85,7 +85,7 @@ function talkDetailRowsOf(talks: readonly string[]): { label: string; value: Rea
       {talk}
     </span>
   ))
-  return talks.length === 0 ? [] : [{ label: talks.length === 1 ? t('Talk') : t('Talks'), value }]
+  return talks.length === 0 ? [] : [{ label: talks.length === 1 ? tIn('presentation', 'Talk') : t('Talks'), value }]
 }
 
 export default async function EventPage({ params, searchParams }: Props): Promise<ReactNode> {

@@ -33,7 +33,7 @@ export default async function NewEventPage({ searchParams }: PageProps<'/organiz
     <Page>
       <OrganizeNav active="events" />
       <PageHeader
-        kicker={copied?.ok ? `Copy of ${copied.value.title}` : null}
+        kicker={copied?.ok ? t('Copy of {title}', { title: copied.value.title }) : null}
         title={t('New event')}
         lead={copied?.ok ? inheritedPrivacyText(copied.value) : null}
       />

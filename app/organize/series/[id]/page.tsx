@@ -34,12 +34,15 @@ export default async function SeriesPage({
   const series = found.value
   const { done, at } = await searchParams
   const pattern = patternOf(series.rule)
-  const until = pattern.until ? `, until ${formatDay(new Date(pattern.until), 'UTC')}` : ''
+  const rhythm = describePattern(pattern)
+  const lead = pattern.until
+    ? t('{rhythm}, until {day}.', { rhythm, day: formatDay(new Date(pattern.until), 'UTC') })
+    : `${rhythm}.`
   return (
     <Page className="group/organize">
       <OrganizeNav active="events" />
       <SuccessNotice done={done} />
-      <PageHeader kicker={t('Series')} title={seriesName(series.title)} lead={`${describePattern(pattern)}${until}.`} />
+      <PageHeader kicker={t('Series')} title={seriesName(series.title)} lead={lead} />
       <Section title={t('Upcoming dates')}>
         <PublishSeriesDraftsNotice seriesId={id} dates={series.dates} publish={publish} />
         <SeriesDates seriesId={id} dates={series.dates} now={new Date()} skip={skip} restore={restore} />

@@ -32,7 +32,7 @@ export default async function NewSeriesPage({ searchParams }: PageProps<'/organi
     <Page>
       <OrganizeNav active="events" />
       <PageHeader
-        kicker={repeated ? `Repeats ${repeated.title}` : null}
+        kicker={repeated ? t('Repeats {title}', { title: repeated.title }) : null}
         title={t('New series')}
         lead={t(
           'For events that repeat. Each date becomes an event of its own, which you can change, move, or cancel.',

@@ -9,6 +9,7 @@ import { MailPreview } from '#components/mail/mail-preview.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { getAnnouncement } from '#lib/events/announcements/queries'
 import { teaserMailBlocks } from '#lib/notes/queries-from-earlier-events'
@@ -55,13 +56,11 @@ export default async function AnnouncePage({
       ) : null}
       <MailPreview mail={mail} />
       <p className="mt-3 mb-8 text-fine text-muted wrap-anywhere">
-        {mail.replyTo ? (
-          `Replies go to ${mail.replyTo}.`
-        ) : (
-          <>
-            To get replies, <TextLink href={paths.organizeSettings()}>add a contact address</TextLink>.
-          </>
-        )}
+        {mail.replyTo
+          ? t('Replies go to {email}.', { email: mail.replyTo })
+          : tRich('To get replies, <link>add a contact address</link>.', {
+              link: <TextLink href={paths.organizeSettings()} />,
+            })}
       </p>
       {announcement.state === 'open' || recipients > 0 ? (
         <InviteSubscribersCard

@@ -12,13 +12,13 @@ import { CopyableTextBox } from '#components/organize/copyable-text-box.tsx'
 import { Pager } from '#components/organize/pager.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { getWalkIns } from '#lib/events/check-in/queries'
 import { getAllGuests, getGuests, getGuestsToApprove, getRemovableGuest } from '#lib/events/guests/queries'
 import { guestListQuery } from '#lib/events/guests/schema'
 import { guestDisplayName } from '#lib/events/guests/view'
 import { mayEditEvents, maySeeEmailAddresses } from '#lib/events/policy'
 import { getEventWithGuestCounts } from '#lib/events/queries'
-import { peopleCountText } from '#lib/events/seats/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { add, approve, decline, remove, seat } from './actions.ts'
@@ -63,7 +63,14 @@ export default async function GuestsPage({
         approve={mayChangeGuests ? approve : null}
       />
       {mayChangeGuests && guestToRemove ? (
-        <Section title={`${declines ? 'Decline' : 'Remove'} ${guestDisplayName(guestToRemove)}?`} className="mb-12">
+        <Section
+          title={
+            declines
+              ? t('Decline {name}?', { name: guestDisplayName(guestToRemove) })
+              : t('Remove {name}?', { name: guestDisplayName(guestToRemove) })
+          }
+          className="mb-12"
+        >
           <RemoveGuestForm
             key={guestToRemove.id}
             who={actor.id}
@@ -115,12 +122,15 @@ export default async function GuestsPage({
       )}
       {guests.unconfirmed > 0 && !past ? (
         <p className="mt-6 text-muted">
-          Unconfirmed: {peopleCountText(guests.unconfirmed)} filled in the form, but didn’t confirm by email yet.
+          {t(
+            'Unconfirmed: {count, plural, one {# person} other {# people}} filled in the form, but didn’t confirm by email yet.',
+            { count: guests.unconfirmed },
+          )}
         </p>
       ) : null}
       {walkIns.length > 0 ? (
         <p className="mt-6 wrap-anywhere">
-          Came without an RSVP: <bdi>{walkIns.map(({ name }) => name).join(', ')}</bdi>
+          {tRich('Came without an RSVP: {names}', { names: <bdi>{walkIns.map(({ name }) => name).join(', ')}</bdi> })}
         </p>
       ) : null}
       {edits && event.status === 'published' ? (

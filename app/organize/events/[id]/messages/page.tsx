@@ -2,7 +2,6 @@ import type { Metadata } from 'next'
 import type { ReactNode } from 'react'
 import { forbiddenPage, refusedPage, requireMember } from '#app/guard'
 import { AnnouncementStatus } from '#app/organize/events/[id]/announcement-status.tsx'
-import { subscriberCountText } from '#components/events/messages/announcement-texts.ts'
 import { LinkedInPost } from '#components/events/messages/linkedin-post.tsx'
 import { MessageList } from '#components/events/messages/message-list.tsx'
 import { ReminderSwitches } from '#components/events/messages/reminder-switches.tsx'
@@ -21,7 +20,6 @@ import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { remind } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: emails to guests'), robots: { index: false } })
@@ -50,7 +48,9 @@ export default async function MessagesPage({
             <AnnouncementStatus announcement={announcement} timeZone={event.timeZone} />{' '}
             <TextLink href={paths.organizeAnnounce(id)}>
               {announcement.state === 'sent' && announcement.late > 0
-                ? `Invite ${subscriberCountText(announcement.late, 'new')}`
+                ? t('Invite {count, plural, one {# new subscriber} other {# new subscribers}}', {
+                    count: announcement.late,
+                  })
                 : t('Review the email')}
             </TextLink>
           </p>
@@ -63,7 +63,7 @@ export default async function MessagesPage({
         <ReminderSwitches reminders={reminders} event={event} action={remind} />
         {kept > 0 ? (
           <p className="mt-6">
-            {formatCount(kept, 'guest has', 'guests have')} said they’re still coming.{' '}
+            {t('{count, plural, one {# guest has} other {# guests have}} said they’re still coming.', { count: kept })}{' '}
             <TextLink href={paths.organizeGuests(id, { show: 'going' })}>{t('See who')}</TextLink>
           </p>
         ) : null}
