@@ -6,6 +6,7 @@ import { drawCover } from '#lib/events/pictures/view-generated-cover'
 import type { EventView } from '#lib/events/view'
 import { canDrawText, drawText } from '#lib/images/draw-text'
 import { linkedInPostSize, pictureSize, respondWithPreview } from '#lib/images/link-preview'
+import { siteLanguage } from '#lib/language'
 import { getPhotoAsJpeg } from '#lib/notes/queries'
 import { getPreviewLogo } from '#lib/site/queries-logo'
 
@@ -29,7 +30,13 @@ export function linkPreviewResponse(
       : event?.cover && (await getCoverImage(visitor, event.id))
     const logo = await getPreviewLogo(visitor)
     const drawable = new Set<string>()
-    for (const text of [facts.kicker, facts.title, ...facts.lines, ...(facts.topics ?? []).slice(0, 20)])
+    for (const text of [
+      facts.kicker,
+      facts.title,
+      facts.fallbackTitle,
+      ...facts.lines,
+      ...(facts.topics ?? []).slice(0, 20),
+    ])
       if (!isInSiteFonts(text) && (await canDrawText(text))) drawable.add(text)
     return LinkPreviewImage(
       facts,
@@ -37,6 +44,11 @@ export function linkPreviewResponse(
       { drawable, draw: drawText },
     )
   }
-  const shown = { ...facts, generatedCover: generatedCoverUrl(generatedCover), upload: (photo ?? event?.cover)?.url }
+  const shown = {
+    ...facts,
+    language: siteLanguage(),
+    generatedCover: generatedCoverUrl(generatedCover),
+    upload: (photo ?? event?.cover)?.url,
+  }
   return respondWithPreview(request, shown, draw, isForLinkedInPost(request) ? linkedInPostSize : pictureSize)
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
@@ -11,7 +12,9 @@ export async function SampleNotice(): Promise<ReactNode> {
   if (!isSampleCommunity(await currentSite())) return null
   return (
     <aside aria-label={t('Sample')} className="bg-surface/60 px-3 py-1.5 text-center text-fine">
-      This is a sample<span className="max-sm:hidden"> community, with made-up guests and monthly events</span>.{' '}
+      {tRich('This is a sample<wideOnly> community, with made-up guests and monthly events</wideOnly>.', {
+        wideOnly: <span className="max-sm:hidden" />,
+      })}{' '}
       {requireLocalRequest().ok ? <TextLink href={paths.welcome()}>{t('Start your own community')}</TextLink> : null}
     </aside>
   )

@@ -1,3 +1,4 @@
+import { t } from '#lib/translation/t'
 import { languages, siteLanguage } from './language.ts'
 
 // The current names of zones that browsers and Node still list under a former name.
@@ -190,7 +191,10 @@ export function formatViewerTime(
 ): string | null {
   const startsAt = new Date(start)
   if (zonesShowSameTime(startsAt, eventZone, readerZone)) return null
-  return `Your time: ${formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle)} (${cityOfTimeZone(readerZone)})`
+  return t('Your time: {time} ({city})', {
+    time: formatDateTimeRange(startsAt, new Date(end), readerZone, hourCycle),
+    city: cityOfTimeZone(readerZone),
+  })
 }
 
 // Zone names are looked up for this fixed date, since a name depends on whether the zone had summer time that year.

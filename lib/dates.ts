@@ -1,8 +1,10 @@
 import { rawTimeZones, timeZonesNames } from '@vvo/tzdb'
 import { Temporal } from 'temporal-polyfill'
 import { z } from 'zod'
+import { languages } from '#lib/language'
 import { t, tLater } from '#lib/translation/t'
 import { currentZoneName, formatDay, formatTime, zoneAbbreviationAt } from './date-format.ts'
+import { siteLanguage } from './language.ts'
 import { fold } from './unicode.ts'
 import { joinWithOr } from './wording.ts'
 import { zonePlaces } from './zone-places.ts'
@@ -51,14 +53,26 @@ export function clockChangeError({ date, time, timeZone }: WallTime): string | n
   const earlier = local.toZonedDateTime(timeZone, { disambiguation: 'earlier' })
   const later = local.toZonedDateTime(timeZone, { disambiguation: 'later' })
   if (earlier.epochMilliseconds === later.epochMilliseconds) return null
-  const asked = formatTime(new Date(`${date}T${time}Z`), 'UTC', 'h12')
+  const { hourCycle } = languages[siteLanguage()]
+  const asked = formatTime(new Date(`${date}T${time}Z`), 'UTC', hourCycle)
   const day = formatDay(new Date(`${date}T12:00:00Z`), 'UTC')
   const [before, after] = [earlier, later].map((zoned) => new Date(zoned.epochMilliseconds)) as [Date, Date]
   if (earlier.toPlainDateTime().equals(local))
-    return `${asked} comes twice on ${day}: as ${asked} ${zoneAbbreviationAt(before, timeZone)}, then as ${asked} ${zoneAbbreviationAt(after, timeZone)}. Choose another time.`
-  const atMidnight = earlier.toPlainDate().equals(local.toPlainDate()) ? '' : ' the day before'
-  const choices = `${formatTime(before, timeZone, 'h12')}${atMidnight} or ${formatTime(after, timeZone, 'h12')}`
-  return `Clocks skip ${asked} on ${day}. Choose ${choices}.`
+    return t('{time} comes twice on {day}: as {time} {firstZone}, then as {time} {secondZone}. Choose another time.', {
+      time: asked,
+      day,
+      firstZone: zoneAbbreviationAt(before, timeZone),
+      secondZone: zoneAbbreviationAt(after, timeZone),
+    })
+  const values = {
+    time: asked,
+    day,
+    earlier: formatTime(before, timeZone, hourCycle),
+    later: formatTime(after, timeZone, hourCycle),
+  }
+  return earlier.toPlainDate().equals(local.toPlainDate())
+    ? t('Clocks skip {time} on {day}. Choose {earlier} or {later}.', values)
+    : t('Clocks skip {time} on {day}. Choose {earlier} the day before or {later}.', values)
 }
 
 /** The day after a date. Both are "YYYY-MM-DD". */
@@ -171,7 +185,7 @@ export const timeZone: z.ZodType<string, string> = z
     if ('zone' in read) return read.zone
     const message =
       read.cities.length > 0
-        ? `“${typed}” isn’t a city. Choose one, like ${joinWithOr(read.cities)}.`
+        ? t('“{typed}” isn’t a city. Choose one, like {cities}.', { typed, cities: joinWithOr(read.cities) })
         : t('We don’t know that time zone. Choose a large city near you.')
     context.addIssue({ code: 'custom', message })
     return z.NEVER

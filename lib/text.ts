@@ -1,9 +1,14 @@
 import { z } from 'zod'
-import { type LazyText, t, tField } from '#lib/translation/t'
+import { type LazyText, t, tField, tLater } from '#lib/translation/t'
+import { translatedZodMessageOf } from '#lib/translation/zod-messages'
 import { comma, hasRightToLeft, withAsciiSigns } from './unicode.ts'
+
+// Set here, because the schemas of all forms import this module.
+z.config({ customError: translatedZodMessageOf })
 
 // The patterns below find invisible characters: all that Unicode marks as ignorable, blanks that count as letters or
 // symbols, and line and paragraph separators. Some are allowed next to the script or emoji that needs them.
+// Not translated: Unicode’s names.
 const wordSpaceScripts = [
   ...['Thai', 'Lao', 'Khmer', 'Myanmar', 'Tibetan', 'Javanese', 'Balinese', 'Cham'],
   ...['Tai_Tham', 'Tai_Le', 'Tai_Viet', 'New_Tai_Lue'],
@@ -69,10 +74,21 @@ function invalidCharacterError(what: LazyText, refused: RegExp): (issue: { input
     const before = text.slice(0, at)
     const line = before.split('\n').length
     const words = /\S[^\n]{0,29}$/.exec(before.trimEnd())?.[0].toWellFormed()
-    const where = [text.includes('\n') && `in line ${line}`, words ? `after “${words}”` : 'at the start'].filter(
-      Boolean,
-    )
-    return `${what} has a character that we can’t save, ${where.join(', ')}. Delete it and try again.`
+    const field = what()
+    if (text.includes('\n'))
+      return words
+        ? t('{field} has a character that we can’t save, in line {line}, after “{words}”. Delete it and try again.', {
+            field,
+            line,
+            words,
+          })
+        : t('{field} has a character that we can’t save, in line {line}, at the start. Delete it and try again.', {
+            field,
+            line,
+          })
+    return words
+      ? t('{field} has a character that we can’t save, after “{words}”. Delete it and try again.', { field, words })
+      : t('{field} has a character that we can’t save, at the start. Delete it and try again.', { field })
   }
 }
 
@@ -88,7 +104,7 @@ export function truncateText(text: string, max: number): string {
 }
 
 /** A UUID in the form that PostgreSQL returns. */
-export const id = z.uuid('This needs an id (a UUID).').toLowerCase()
+export const id = z.uuid({ error: tLater('This needs an id (a UUID).') }).toLowerCase()
 
 /** The token of an emailed link. Only its length is checked here; `checkToken` in lib/auth/token.ts verifies it. */
 export const linkToken = z.string().max(200)
@@ -97,7 +113,9 @@ export const linkToken = z.string().max(200)
 export const checkbox = z.preprocess((value) => value === true || value === 'on' || value === 'true', z.boolean())
 
 /** An optional boolean: a checkbox in a form, or a boolean in JSON. */
-export const optionalBoolean = z.union([z.boolean(), z.stringbool()], 'Check the box or leave it blank.').optional()
+export const optionalBoolean = z
+  .union([z.boolean(), z.stringbool()], { error: tLater('Check the box or leave it blank.') })
+  .optional()
 
 /** The text of a list's search field. Invalid input counts as empty. */
 export const searchText = z
@@ -109,7 +127,11 @@ export const searchText = z
 export const pageNumber = z.coerce.number().int().min(1).max(100_000).catch(1)
 
 /** The schema of the revision number that an edit is based on, within the range of a PostgreSQL integer. */
-export const revisionNumber = z.coerce.number('The revision is missing.').int().min(0).max(2_147_483_647)
+export const revisionNumber = z.coerce
+  .number({ error: tLater('The revision is missing.') })
+  .int()
+  .min(0)
+  .max(2_147_483_647)
 
 /** The schema of a non-empty, one-line title or name. Rejects invisible characters, so look-alike names are equal. */
 export function label(what: LazyText, max: number): z.ZodString {
@@ -164,21 +186,23 @@ const mailPattern =
 
 /** An email address, normalized for comparing, storing and sending: trimmed, lower case, domain in ASCII. */
 export const emailAddress = z
-  .string('The email address is missing.')
+  .string({ error: tLater('The email address is missing.') })
   .overwrite((text) => withAsciiDomain(withoutInvisibleCharacters(withoutFormattingMarks(withAsciiSigns(text))).trim()))
   .toLowerCase()
-  .max(254, 'That email address is too long.')
-  .pipe(z.email({ pattern: mailPattern, error: 'That doesn’t look like an email address.' }))
+  .max(254, { error: tLater('That email address is too long.') })
+  .pipe(z.email({ pattern: mailPattern, error: tLater('That doesn’t look like an email address.') }))
 
 const longestUrl = 2000
 
 /** The schema of an http or https URL that a user enters. */
 export const webAddress = z
-  .string('The web address is missing.')
+  .string({ error: tLater('The web address is missing.') })
   .overwrite((text) => withoutInvisibleCharacters(withoutFormattingMarks(text)))
   .trim()
-  .max(longestUrl, 'That web address is too long.')
-  .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), 'Start with https:// or http://.')
+  .max(longestUrl, { error: tLater('That web address is too long.') })
+  .refine((text) => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text), {
+    error: tLater('Start with https:// or http://.'),
+  })
   .refine((text) => isStorable(text, control), { error: invalidCharacterError(tField('The web address'), control) })
   // Lowercases the scheme, because phone keyboards write "Https://".
   .overwrite((text) => text.replace(/^https?:/i, (scheme) => scheme.toLowerCase()))
@@ -188,14 +212,15 @@ export function storableText(max: number): z.ZodString {
   return z
     .string()
     .max(max)
-    .refine((text) => text.isWellFormed() && !text.includes('\0'), 'It has a character that we can’t save.')
+    .refine((text) => text.isWellFormed() && !text.includes('\0'), {
+      error: tLater('It has a character that we can’t save.'),
+    })
 }
 
 /** The schema of a URL that was saved before, as in an export. Unlike `webAddress`, it changes nothing. */
-export const storableUrl = storableText(longestUrl).regex(
-  /^https?:\/\/\S+$/i,
-  'It must start with https:// or http://.',
-)
+export const storableUrl = storableText(longestUrl).regex(/^https?:\/\/\S+$/i, {
+  error: tLater('It must start with https:// or http://.'),
+})
 
 export const tagLimits = { count: 10, length: 40 }
 
@@ -209,11 +234,12 @@ export const tagList = prose(tField('The tags'), tagLimits.count * (tagLimits.le
         .filter(hasVisibleText),
     ),
   ])
-  .refine((tags) => tags.length <= tagLimits.count, `You can add up to ${tagLimits.count} tags.`)
-  .refine(
-    (tags) => tags.every((tag) => tag.length <= tagLimits.length),
-    `A tag can have up to ${tagLimits.length} characters.`,
-  )
+  .refine((tags) => tags.length <= tagLimits.count, {
+    error: tLater('You can add up to {max} tags.', { max: tagLimits.count }),
+  })
+  .refine((tags) => tags.every((tag) => tag.length <= tagLimits.length), {
+    error: tLater('A tag can have up to {max} characters.', { max: tagLimits.length }),
+  })
 
 /** Treats an empty form field as missing. */
 export function optional<T extends z.ZodType>(schema: T): z.ZodPreprocess<z.ZodOptional<T>> {

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { SampleNotice } from '#app/sample-notice.tsx'
 import { EditorActionsProvider } from '#components/editor/editor-actions.tsx'
 import { SiteShell } from '#components/layout/site-shell.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentTheme } from '#lib/auth/current-request'
 import { env } from '#lib/env'
@@ -16,8 +17,9 @@ export default async function Layout({ children }: { children: ReactNode }): Pro
       <SampleNotice />
       {env().mailUrl ? null : (
         <aside aria-label={t('Local mode')} className="bg-surface/60 px-3 py-1.5 text-center text-fine">
-          No one gets emails from this site until it’s online. They go to the{' '}
-          <TextLink href={paths.localMail()}>local mailbox</TextLink>.
+          {tRich('No one gets emails from this site until it’s online. They go to the <link>local mailbox</link>.', {
+            link: <TextLink href={paths.localMail()} />,
+          })}
         </aside>
       )}
       <EditorActionsProvider actions={{ autosave, findLinks, preview, upload }}>{children}</EditorActionsProvider>

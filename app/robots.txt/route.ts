@@ -7,6 +7,7 @@ export const dynamic = 'force-dynamic'
 
 /** Blocks crawlers from the API and Organize. Other private pages stay open, so crawlers can see their `noindex`. */
 export function GET(request: Request): Promise<Response> {
+  // Not translated: crawlers read it.
   const lines = [
     'User-agent: *',
     'Disallow: /api/',

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Timestamp } from '#components/organize/timestamp.tsx'
 import { CollapsibleFields } from '#components/ui/collapsible-fields.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { formatTimestamp } from '#lib/date-format'
 import type { BackupStatus } from '#lib/health/queries'
 import { t } from '#lib/translation/t'
@@ -9,16 +10,12 @@ export function BackupSection({ daily, hasCopyTarget, madeAt, zone }: BackupStat
   return (
     <CollapsibleFields
       title={t('Backups')}
-      summary={madeAt ? `Last one: ${formatTimestamp(madeAt, zone, null)}` : t('None yet')}
+      summary={madeAt ? t('Last one: {date}', { date: formatTimestamp(madeAt, zone, null) }) : t('None yet')}
     >
-      {madeAt ? (
-        <p>
-          Last good backup: <Timestamp at={madeAt} zone={zone} />
-        </p>
-      ) : null}
+      {madeAt ? <p>{tRich('Last good backup: {time}', { time: <Timestamp at={madeAt} zone={zone} /> })}</p> : null}
       <p className="text-muted">
         {daily
-          ? `The site makes one every day, on its own server. ${hasCopyTarget ? 'It’s set to copy each one somewhere else.' : 'Ask the person who runs it to keep a copy somewhere else.'}`
+          ? dailyBackupText(hasCopyTarget)
           : t('The site isn’t making daily backups right now. Ask the person who runs it how your data is backed up.')}
       </p>
       <p className="text-muted">
@@ -27,3 +24,8 @@ export function BackupSection({ daily, hasCopyTarget, madeAt, zone }: BackupStat
     </CollapsibleFields>
   )
 }
+
+const dailyBackupText = (hasCopyTarget: boolean) =>
+  hasCopyTarget
+    ? t('The site makes one every day, on its own server. It’s set to copy each one somewhere else.')
+    : t('The site makes one every day, on its own server. Ask the person who runs it to keep a copy somewhere else.')

@@ -4,6 +4,7 @@ import { ChevronDown } from 'lucide'
 import { lazy, type MouseEvent, type ReactNode, Suspense, useRef, useState } from 'react'
 import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
@@ -52,10 +53,14 @@ export function AccountMenu({ name, links }: { name: string; links: readonly Men
         }}
         onClick={toggle}
       >
-        <span className="sr-only">{t('Account of')} </span>
-        <span dir="auto" className="max-w-[12ch] truncate xl:max-w-[20ch]">
-          {name}
-        </span>
+        {tRich('<hidden>Account of </hidden>{name}', {
+          hidden: <span className="sr-only" />,
+          name: (
+            <span dir="auto" className="max-w-[12ch] truncate xl:max-w-[20ch]">
+              {name}
+            </span>
+          ),
+        })}
         <Icon of={ChevronDown} />
       </summary>
       <ul className="popup account-links">

@@ -42,7 +42,7 @@ export function ErrorView({ action, code, typed = [] }: Props): ReactNode {
             </dl>
           </details>
         ) : null}
-        {code ? <p className="fact text-muted">Error code: {code}</p> : null}
+        {code ? <p className="fact text-muted">{t('Error code: {code}', { code })}</p> : null}
       </div>
     </Page>
   )

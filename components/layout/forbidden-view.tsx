@@ -14,7 +14,7 @@ export function ForbiddenView({ children }: { children?: ReactNode }): ReactNode
         <p className="fact text-muted">403</p>
         <h1 className="heading-tight text-display">{t('This table is taken.')}</h1>
         <p className="text-lead text-balance text-muted">
-          {children} If that should include you, ask an organizer to add you.
+          {children} {t('If that should include you, ask an organizer to add you.')}
         </p>
         <div className="flex flex-wrap justify-center gap-3">
           <ButtonLink href={paths.events()}>{t('See upcoming events')}</ButtonLink>

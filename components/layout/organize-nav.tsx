@@ -4,7 +4,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import { NavLink } from '#components/ui/nav-link.tsx'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /** The sections of the organizer area ("Organize"), each with its pages. A section links to its first page. */
 const sections = perLanguage(
@@ -43,7 +43,7 @@ const sections = perLanguage(
           { key: 'settings', label: t('Site'), href: paths.organizeSettings() },
           { key: 'mail', label: t('Email delivery'), href: paths.organizeMail() },
           { key: 'integrations', label: t('Integrations'), href: paths.organizeIntegrations() },
-          { key: 'import', label: t('Import'), href: paths.organizeImport() },
+          { key: 'import', label: tIn('noun', 'Import'), href: paths.organizeImport() },
           { key: 'audit', label: t('Audit log'), href: paths.organizeAudit() },
         ],
       },

@@ -16,7 +16,8 @@ import { t } from '#lib/translation/t'
 export type TypedField = { name: string; label: string; value: string }
 type SubmittedForm = { path: string; at: number; fields: TypedField[] }
 
-const storageKey = () => 'quorum draft of a broken form'
+// Not translated: a key.
+const storageKey = 'quorum draft of a broken form'
 const maxAgeMs = 3_600_000
 const pollIntervalMs = 100
 const pollTimeoutMs = 5_000
@@ -46,7 +47,7 @@ export function storeFailedForm(): TypedField[] {
   markDraftSubmitted(null)
   if (lastSubmitted?.path !== location.pathname || !lastSubmitted.fields.some(({ value }) => value.trim() !== ''))
     return []
-  if (!lastSubmitted.isKept) storeTabDraft(storageKey(), JSON.stringify(lastSubmitted))
+  if (!lastSubmitted.isKept) storeTabDraft(storageKey, JSON.stringify(lastSubmitted))
   return lastSubmitted.fields.filter(({ value }) => value.trim() !== '')
 }
 
@@ -87,12 +88,12 @@ function restoreFields(fields: readonly TypedField[]): void {
       const control = formControlsOf(form).find((one) => one.name === name)
       if (control) setControlValue(control, value)
     }
-    storeTabDraft(storageKey(), '')
+    storeTabDraft(storageKey, '')
     showToast(t('Your text is back. Please send it again.'))
   }, pollIntervalMs)
 }
 
 function readStoredForm(): SubmittedForm | null {
-  const stored = JSON.parse(readTabDraft(storageKey()) ?? 'null') as SubmittedForm | null
+  const stored = JSON.parse(readTabDraft(storageKey) ?? 'null') as SubmittedForm | null
   return stored && Date.now() - stored.at < maxAgeMs ? stored : null
 }

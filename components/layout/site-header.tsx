@@ -5,6 +5,7 @@ import { ButtonLink } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress, NavLink } from '#components/ui/nav-link.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
@@ -64,11 +65,10 @@ export function SiteHeader({ name, logoUrl, person }: Props): ReactNode {
                 <NavLink href={paths.settings()}>{t('Settings')}</NavLink>
                 <form method="post" action={paths.api.signOut()}>
                   <button type="submit" className="nav-link w-full cursor-pointer text-start">
-                    Sign out
-                    <span className="sr-only">
-                      {' '}
-                      of <bdi>{person.name}</bdi>
-                    </span>
+                    {tRich('Sign out<hidden> of {name}</hidden>', {
+                      hidden: <span className="sr-only" />,
+                      name: <bdi>{person.name}</bdi>,
+                    })}
                   </button>
                 </form>
               </>

@@ -33,7 +33,7 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
         <SubmitButton variant={source === 'page' ? 'primary' : 'secondary'}>{t('Invite me')}</SubmitButton>
       </div>
       <p className="text-fine text-muted">
-        One email per new event. Unsubscribe anytime. <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
+        {t('One email per new event. Unsubscribe anytime.')} <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
       </p>
     </form>
   )

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { perLanguage } from '#lib/language'
 import type { MailDelivery } from '#lib/mail/queries'
@@ -24,12 +25,16 @@ export function DeliveryStatusNotice({ mail, mailbox }: { mail: MailDelivery; ma
       {mail.status === 'waiting' ? <p>{t('This takes a few seconds.')}</p> : null}
       {mail.status === 'sent' && mail.response ? (
         <p>
-          The mail server said: <span className="fact wrap-anywhere">{mail.response}</span>
+          {tRich('The mail server said: {response}', {
+            response: <span className="fact wrap-anywhere">{mail.response}</span>,
+          })}
         </p>
       ) : null}
       {mail.status === 'sent' && mailbox ? (
         <p>
-          This site runs in local mode: <TextLink href={mailbox}>the email is here</TextLink>.
+          {tRich('This site runs in local mode: <link>the email is here</link>.', {
+            link: <TextLink href={mailbox} />,
+          })}
         </p>
       ) : null}
       {mail.status === 'sent' && !mailbox ? <p>{t('Nothing after 5 minutes? Check your spam folder.')}</p> : null}

@@ -6,25 +6,28 @@ import { Timestamp } from '#components/organize/timestamp.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { Table } from '#components/ui/table.tsx'
 import { zoneName } from '#lib/date-format'
 import type { FailedMail } from '#lib/mail/queries'
-import { t } from '#lib/translation/t'
-import { formatCount, formatNumber } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 
 type Props = { mails: readonly FailedMail[]; zone: string; again: FormAction }
 
 export function FailedMails({ mails, zone, again }: Props): ReactNode {
   return (
     <Table
-      caption={`${formatCount(mails.length, 'email')}, latest first, in ${zoneName(zone)}`}
+      caption={t('{count, plural, one {# email} other {# emails}}, latest first, in {zone}', {
+        count: mails.length,
+        zone: zoneName(zone),
+      })}
       showCaption
       empty={
         <EmptyState>{t('No emails have failed. We’ll list the ones we can’t deliver, with the reason.')}</EmptyState>
       }
       columns={[
         { label: t('Email') },
-        { label: t('To') },
+        { label: tIn('recipient', 'To') },
         { label: t('When') },
         { label: t('Reason') },
         { label: t('Resend'), hideLabel: true },
@@ -55,7 +58,7 @@ export function ResendAllButton({ count, action }: { count: number; action: Form
   return (
     <SingleButtonForm action={action} fields={{}} className="my-6 grid justify-items-start gap-2">
       <ConfirmButton
-        question={`Send ${formatNumber(count)} emails again?`}
+        question={t('{count, plural, one {Send # email again?} other {Send # emails again?}}', { count })}
         text={t('We’ll skip sign-in emails, outdated emails, and email addresses that don’t work.')}
         yes={t('Send again')}
         variant="secondary"
@@ -76,10 +79,11 @@ function ResendButton({ mail, again }: { mail: FailedMail; again: FormAction }):
   return (
     <SingleButtonForm action={again} fields={{ mailId: mail.id }} className="grid justify-items-start gap-2">
       <SubmitButton variant="secondary" size="small">
-        Resend
-        <span className="sr-only">
-          : {mailKindLabel(mail.kind)} to {mail.recipient}
-        </span>
+        {tRich('Resend<hidden>: {title} to {recipient}</hidden>', {
+          hidden: <span className="sr-only" />,
+          title: mailKindLabel(mail.kind),
+          recipient: mail.recipient,
+        })}
       </SubmitButton>
     </SingleButtonForm>
   )

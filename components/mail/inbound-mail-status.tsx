@@ -15,11 +15,11 @@ export function InboundMailStatus({ status, zone }: { status: Status; zone: stri
         )}
       </p>
     )
-  const times = Object.entries({
-    'Last email': emailAt,
-    'Last delivery report': reportAt,
-    'Last unreadable request': refused?.at,
-  })
+  const times = [
+    [t('Last email'), emailAt],
+    [t('Last delivery report'), reportAt],
+    [t('Last unreadable request'), refused?.at],
+  ] as const
   return (
     <div className="grid max-w-[40rem] gap-4">
       {refused?.latest ? (

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import { EmptyState } from '#components/ui/empty-state.tsx'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { MailPreview } from './mail-preview.tsx'
 
 export type LocalMailView = {
@@ -70,12 +70,12 @@ export function LocalMailbox({ mails, chosen, href }: Props): ReactNode {
 
 function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
   return (
-    <section aria-label={t('Open email')} className="grid min-w-0 gap-2">
+    <section aria-label={tIn('the one that is shown', 'Open email')} className="grid min-w-0 gap-2">
       <MailPreview mail={mail} live>
         <p className="fact text-muted">
-          From {mail.headers.From}
+          {t('From {sender}', { sender: mail.headers.From ?? '' })}
           <br />
-          To {mail.to} · {timeOf(mail)}
+          {t('To {recipient}', { recipient: mail.to })} · {timeOf(mail)}
         </p>
       </MailPreview>
       <details className="fold">
@@ -86,7 +86,7 @@ function SelectedMailView({ mail }: { mail: LocalMailView }): ReactNode {
       </details>
       {mail.attachments.map(({ filename, contentType, content }) => (
         <details key={filename} className="fold min-w-0">
-          <summary>Attachment: {filename}</summary>
+          <summary>{t('Attachment: {filename}', { filename })}</summary>
           <p className="fact text-muted">{contentType}</p>
           <pre className="mt-2 whitespace-pre-wrap font-mono text-fine wrap-anywhere">{content}</pre>
         </details>

@@ -4,7 +4,6 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 type Props = { held: readonly { count: number; reason: string }[]; tryNow: FormAction }
 
@@ -15,7 +14,7 @@ export function RetryingMailsNotice({ held, tryNow }: Props): ReactNode {
     <Notice
       tone="warning"
       className="mb-6"
-      title={`${formatCount(total, 'email is', 'emails are')} waiting for another try`}
+      title={t('{count, plural, one {# email is} other {# emails are}} waiting for another try', { count: total })}
     >
       {held.map(({ count, reason }) => (
         <p key={reason} className="wrap-anywhere">

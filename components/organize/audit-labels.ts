@@ -1,112 +1,124 @@
 import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { perLanguage } from '#lib/language'
 import { isOfferState, offerStateNames } from '#lib/people/offers/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 type Act = AuditRow['act']
 
 const actionLabels = perLanguage(
   (): Record<Act, string> => ({
-    'event-created': 'created a draft',
-    'event-edited': 'edited',
-    'event-published': 'published',
-    'event-cancelled': 'canceled',
-    'event-restored': 'uncanceled',
-    'event-withdrawn': 'unpublished',
-    'event-announced': 'emailed subscribers about',
-    'invitation-saved': 'edited the invitation to',
-    'news-saved': 'saved a message to subscribers',
-    'news-sent': 'sent a message to subscribers',
-    'news-stopped': 'stopped a message to subscribers',
-    'message-saved': 'saved a message to guests of',
-    'message-sent': 'sent a message to guests of',
-    'message-stopped': 'stopped a message to guests of',
-    'reminder-switched': 'switched a reminder of',
-    'event-deleted': 'deleted a draft',
-    'series-ended': 'ended the series',
-    'series-deleted': 'deleted a series',
-    'series-created': 'created a series',
-    'series-edited': 'edited the series',
-    'series-date-skipped': 'skipped a date of the series',
-    'series-date-restored': 'brought back a date of the series',
-    'guest-checked-in': 'checked a guest in at',
-    'walk-in-added': 'added someone who came to',
-    'moderator-chosen': 'added a moderator',
-    'moderator-released': 'removed a moderator',
-    'event-role-assigned': 'gave a role',
-    'event-role-removed': 'took a role',
-    'guest-added': 'added a guest',
-    'guest-seated': 'gave a seat to a guest of',
-    'guest-approved': 'approved a guest',
-    'guest-removed': 'removed a guest',
-    'role-changed': 'changed a role',
-    'offer-answered': 'answered an offer',
-    'offer-closed': 'closed an offer',
-    'offer-reopened': 'reopened an offer',
-    'offer-moved': 'moved an offer',
-    'offer-matched': 'wrote to both sides of',
-    'topic-published': 'published the topic of',
-    'topic-withdrawn': 'unpublished the topic of',
-    'offer-noted': 'added a note to an offer',
-    'offer-note-deleted': 'deleted a note on an offer',
-    'mail-sent-again': 'resent a failed email',
-    'mails-tried': 'tried the waiting emails again',
-    'mails-sent-again': 'resent all failed emails',
-    'address-allowed': 'allowed emails to an address again',
-    'test-mail-sent': 'sent a test email',
-    'person-tagged': 'changed the tags of',
-    'person-removed': 'blocked',
-    'person-reinstated': 'unblocked',
-    'people-imported': 'imported people',
-    'files-imported': 'imported files',
-    'subscriber-removed': 'removed a subscriber',
-    'settings-saved': 'saved the site settings',
-    'community-exported': 'exported the community',
-    'webhook-added': 'added a webhook',
-    'webhook-removed': 'removed a webhook',
-    'webhook-tested': 'tested a webhook',
-    'webhook-sent-again': 'resent a message to a webhook',
-    'token-made': 'created an access token',
-    'token-revoked': 'revoked an access token',
-    'logo-saved': 'changed the logo',
-    'logo-removed': 'removed the logo',
-    'notes-begun': 'started the notes',
-    'notes-saved': 'saved the notes',
-    'notes-published': 'published the notes',
-    'notes-withdrawn': 'unpublished the notes',
-    'notes-privacy-changed': 'changed who can read the board’s notes or names',
-    'action-done': 'checked off an action in the notes',
-    'action-reopened': 'reopened an action in the notes',
-    'words-hidden': 'hid something on the board',
-    'words-restored': 'unhid something on the board',
-    'words-removed': 'removed something from the board',
-    'entry-created': 'started a page',
-    'entry-saved': 'saved the page',
-    'entry-published': 'published the page',
-    'entry-withdrawn': 'unpublished the page',
-    'suggestions-approved': 'approved imported links',
-    'suggestions-dismissed': 'dismissed imported links',
-    'resource-added': 'added a resource',
-    'resource-edited': 'edited a resource',
-    'resource-removed': 'removed a resource',
-    'resource-merged': 'merged a duplicate into a resource',
-    'tag-saved': 'edited a tag',
-    'link-check-started': 'started a check for dead links',
-    'link-check-stopped': 'stopped a check for dead links',
-    'address-declined': 'dismissed a link from a board',
-    'name-hidden': 'hid the name',
-    'name-restored': 'unhid the name',
-    'report-saved': 'saved a report',
-    'person-forgotten': 'erased the data of',
+    'event-created': tIn('audit log', 'created a draft'),
+    'event-edited': tIn('audit log', 'edited the event'),
+    'event-published': tIn('audit log', 'published the event'),
+    'event-cancelled': tIn('audit log', 'canceled the event'),
+    'event-restored': tIn('audit log', 'uncanceled the event'),
+    'event-withdrawn': tIn('audit log', 'unpublished the event'),
+    'event-announced': tIn('audit log', 'emailed subscribers about the event'),
+    'invitation-saved': tIn('audit log', 'edited the invitation'),
+    'news-saved': tIn('audit log', 'saved a message to subscribers'),
+    'news-sent': tIn('audit log', 'sent a message to subscribers'),
+    'news-stopped': tIn('audit log', 'stopped a message to subscribers'),
+    'message-saved': tIn('audit log', 'saved a message to guests'),
+    'message-sent': tIn('audit log', 'sent a message to guests'),
+    'message-stopped': tIn('audit log', 'stopped a message to guests'),
+    'reminder-switched': tIn('audit log', 'switched a reminder'),
+    'event-deleted': tIn('audit log', 'deleted a draft'),
+    'series-ended': tIn('audit log', 'ended the series'),
+    'series-deleted': tIn('audit log', 'deleted a series'),
+    'series-created': tIn('audit log', 'created a series'),
+    'series-edited': tIn('audit log', 'edited the series'),
+    'series-date-skipped': tIn('audit log', 'skipped a date of the series'),
+    'series-date-restored': tIn('audit log', 'brought back a date of the series'),
+    'guest-checked-in': tIn('audit log', 'checked a guest in'),
+    'walk-in-added': tIn('audit log', 'added someone who came'),
+    'moderator-chosen': tIn('audit log', 'added a moderator'),
+    'moderator-released': tIn('audit log', 'removed a moderator'),
+    'event-role-assigned': tIn('audit log', 'gave a role'),
+    'event-role-removed': tIn('audit log', 'took a role'),
+    'guest-added': tIn('audit log', 'added a guest'),
+    'guest-seated': tIn('audit log', 'gave a seat to a guest'),
+    'guest-approved': tIn('audit log', 'approved a guest'),
+    'guest-removed': tIn('audit log', 'removed a guest'),
+    'role-changed': tIn('audit log', 'changed a role'),
+    'offer-answered': tIn('audit log', 'answered an offer'),
+    'offer-closed': tIn('audit log', 'closed an offer'),
+    'offer-reopened': tIn('audit log', 'reopened an offer'),
+    'offer-moved': tIn('audit log', 'moved an offer'),
+    'offer-matched': tIn('audit log', 'wrote to both sides'),
+    'topic-published': tIn('audit log', 'published the topic'),
+    'topic-withdrawn': tIn('audit log', 'unpublished the topic'),
+    'offer-noted': tIn('audit log', 'added a note to an offer'),
+    'offer-note-deleted': tIn('audit log', 'deleted a note on an offer'),
+    'mail-sent-again': tIn('audit log', 'resent a failed email'),
+    'mails-tried': tIn('audit log', 'tried the waiting emails again'),
+    'mails-sent-again': tIn('audit log', 'resent all failed emails'),
+    'address-allowed': tIn('audit log', 'allowed emails to an address again'),
+    'test-mail-sent': tIn('audit log', 'sent a test email'),
+    'person-tagged': tIn('audit log', 'changed the tags of the person'),
+    'person-removed': tIn('audit log', 'blocked the person'),
+    'person-reinstated': tIn('audit log', 'unblocked the person'),
+    'people-imported': tIn('audit log', 'imported people'),
+    'files-imported': tIn('audit log', 'imported files'),
+    'subscriber-removed': tIn('audit log', 'removed a subscriber'),
+    'settings-saved': tIn('audit log', 'saved the site settings'),
+    'community-exported': tIn('audit log', 'exported the community'),
+    'webhook-added': tIn('audit log', 'added a webhook'),
+    'webhook-removed': tIn('audit log', 'removed a webhook'),
+    'webhook-tested': tIn('audit log', 'tested a webhook'),
+    'webhook-sent-again': tIn('audit log', 'resent a message to a webhook'),
+    'token-made': tIn('audit log', 'created an access token'),
+    'token-revoked': tIn('audit log', 'revoked an access token'),
+    'logo-saved': tIn('audit log', 'changed the logo'),
+    'logo-removed': tIn('audit log', 'removed the logo'),
+    'notes-begun': tIn('audit log', 'started the notes'),
+    'notes-saved': tIn('audit log', 'saved the notes'),
+    'notes-published': tIn('audit log', 'published the notes'),
+    'notes-withdrawn': tIn('audit log', 'unpublished the notes'),
+    'notes-privacy-changed': tIn('audit log', 'changed who can read the board’s notes or names'),
+    'action-done': tIn('audit log', 'checked off an action in the notes'),
+    'action-reopened': tIn('audit log', 'reopened an action in the notes'),
+    'words-hidden': tIn('audit log', 'hid something on the board'),
+    'words-restored': tIn('audit log', 'unhid something on the board'),
+    'words-removed': tIn('audit log', 'removed something from the board'),
+    'entry-created': tIn('audit log', 'started a page'),
+    'entry-saved': tIn('audit log', 'saved the page'),
+    'entry-published': tIn('audit log', 'published the page'),
+    'entry-withdrawn': tIn('audit log', 'unpublished the page'),
+    'suggestions-approved': tIn('audit log', 'approved imported links'),
+    'suggestions-dismissed': tIn('audit log', 'dismissed imported links'),
+    'resource-added': tIn('audit log', 'added a resource'),
+    'resource-edited': tIn('audit log', 'edited a resource'),
+    'resource-removed': tIn('audit log', 'removed a resource'),
+    'resource-merged': tIn('audit log', 'merged a duplicate into a resource'),
+    'tag-saved': tIn('audit log', 'edited a tag'),
+    'link-check-started': tIn('audit log', 'started a check for dead links'),
+    'link-check-stopped': tIn('audit log', 'stopped a check for dead links'),
+    'address-declined': tIn('audit log', 'dismissed a link from a board'),
+    'name-hidden': tIn('audit log', 'hid the name'),
+    'name-restored': tIn('audit log', 'unhid the name'),
+    'report-saved': tIn('audit log', 'saved a report'),
+    'person-forgotten': tIn('audit log', 'erased the data of the person'),
   }),
 )
 
-const hiddenItemLabels = perLanguage(
-  (): Record<string, string> => ({ topic: 'a topic', line: 'a note', person: 'a name' }),
-)
-
-const removedItemLabels = perLanguage(
-  (): Record<string, string> => ({ topic: 'a topic', line: 'a note', person: 'someone' }),
+const boardActionLabels = perLanguage(
+  (): Partial<Record<Act, Record<string, string>>> => ({
+    'words-hidden': {
+      topic: tIn('audit log', 'hid a topic on the board'),
+      line: tIn('audit log', 'hid a note on the board'),
+      person: tIn('audit log', 'hid a name on the board'),
+    },
+    'words-restored': {
+      topic: tIn('audit log', 'unhid a topic on the board'),
+      line: tIn('audit log', 'unhid a note on the board'),
+      person: tIn('audit log', 'unhid a name on the board'),
+    },
+    'words-removed': {
+      topic: tIn('audit log', 'removed a topic from the board'),
+      line: tIn('audit log', 'removed a note from the board'),
+      person: tIn('audit log', 'removed someone from the board'),
+    },
+  }),
 )
 
 export const auditSubjectLabels = perLanguage(
@@ -125,25 +137,33 @@ export const auditSubjectLabels = perLanguage(
 
 export function auditActorLabel({ by }: AuditRow): string {
   if (by.kind === 'person') return by.name || t('No name yet')
-  return by.kind === 'command-line' ? 'the command line' : t('A deleted account')
+  return by.kind === 'command-line' ? tIn('audit log', 'the command line') : t('A deleted account')
 }
 
 /** Describes the logged action. An action from a newer version of the site has no label, so its code is shown. */
 export function auditActionLabel({ act, detail, whom }: AuditRow): string {
-  if (act === 'event-edited' && detail.moved === true) return 'edited, with a new time or place,'
-  if (act === 'role-changed') return detail.role === 'organizer' ? 'made an organizer' : 'made a member again'
+  if (act === 'event-edited' && detail.moved === true)
+    return tIn('audit log', 'edited the event, with a new time or place')
+  if (act === 'role-changed')
+    return detail.role === 'organizer' ? tIn('audit log', 'made an organizer') : tIn('audit log', 'made a member again')
   if (act === 'moderator-chosen' || act === 'moderator-released')
-    return `${actionLabels()[act]}: ${whom ?? (detail.personId === null ? 'someone who had not signed in yet' : 'a deleted account')}`
-  if (act === 'event-role-assigned') return `gave a role to ${whom ?? 'a deleted account'}`
-  if (act === 'event-role-removed') return `took a role from ${whom ?? 'a deleted account'}`
+    return `${actionLabels()[act]}: ${whom ?? (detail.personId === null ? tIn('audit log', 'someone who had not signed in yet') : tIn('audit log', 'a deleted account'))}`
+  if (act === 'event-role-assigned')
+    return whom === null
+      ? tIn('audit log', 'gave a role to a deleted account')
+      : tIn('audit log', 'gave a role to {name}', { name: whom })
+  if (act === 'event-role-removed')
+    return whom === null
+      ? tIn('audit log', 'took a role from a deleted account')
+      : tIn('audit log', 'took a role from {name}', { name: whom })
   if (act === 'guest-added' || act === 'guest-approved' || act === 'guest-removed')
-    return `${actionLabels()[act]}: ${whom ?? 'a deleted account'}`
+    return `${actionLabels()[act]}: ${whom ?? tIn('audit log', 'a deleted account')}`
   if (act === 'people-imported')
-    return `${actionLabels()[act]} (${detail.count}) and ${detail.agreed ? 'stated that they agreed' : 'asked them to confirm'}`
-  if (act === 'offer-moved' && isOfferState(detail.to)) return `moved to ${offerStateNames()[detail.to]}`
-  if (act === 'words-hidden') return `hid ${hiddenItemLabels()[String(detail.what)] ?? 'something'} on the board`
-  if (act === 'words-restored') return `unhid ${hiddenItemLabels()[String(detail.what)] ?? 'something'} on the board`
-  if (act === 'words-removed')
-    return `removed ${removedItemLabels()[String(detail.what)] ?? 'something'} from the board`
-  return Object.hasOwn(actionLabels(), act) ? actionLabels()[act] : act
+    return detail.agreed
+      ? tIn('audit log', 'imported people ({count}) and stated that they agreed', { count: Number(detail.count) })
+      : tIn('audit log', 'imported people ({count}) and asked them to confirm', { count: Number(detail.count) })
+  if (act === 'offer-moved' && isOfferState(detail.to))
+    return tIn('audit log', 'moved to {status}', { status: offerStateNames()[detail.to] })
+  if (!Object.hasOwn(actionLabels(), act)) return act
+  return boardActionLabels()[act]?.[String(detail.what)] ?? actionLabels()[act]
 }

@@ -4,7 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { auditActionLabel, auditActorLabel } from './audit-labels.ts'
 import { mailKindLabel } from './mail-kind-labels.ts'
 import { Timestamp } from './timestamp.tsx'
@@ -17,8 +17,15 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
     <Table
       caption={caption}
       showCaption
-      empty={<EmptyState>No entries {of ? 'like this ' : ''}in the past year.</EmptyState>}
-      columns={[{ label: t('When') }, { label: t('Who') }, { label: t('Action') }, { label: t('Subject') }]}
+      empty={
+        <EmptyState>{of ? t('No entries like this in the past year.') : t('No entries in the past year.')}</EmptyState>
+      }
+      columns={[
+        { label: t('When') },
+        { label: t('Who') },
+        { label: tIn('audit log', 'Action') },
+        { label: tIn('audit log', 'Subject') },
+      ]}
       rows={rows.map((row) => ({
         key: row.id,
         cells: [
@@ -38,9 +45,10 @@ export function AuditTable({ rows, of, zone, caption }: Props): ReactNode {
 
 function AuditSubjectCell({ row: { subject, subjectId, title, detail } }: { row: AuditRow }): ReactNode {
   const known = title === null ? null : <bdi className="wrap-anywhere">{title || t('No name yet')}</bdi>
-  if (subject === 'report') return <TextLink href={paths.organizeReports()}>a report</TextLink>
-  if (subject === 'offer' && subjectId) return <TextLink href={paths.organizeOffer(subjectId)}>an offer</TextLink>
-  if (subject === 'site') return <span className="text-muted">the site</span>
+  if (subject === 'report') return <TextLink href={paths.organizeReports()}>{tIn('audit log', 'a report')}</TextLink>
+  if (subject === 'offer' && subjectId)
+    return <TextLink href={paths.organizeOffer(subjectId)}>{tIn('audit log', 'an offer')}</TextLink>
+  if (subject === 'site') return <span className="text-muted">{tIn('audit log', 'the site')}</span>
   if (subject === 'mail' && subjectId)
     return <TextLink href={paths.organizeMailStatus(subjectId)}>{mailKindLabel(String(detail.kind))}</TextLink>
   if (subject === 'person' && known && subjectId)

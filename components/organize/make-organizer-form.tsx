@@ -16,7 +16,7 @@ export function MakeOrganizerForm({ person: { id, name, email }, changeRole }: P
     >
       <ConfirmButton
         variant="secondary"
-        question={`Make ${name || email} an organizer?`}
+        question={t('Make {name} an organizer?', { name: name || email })}
         text={t('Organizers see everyone’s email address, and they can change everything on this site.')}
         yes={t('Make organizer')}
       >

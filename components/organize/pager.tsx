@@ -19,9 +19,7 @@ export function Pager({ page, pages, href, label = t('Pages') }: Props): ReactNo
           {t('Previous page')}
         </ButtonLink>
       ) : null}
-      <span className="fact text-muted">
-        {page} of {pages}
-      </span>
+      <span className="fact text-muted">{t('{page} of {pages}', { page, pages })}</span>
       {page < pages ? (
         <ButtonLink href={href(page + 1)} variant="secondary" size="small">
           {t('Next page')}

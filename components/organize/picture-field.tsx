@@ -21,7 +21,7 @@ export function PictureField({ errors, onChoose, ...field }: Props): ReactNode {
   const [sizeError, setSizeError] = useState<string | null>(null)
   return (
     <DropZone
-      what={field.thumbnail ? 'another picture' : 'a picture'}
+      what={field.thumbnail ? 'another-picture' : 'picture'}
       hint={t('PNG, JPEG, or WebP, up to 25 MB and 100 megapixels. A photo from your phone is fine. We’ll resize it.')}
       // HEIC is not listed, because iPhones then convert their HEIC photos to JPEG before uploading.
       accept="image/png,image/jpeg,image/webp,image/gif,image/avif"

@@ -11,6 +11,7 @@ import { AutocompleteInput, type Suggestion } from '#components/ui/autocomplete-
 import { Checkbox, TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { currentZoneName } from '#lib/date-format'
 import { siteLanguage, suggestLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -83,7 +84,9 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
       {backupFolder ? (
         <Notice silent title={t('This replaces the sample, and anything you added to it.')}>
           <p>
-            We save a backup first, in <code className="text-fine wrap-anywhere">{backupFolder}</code>.
+            {tRich('We save a backup first, in {folder}.', {
+              folder: <code className="text-fine wrap-anywhere">{backupFolder}</code>,
+            })}
           </p>
         </Notice>
       ) : null}

@@ -5,11 +5,12 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import type { FirstSteps } from '#lib/sample/setup-checklist'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const steps = perLanguage(
   () =>
@@ -65,14 +66,15 @@ export function SetupChecklist({ done, hide }: { done: FirstSteps; hide: FormAct
             )}
             <div>
               <TextLink href={href}>{title}</TextLink>
-              <p className="text-muted">{done[key] ? t('Done') : hint}</p>
+              <p className="text-muted">{done[key] ? tIn('status', 'Done') : hint}</p>
             </div>
           </li>
         ))}
       </ol>
       <p className="mt-5 text-muted">
-        Been meeting for a while?{' '}
-        <TextLink href={paths.organizeImport()}>{t('Import your events, notes, and links')}</TextLink>.
+        {tRich('Been meeting for a while? <link>Import your events, notes, and links</link>.', {
+          link: <TextLink href={paths.organizeImport()} />,
+        })}
       </p>
     </Card>
   )

@@ -8,15 +8,15 @@ import { Field, type FieldProps } from '#components/ui/field.tsx'
 import { accentCssVariablesOf, defaultAccent } from '#lib/site/rules-accent-color'
 import { t } from '#lib/translation/t'
 
-const swatches = {
-  Cobalt: defaultAccent,
-  Teal: '#0f766e',
-  Green: '#15803d',
-  Yellow: '#facc15',
-  Orange: '#f97316',
-  Red: '#be123c',
-  Purple: '#7e22ce',
-}
+const swatches = () => [
+  { name: t('Cobalt'), swatch: defaultAccent },
+  { name: t('Teal'), swatch: '#0f766e' },
+  { name: t('Green'), swatch: '#15803d' },
+  { name: t('Yellow'), swatch: '#facc15' },
+  { name: t('Orange'), swatch: '#f97316' },
+  { name: t('Red'), swatch: '#be123c' },
+  { name: t('Purple'), swatch: '#7e22ce' },
+]
 
 type Props = Omit<FieldProps, 'label'> & { defaultValue?: string | undefined }
 
@@ -39,7 +39,7 @@ export function AccentColorField({ defaultValue = defaultAccent, ...field }: Pro
       {(control) => (
         <div className="flex flex-wrap items-center gap-x-6 gap-y-3">
           <div className="flex flex-wrap items-center gap-2">
-            {Object.entries(swatches).map(([name, swatch]) => (
+            {swatches().map(({ name, swatch }) => (
               <button
                 key={name}
                 type="button"

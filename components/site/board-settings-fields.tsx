@@ -35,7 +35,7 @@ export function BoardSettingsFields({ field, values }: Props): ReactNode {
   return (
     <>
       <div className="grid items-start gap-5 sm:grid-cols-3">
-        <TextInput {...input('votesEach')} label={t('Votes per person')} inputMode="numeric" hint="1 to 10" />
+        <TextInput {...input('votesEach')} label={t('Votes per person')} inputMode="numeric" hint={t('1 to 10')} />
         <TextInput {...input('ladder')} label={t('Minutes per topic')} hint={t('Like 5 or 7:30')} />
         <TextInput
           {...input('extensions')}
@@ -43,7 +43,7 @@ export function BoardSettingsFields({ field, values }: Props): ReactNode {
           hint={t('One, or several in order: 3, 2')}
         />
       </div>
-      <details key={`more ${hasCollapsedError}`} className="fold" open={hasCollapsedError}>
+      <details key={`more-${hasCollapsedError}`} className="fold" open={hasCollapsedError}>
         <summary>{t('More options')}</summary>
         <div className="grid gap-4 pt-3">
           <Select key={values.admission} {...input('admission')} label={t('Who can join')}>

@@ -4,14 +4,15 @@ import { Card } from '#components/ui/card.tsx'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { zoneName } from '#lib/date-format'
+import { siteLanguage } from '#lib/language'
 import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
-import { formatCount, joinWithAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import { HostedBy } from './hosted-by.tsx'
 
 function formatSeconds(seconds: number): string {
-  if (seconds % 60 !== 0) return `${seconds} seconds`
-  return seconds === 60 ? '1 minute' : `${seconds / 60} minutes`
+  const [count, unit] = seconds % 60 === 0 ? [seconds / 60, 'minute'] : [seconds, 'second']
+  return count.toLocaleString(siteLanguage(), { style: 'unit', unit, unitDisplay: 'long', useGrouping: false })
 }
 
 export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
@@ -19,11 +20,16 @@ export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
   const [first = 300, ...more] = ladder
   const facts = [
     { icon: CalendarDays, name: site.frequency || t('Time zone'), text: zoneName(site.timeZone) },
-    { icon: CircleDot, name: formatCount(votesEach, 'vote'), text: 'per person' },
+    {
+      icon: CircleDot,
+      name: t('{count, plural, one {# vote} other {# votes}}', { count: votesEach }),
+      text: t('per person'),
+    },
     {
       icon: Coffee,
-      name: `${formatSeconds(first)} per topic`,
-      text: more.length > 0 ? `then extensions of ${joinWithAnd(more.map(formatSeconds))}` : '',
+      name: t('{duration} per topic', { duration: formatSeconds(first) }),
+      text:
+        more.length > 0 ? t('then extensions of {durations}', { durations: joinWithAnd(more.map(formatSeconds)) }) : '',
     },
   ]
   return (

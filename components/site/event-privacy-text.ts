@@ -19,6 +19,12 @@ export function boardPrivacyText({ chathamHouse, notesHidden }: Privacy): string
 
 /** A sentence that says which privacy settings a copied event inherits. Null if nothing is private. */
 export function inheritedPrivacyText({ chathamHouse, notesHidden }: Privacy): string | null {
-  const kept = [chathamHouse && 'the Chatham House Rule', notesHidden && 'private notes on the board'].filter(Boolean)
-  return kept.length > 0 ? `The copy keeps ${kept.join(' and ')}. You can change that in its board’s settings.` : null
+  if (chathamHouse && notesHidden)
+    return t(
+      'The copy keeps the Chatham House Rule and private notes on the board. You can change that in its board’s settings.',
+    )
+  if (chathamHouse) return t('The copy keeps the Chatham House Rule. You can change that in its board’s settings.')
+  return notesHidden
+    ? t('The copy keeps private notes on the board. You can change that in its board’s settings.')
+    : null
 }

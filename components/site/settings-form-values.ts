@@ -1,6 +1,7 @@
 import { type Conflict, mergeConcurrentEdit } from '#components/organize/edit-conflict.ts'
 import type { FormValues } from '#components/organize/form-state.ts'
 import type { HourCycle } from '#lib/date-format'
+import { formatTime } from '#lib/date-format'
 import { languageOf, languages, perLanguage } from '#lib/language'
 import { defaultAccent } from '#lib/site/rules-accent-color'
 import { type Admission, type SiteTexts, type SiteView, siteTextKeys } from '#lib/site/view'
@@ -12,45 +13,46 @@ import { boardSettingsFormValuesOf } from './board-settings-form-values.ts'
 /** The checkboxes of the form. Browsers send "on" for checked ones, and nothing for others. */
 export const settingsCheckboxNames = perLanguage(() => ['noThumbLimit', ...boardCheckboxes().map(({ name }) => name)])
 
-export const hourCycleLabels: Record<HourCycle, string> = { h12: '6:00 PM', h23: '18:00' }
+export const hourCycleLabel = (hourCycle: HourCycle): string =>
+  formatTime(new Date('2026-01-01T18:00Z'), 'UTC', hourCycle)
 
 const fieldLabels = perLanguage(
   (): Record<string, string> => ({
-    name: 'name',
-    headline: 'headline',
+    name: t('name'),
+    headline: t('headline'),
     hosts: t('“Hosted by”'),
-    accent: 'accent color',
-    tagline: 'tagline',
-    frequency: 'answer to “How often you meet”',
-    timeZone: 'time zone',
-    hourCycle: 'time format',
-    language: 'language',
-    contactEmail: 'contact',
-    topics: 'list of popular topics',
-    about: 'text “About”',
-    format: 'text “Format”',
-    problems: 'text “Problems worth a coffee”',
-    credits: 'text “Who runs this”',
-    call: 'text “Join in”',
-    conduct: 'code of conduct',
-    privacy: 'privacy text',
-    imprint: 'imprint',
-    votesEach: 'number of votes',
-    admission: 'choice of who can join',
-    ladder: 'number of minutes',
-    extensions: 'list of minutes',
-    romanVoteSeconds: 'number of seconds',
-    noThumbLimit: 'choice “No time limit on thumb votes”',
-    ...Object.fromEntries(boardCheckboxes().map(({ name, label }) => [name, `choice “${label}”`])),
+    accent: t('accent color'),
+    tagline: t('tagline'),
+    frequency: t('answer to “How often you meet”'),
+    timeZone: t('time zone'),
+    hourCycle: t('time format'),
+    language: t('language'),
+    contactEmail: t('contact'),
+    topics: t('list of popular topics'),
+    about: t('text “About”'),
+    format: t('text “Format”'),
+    problems: t('text “Problems worth a coffee”'),
+    credits: t('text “Who runs this”'),
+    call: t('text “Join in”'),
+    conduct: t('code of conduct'),
+    privacy: t('privacy text'),
+    imprint: t('imprint'),
+    votesEach: t('number of votes'),
+    admission: t('choice of who can join'),
+    ladder: t('number of minutes'),
+    extensions: t('list of minutes'),
+    romanVoteSeconds: t('number of seconds'),
+    noThumbLimit: t('choice “No time limit on thumb votes”'),
+    ...Object.fromEntries(boardCheckboxes().map(({ name, label }) => [name, t('choice “{label}”', { label })])),
   }),
 )
 
 export function mergeSettingsEdit(typed: FormValues, saved: FormValues): Conflict {
   return mergeConcurrentEdit(fieldLabels(), typed, saved, (name, value) => {
-    if (name === 'hourCycle') return hourCycleLabels[value as HourCycle]
+    if (name === 'hourCycle') return hourCycleLabel(value as HourCycle)
     if (name === 'language') return languages[languageOf(value)].name
-    if (name === 'admission') return `“${admissionLabels()[value as Admission]}”`
-    return settingsCheckboxNames().some((box) => box === name) ? (value === 'on' ? 'yes' : 'no') : null
+    if (name === 'admission') return t('“{text}”', { text: admissionLabels()[value as Admission] })
+    return settingsCheckboxNames().some((box) => box === name) ? (value === 'on' ? t('yes') : t('no')) : null
   })
 }
 

@@ -17,7 +17,7 @@ import { t } from '#lib/translation/t'
 import { AccentColorField } from './accent-color-field.tsx'
 import { BoardSettingsFields } from './board-settings-fields.tsx'
 import { LanguageField } from './language-field.tsx'
-import { hourCycleLabels, settingsCheckboxNames } from './settings-form-values.ts'
+import { hourCycleLabel, settingsCheckboxNames } from './settings-form-values.ts'
 
 const scope = 'site'
 
@@ -74,13 +74,13 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
     <form action={submit} className="grid max-w-[46rem] gap-6">
       <UnsavedDraft who={who} name="site" answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
-      <input key={`revision ${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
+      <input key={`revision-${typed.revision}`} type="hidden" name="revision" value={typed.revision} readOnly />
       <input type="hidden" name="opened" value={typed.opened ?? serializeInitialFormValues(values)} readOnly />
       <div className="grid items-start gap-6 sm:grid-cols-2">
         <TextInput {...field('name')} label={t('Name')} required />
         <AutocompleteInput {...field('timeZone')} label={t('Time zone')} options={zones} required />
         <LanguageField
-          key={`language ${typed.language}`}
+          key={`language-${typed.language}`}
           {...field('language')}
           onChange={({ target }) => {
             const clock = target.form?.elements.namedItem('hourCycle')
@@ -88,14 +88,14 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
           }}
         />
         <Select
-          key={`times ${typed.hourCycle}`}
+          key={`times-${typed.hourCycle}`}
           {...field('hourCycle')}
           label={t('Time format')}
           hint={t('For emails and previews. On the site, people see the format their browser uses.')}
         >
-          {Object.entries(hourCycleLabels).map(([value, words]) => (
+          {(['h12', 'h23'] as const).map((value) => (
             <option key={value} value={value}>
-              {words}
+              {hourCycleLabel(value)}
             </option>
           ))}
         </Select>
@@ -129,7 +129,7 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
             hint={t('Shown on every page, so people can reach you.')}
             autoComplete="off"
           />
-          <TextInput {...field('frequency')} label={t('How often you meet')} optional placeholder="monthly" />
+          <TextInput {...field('frequency')} label={t('How often you meet')} optional placeholder={t('monthly')} />
         </CollapsibleFields>
         <CollapsibleFields
           title={t('About page')}
@@ -167,7 +167,10 @@ export function SettingsForm({ who, action, values, zones }: Props): ReactNode {
         </CollapsibleFields>
         <CollapsibleFields
           title={t('New boards')}
-          summary={`Votes per person: ${values.votesEach}. Minutes per topic: ${values.ladder}.`}
+          summary={t('Votes per person: {votes}. Minutes per topic: {minutes}.', {
+            votes: values.votesEach ?? '',
+            minutes: values.ladder ?? '',
+          })}
           open={hasError(boardFields())}
         >
           <p className="text-muted">{t('Existing boards keep their settings.')}</p>

@@ -7,7 +7,7 @@ import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { Table } from '#components/ui/table.tsx'
 import { perLanguage } from '#lib/language'
 import { type DeliveryView, truncateWebhookUrl, webhookKindLabel } from '#lib/site/webhooks/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const states = perLanguage(() => ({
   sent: <Badge tone="yes">{t('Delivered')}</Badge>,
@@ -22,7 +22,7 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
     <Table
       caption={t('Latest messages')}
       showCaption
-      columns={[{ label: t('Message') }, { label: t('To') }, { label: t('Result') }]}
+      columns={[{ label: t('Message') }, { label: tIn('recipient', 'To') }, { label: t('Result') }]}
       rows={deliveries.map(({ id, url, kind, createdAt, tries, state, lastError }) => ({
         key: id,
         cells: [
@@ -40,7 +40,7 @@ export function WebhookDeliveryTable({ deliveries, zone, resend }: Props): React
             {lastError ? (
               <span dir="auto" className="text-fine wrap-anywhere">
                 {lastError}
-                {tries > 1 ? ` Tried ${tries} times.` : null}
+                {tries > 1 ? ` ${t('{tries, plural, one {Tried once.} other {Tried # times.}}', { tries })}` : null}
               </span>
             ) : null}
             {state === 'failed' ? (

@@ -5,6 +5,7 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { Badge } from '#components/ui/badge.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { formatLabels, truncateWebhookUrl, type WebhookView, webhookKindLabel } from '#lib/site/webhooks/view'
 import { t } from '#lib/translation/t'
 
@@ -30,13 +31,19 @@ export function WebhookList({ webhooks, test, remove }: Props): ReactNode {
           </div>
           <details className="fold">
             <summary>{t('Signing secret')}</summary>
-            <CopyableTextBox label={`Signing secret of ${truncateWebhookUrl(url)}`} text={secret} short />
+            <CopyableTextBox
+              label={t('Signing secret of {address}', { address: truncateWebhookUrl(url) })}
+              text={secret}
+              short
+            />
           </details>
           <div className="flex flex-wrap items-start gap-3">
             <SingleButtonForm action={test} fields={{ id }} className="grid gap-2">
               <SubmitButton variant="secondary" size="small">
-                Send test
-                <span className="sr-only"> to {truncateWebhookUrl(url)}</span>
+                {tRich('Send test<hidden> to {address}</hidden>', {
+                  hidden: <span className="sr-only" />,
+                  address: truncateWebhookUrl(url),
+                })}
               </SubmitButton>
             </SingleButtonForm>
             <SingleButtonForm action={remove} fields={{ id }} className="grid gap-2">

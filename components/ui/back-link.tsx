@@ -1,5 +1,6 @@
 import { ArrowLeft } from 'lucide'
 import { Fragment, type ReactNode } from 'react'
+import { directionOf } from '#lib/unicode'
 import { Icon } from './icon.tsx'
 import { TextLink } from './text-link.tsx'
 
@@ -12,7 +13,7 @@ export function BackLink({ to }: { to: readonly (readonly [label: string, href: 
         <Fragment key={href}>
           {at > 0 ? <span aria-hidden="true">/</span> : null}
           <TextLink href={href} className="title-link touch">
-            <bdi>{label}</bdi>
+            <bdi dir={directionOf(label)}>{label}</bdi>
           </TextLink>
         </Fragment>
       ))}

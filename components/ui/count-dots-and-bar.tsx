@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 import { cx } from './cx.ts'
 
 /** The maximum number of dots to draw. A larger total is shown as a bar or an arc, with a text such as "12 of 40". */
@@ -21,7 +22,7 @@ export function CountDots({
   className?: string
 }): ReactNode {
   if (total > maxDots) return <CountBar filled={filled} total={total} label={label} className={className} />
-  const kinds = Array.from({ length: total }, (_, at) => (at < filled ? (at < own ? 'on own' : 'on') : undefined))
+  const kinds = Array.from({ length: total }, (_, at) => (at < filled ? cx('on', at < own && 'own') : undefined))
   const tens = Array.from({ length: Math.ceil(total / 10) }, (_, ten) => kinds.slice(ten * 10, ten * 10 + 10))
   return (
     <span role="img" aria-label={label} className={cx('dots', size === 'large' && 'dots-large', className)}>
@@ -48,11 +49,7 @@ function CountBar({ filled, total, label, className }: CountBarProps): ReactNode
         <rect width="100%" height="100%" className="fill-rim-soft" />
         <rect width={`${share}%`} height="100%" className="fill-rim" />
       </svg>
-      {filled < total ? (
-        <span className="fact">
-          {filled} of {total}
-        </span>
-      ) : null}
+      {filled < total ? <span className="fact">{t('{count} of {total}', { count: filled, total })}</span> : null}
     </span>
   )
 }

@@ -8,6 +8,14 @@ import { Icon } from './icon.tsx'
 
 type InputProps = Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'required' | 'disabled'>
 
+const prompts = () => ({
+  picture: t('Choose a picture'),
+  'another-picture': t('Choose another picture'),
+  photos: t('Choose photos'),
+  'a file': t('Choose a file'),
+  files: t('Choose files'),
+})
+
 /**
  * An area for dropping or picking files. A native file input covers it, so it works without JavaScript. `onFiles` may
  * clear that input, either to reject the files or after it has processed them.
@@ -24,8 +32,7 @@ export function DropZone({
   ...field
 }: FieldProps &
   InputProps & {
-    /** The noun for the prompt "Choose …", such as "a picture". */
-    what: string
+    what: keyof ReturnType<typeof prompts>
     /** The URL of the picture that is already uploaded. */
     thumbnail?: string | null | undefined
     /** The form field name for the files, if it differs from `name`. */
@@ -65,8 +72,8 @@ export function DropZone({
             )}
           </span>
           <span className="drop-words" aria-hidden="true">
-            <b dir="auto">{first ? files.map(({ name }) => name).join(', ') : `Choose ${what}`}</b>
-            {first ? t('Choose again to change it') : `or drop ${multiple ? 'them' : 'it'} here`}
+            <b dir="auto">{first ? files.map(({ name }) => name).join(', ') : prompts()[what]}</b>
+            {first ? t('Choose again to change it') : multiple ? t('or drop them here') : t('or drop it here')}
           </span>
           <input
             {...control}

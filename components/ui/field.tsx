@@ -1,5 +1,6 @@
 import { ChevronDown, CircleX } from 'lucide'
 import type { ComponentProps, ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 import { cx } from './cx.ts'
 import { Icon } from './icon.tsx'
 
@@ -63,7 +64,7 @@ export function Field({ children, ...field }: Props): ReactNode {
     <div className="field">
       <label htmlFor={control.id} className="field-label">
         {field.label}
-        {field.optional ? <span className="field-optional"> optional</span> : null}
+        {field.optional ? <span className="field-optional"> {t('optional')}</span> : null}
       </label>
       {children(control)}
       <HintAndErrors id={control.id} hint={field.hint} errors={field.errors} />

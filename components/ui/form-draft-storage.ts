@@ -1,8 +1,9 @@
-const draftKeyPrefix = () => 'quorum draft '
+// Not translated: a key.
+const draftKeyPrefix = 'quorum draft '
 
 /** The session storage key of a draft. It includes the user, so that the next user of this device doesn't see it. */
 export function draftKey(who: string, key: string): string {
-  return `${draftKeyPrefix()}${who} ${key}`
+  return `${draftKeyPrefix}${who} ${key}`
 }
 
 export function readTabDraft(name: string): string | null {
@@ -16,22 +17,21 @@ export function storeTabDraft(name: string, text: string): void {
 /** Deletes all drafts of this tab. Called on sign-out. */
 export function deleteAllDrafts(): void {
   runIgnoringStorageErrors(() => {
-    for (const name of Object.keys(sessionStorage))
-      if (name.startsWith(draftKeyPrefix())) sessionStorage.removeItem(name)
+    for (const name of Object.keys(sessionStorage)) if (name.startsWith(draftKeyPrefix)) sessionStorage.removeItem(name)
   })
 }
 
 // This storage entry holds the key of the draft whose form was last submitted.
-const submittedDraftKey = () => `${draftKeyPrefix()}sent`
+const submittedDraftKey = `${draftKeyPrefix}sent`
 
 /** Records the key of the draft whose form was just submitted. Pass null if the submission failed. */
 export function markDraftSubmitted(name: string | null): void {
-  storeTabDraft(submittedDraftKey(), name ?? '')
+  storeTabDraft(submittedDraftKey, name ?? '')
 }
 
 /** Deletes the draft of the submitted form. Call once the form has been saved. */
 export function deleteSubmittedDraft(): void {
-  const name = readTabDraft(submittedDraftKey())
+  const name = readTabDraft(submittedDraftKey)
   if (name !== null) storeTabDraft(name, '')
   markDraftSubmitted(null)
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 
-const script = () => `addEventListener('change', ({ target }) => {
+// Not translated: code.
+const script = `addEventListener('change', ({ target }) => {
   if (target.type === 'email' || target.inputMode === 'numeric') target.value = target.value.normalize('NFKC')
 }, true)`
 
@@ -8,7 +9,7 @@ const script = () => `addEventListener('change', ({ target }) => {
 export function FullWidthInputScript({ nonce }: { nonce: string }): ReactNode {
   return (
     <script nonce={nonce} suppressHydrationWarning>
-      {script()}
+      {script}
     </script>
   )
 }

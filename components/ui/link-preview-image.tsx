@@ -1,4 +1,5 @@
 import type { CSSProperties, ReactElement, ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 import { directionOf, splitWords } from '#lib/unicode'
 import { maxDots } from './count-dots-and-bar.tsx'
 import { logoDots } from './logo.tsx'
@@ -125,7 +126,7 @@ function PreviewCardText({
   // A text with a missing letter or sign would mislead, so it is left out.
   const toDrawableText = (text: string) =>
     text.trim() && (isInSiteFonts(text) || fonts?.drawable.has(text)) ? text : null
-  const heading = toDrawableText(title) ?? fallback
+  const heading = toDrawableText(title) ?? toDrawableText(fallback) ?? ''
   const [day, ...below] = lines
     .map(toDrawableText)
     .filter((line) => line !== null)
@@ -133,8 +134,8 @@ function PreviewCardText({
   const topics = (facts.topics ?? []).flatMap((topic) => toDrawableText(topic) ?? [])
   const shown = topics.slice(0, 3)
   const more = (facts.topics?.length ?? 0) - shown.length
-  const foot = [count, shown.length > 0 && more > 0 ? `${more} more ${more === 1 ? 'topic' : 'topics'}` : '']
-    .filter(Boolean)
+  const foot = [count, shown.length > 0 && more > 0 ? moreTopicsText(more) : '']
+    .filter((text) => text && isInSiteFonts(text))
     .join(' · ')
   const name = toDrawableText(kicker) ?? ''
   const brief = shown.length > 0
@@ -201,7 +202,7 @@ function PreviewCardText({
       {brief ? <TopicStrips fonts={fonts} titles={shown} /> : null}
       <div style={{ ...row, gap: 14, height: brief ? 30 : 44, fontSize: brief ? 22 : 26, color: colors.muted }}>
         {count && !brief ? <SeatDots total={total} filled={filled} rim={rim} /> : null}
-        {foot}
+        {foot.replace(/\s/g, ' ')}
       </div>
     </div>
   )
@@ -329,3 +330,5 @@ function fitTitleFontSize(title: string, brief: boolean): number {
   const fitting = brief ? 1500 / title.length : 340 / Math.sqrt(title.length)
   return Math.round(Math.max(brief ? 26 : 34, Math.min(brief ? 42 : 80, fitting, 820 / longestWord)))
 }
+
+const moreTopicsText = (count: number) => t('{count, plural, one {# more topic} other {# more topics}}', { count })

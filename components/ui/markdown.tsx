@@ -3,7 +3,7 @@ import { type Components, toJsxRuntime } from 'hast-util-to-jsx-runtime'
 import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
 import { withDirections } from '#lib/markdown/direction'
-import { t } from '#lib/translation/t'
+import { tIn } from '#lib/translation/t'
 import { cx } from './cx.ts'
 
 /** A link in Markdown. When printed, its URL is appended, unless `data-bare` says that the text is the URL already. */
@@ -26,14 +26,14 @@ function ScrollingCode(props: ComponentProps<'pre'>): ReactNode {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be focusable for keyboard users
-    <pre {...props} role="group" aria-label={t('Code')} tabIndex={0} />
+    <pre {...props} role="group" aria-label={tIn('source code', 'Code')} tabIndex={0} />
   )
 }
 
 function ScrollingTable(props: ComponentProps<'table'>): ReactNode {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be focusable for keyboard users
-    <section className="prose-scroll" aria-label={t('Table')} tabIndex={0}>
+    <section className="prose-scroll" aria-label={tIn('rows and columns', 'Table')} tabIndex={0}>
       <table {...props} />
     </section>
   )

@@ -1,6 +1,7 @@
 'use client'
 
 import { type ReactNode, useState } from 'react'
+import { t } from '#lib/translation/t'
 import { maxDots } from './count-dots-and-bar.tsx'
 import { DotRing } from './dot-ring.tsx'
 
@@ -35,7 +36,7 @@ export function TimerCup({
 }): ReactNode {
   const left = Math.round(Math.min(1, Math.max(0, fraction)) * 1000)
   const shouldAnimate = useShouldAnimateCup(left)
-  const under = note ?? (total > maxDots ? `${filled} of ${total}` : null)
+  const under = note ?? (total > maxDots ? t('{count} of {total}', { count: filled, total }) : null)
   return (
     <svg viewBox="0 0 200 200" role="img" aria-label={text} className={className}>
       <DotRing total={total} filled={filled} />

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t, tIn } from '#lib/translation/t'
 
 export type TopicTime = { label: string; ms: number; extensions: number; table?: number | null | undefined }
 
@@ -77,14 +78,14 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
           {total}
         </text>
         <text x="100" y="124" textAnchor="middle" fontSize="12" className="timer-note">
-          {total === 1 ? 'minute' : 'minutes'}
+          {tIn('below the number', '{count, plural, one {minute} other {minutes}}', { count: total })}
         </text>
       </svg>
       <ol className="grid gap-1.5">
         {parts.map(({ label, extensions }, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: topics can have the same title, and their order does not change
           <li key={at} className="grid grid-cols-[3.25rem_minmax(0,1fr)] gap-2">
-            <span className="fact pt-0.5 text-muted">{minutes[at]} min</span>
+            <span className="fact pt-0.5 text-muted">{t('{minutes} min', { minutes: minutes[at] ?? 0 })}</span>
             <span>
               <svg viewBox="0 0 2 2" aria-hidden="true" className="me-[0.4em] inline size-[0.65em] align-baseline">
                 <circle cx="1" cy="1" r="1" fill={topicColor(at)} />
@@ -95,7 +96,9 @@ export function TopicTimeRing({ parts, wholeMs }: { parts: readonly TopicTime[];
               {extensions > 0 ? (
                 <span className="fact text-muted">
                   {' '}
-                  extended {extensions === 1 ? 'once' : extensions === 2 ? 'twice' : `${extensions} times`}
+                  {t('{count, plural, =2 {extended twice} one {extended once} other {extended # times}}', {
+                    count: extensions,
+                  })}
                 </span>
               ) : null}
             </span>

@@ -14,6 +14,7 @@ import {
   storeTabDraft,
 } from './form-draft-storage.ts'
 import { Notice } from './notice.tsx'
+import { tRich } from './t-rich.ts'
 
 type Values = Record<string, string>
 
@@ -83,9 +84,11 @@ function readStoredChanges(key: string, pageId: string | undefined): Values {
 function deleteDraftIfDiscarded(key: string): void {
   const query = new URLSearchParams(location.search)
   const at = query.get('done') === 'discarded' ? query.get('at') : null
-  if (at === null || readTabDraft(`${key} discarded`) === at) return
+  // Not translated: a key.
+  const discardedKey = `${key} discarded`
+  if (at === null || readTabDraft(discardedKey) === at) return
   storeTabDraft(key, '')
-  storeTabDraft(`${key} discarded`, at)
+  storeTabDraft(discardedKey, at)
 }
 
 type Props = { who: string; name: string; answer: unknown; autosave?: Autosave }
@@ -102,6 +105,7 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
   // The values of `baseVersionFields` from the restored draft. They need a ref, as React resets hidden fields on
   // render.
   const restoredBaseVersion = useRef<Values>({})
+  // Not translated: a key.
   const key = draftKey(who, `form ${name}`)
   const pageId = useEffectEvent(() => autosave?.pageId)
 
@@ -164,11 +168,12 @@ export function UnsavedDraft({ who, name, answer, autosave }: Props): ReactNode 
       {restored || autosave?.resumedAt ? (
         <Notice title={t('We kept your unsaved changes.')}>
           <p>
-            {autosave?.resumedAt && !restored ? <>They’re from {autosave.resumedAt}. </> : null}
-            Save them below, or{' '}
-            <button {...discardButtonProps} className={buttonClass({ variant: 'quiet', size: 'small' })}>
-              {t('Discard changes')}
-            </button>
+            {autosave?.resumedAt && !restored ? (
+              <>{tRich('They’re from {time}.', { time: autosave.resumedAt })} </>
+            ) : null}
+            {tRich('Save them below, or <button>Discard changes</button>', {
+              button: <button {...discardButtonProps} className={buttonClass({ variant: 'quiet', size: 'small' })} />,
+            })}
           </p>
         </Notice>
       ) : null}

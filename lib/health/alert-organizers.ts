@@ -8,8 +8,8 @@ import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
-import { longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
-import { canEmailOrganizers, findHealthProblems } from './rules.ts'
+import { findTranslatedProblems, longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
+import { canEmailOrganizers } from './rules.ts'
 import { markProblemReported, saveHealthProblems } from './store.ts'
 
 const minute = 60_000
@@ -22,7 +22,7 @@ const recoveryMs = 15 * minute
 export async function alertOrganizers(now: Date): Promise<void> {
   const { facts } = await readHealthMeasurements(longHealthTimeoutMs, now)
   if (facts.database !== 'up') return
-  const problems = findHealthProblems(facts)
+  const problems = findTranslatedProblems(facts)
   const before = (ms: number) => new Date(now.getTime() - ms)
   await transaction(async (tx) => {
     await saveHealthProblems(tx, problems, now, before(recoveryMs))

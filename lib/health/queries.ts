@@ -10,7 +10,9 @@ import { lastConnectionRefusal } from '#lib/db/outage'
 import { watchEventLoopLoad } from '#lib/db/retrying-pool'
 import { env } from '#lib/env'
 import { isStopping } from '#lib/http/server/shutdown-flag'
+import { withTranslatedReason } from '#lib/mail/stored-errors'
 import { countOpenStreams } from '#lib/realtime/open-stream-registry'
+import { inLanguage } from '#lib/translation/catalogs'
 import {
   type BackupFacts,
   findHealthProblems,
@@ -76,7 +78,8 @@ export async function readHealthMeasurements(timeoutMs: number, now: Date): Prom
 /** Runs the checks. A `degraded` site has failed a check but serves requests. A `stopping` or `down` site serves none. */
 export async function runHealthChecks(timeoutMs = 2_000, now = new Date()): Promise<Health> {
   const { facts, queue, backup } = await readHealthMeasurements(timeoutMs, now)
-  const problems = findHealthProblems(facts)
+  // Monitors and operators read these, so they are English on every site.
+  const problems = inLanguage('en-US', () => findHealthProblems(facts))
   return {
     status: !queue ? 'down' : isStopping() ? 'stopping' : problems.length > 0 ? 'degraded' : 'ok',
     process: { uptime: facts.uptime, streams: countOpenStreams() },
@@ -91,7 +94,14 @@ export async function runHealthChecks(timeoutMs = 2_000, now = new Date()): Prom
 
 /** The failed health checks. Empty unless the actor is an organizer. */
 export async function getHealthProblems(actor: Actor): Promise<Problem[]> {
-  return isOrganizer(actor) ? (await runHealthChecks(longHealthTimeoutMs)).problems : []
+  if (!isOrganizer(actor)) return []
+  const { facts } = await readHealthMeasurements(longHealthTimeoutMs, new Date())
+  return findTranslatedProblems(facts)
+}
+
+/** The problems as organizers read them, with the stored mail errors in the site's language too. */
+export function findTranslatedProblems(facts: HealthFacts): Problem[] {
+  return findHealthProblems({ ...facts, mailFailures: facts.mailFailures.map(withTranslatedReason) })
 }
 
 /** Whether the site makes daily backups. Organizers also learn if they are copied elsewhere, and when the last was made. */

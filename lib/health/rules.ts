@@ -1,6 +1,5 @@
 import { type DeliveryCause, isServerWideFailure, type MailSetting } from '#lib/mail/rules-delivery-failures'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 /** The health checks, most urgent first. The health API, metrics, To do list and alert email all use this list. */
 export const checkNames = ['disk', 'database', 'jobs', 'mail', 'backup', 'backup-copy'] as const
@@ -93,19 +92,19 @@ const checks: Record<CheckName, (facts: HealthFacts) => Finding> = {
       ? null
       : {
           title: t('A backup couldn’t be copied'),
-          advice: `${copyError} Check BACKUP_COPY. We try again every five minutes.`,
+          advice: `${copyError} ${t('Check BACKUP_COPY. We try again every five minutes.')}`,
         },
 }
 
 function checkDisk({ disk, embedded, database }: HealthFacts): Finding {
   const next = t('Delete files that you don’t need, or enlarge the disk.')
   if (database === 'disk-full' && !(embedded && disk))
-    return { title: t('The database’s disk is full'), advice: `Changes can’t be saved. ${next}` }
+    return { title: t('The database’s disk is full'), advice: `${t('Changes can’t be saved.')} ${next}` }
   if (!disk || (database !== 'disk-full' && disk.free >= lowDiskThreshold(disk.total))) return null
   const megabytes = Math.floor(disk.free / 1e6)
   return {
     title: database === 'disk-full' || megabytes === 0 ? t('The disk is full') : t('The disk is almost full'),
-    advice: `The disk with ${disk.folder} has ${megabytes} MB left. ${next}`,
+    advice: `${t('The disk with {folder} has {megabytes} MB left.', { folder: disk.folder, megabytes })} ${next}`,
   }
 }
 
@@ -143,7 +142,10 @@ function checkJobs({ jobs, uptime }: HealthFacts): Finding {
   if (!jobs || jobs.oldest * 1000 < maxWaitMs) return null
   return {
     title: t('Emails and reminders are late'),
-    advice: `A job has waited for ${Math.floor(jobs.oldest / 60)} minutes. Read the site’s log, and restart the site if this lasts.`,
+    advice: t(
+      'A job has waited for {minutes, plural, one {# minute} other {# minutes}}. Read the site’s log, and restart the site if this lasts.',
+      { minutes: Math.floor(jobs.oldest / 60) },
+    ),
   }
 }
 
@@ -151,8 +153,10 @@ function checkMail(facts: HealthFacts): Finding {
   const outage = findMailOutage(facts)
   if (!outage) return null
   const waiting = facts.mailFailures.reduce((sum, { count }) => sum + count, 0)
-  const what = isBroadcastServerFailure(outage) ? t('Email to subscribers') : t('Email')
-  return { title: `${what} isn’t going out (${formatCount(waiting, 'email')} waiting)`, advice: outage.reason }
+  const title = isBroadcastServerFailure(outage)
+    ? t('Email to subscribers isn’t going out ({waiting, plural, one {# email} other {# emails}} waiting)', { waiting })
+    : t('Email isn’t going out ({waiting, plural, one {# email} other {# emails}} waiting)', { waiting })
+  return { title, advice: outage.reason }
 }
 
 /** The group of failed emails that shows a lasting outage of the main mail server, or else of the broadcast server. */
@@ -180,11 +184,11 @@ export function canEmailOrganizers(facts: HealthFacts): boolean {
 function checkBackup({ backup, now, uptime }: Pick<HealthFacts, 'now' | 'uptime' | 'backup'>): Finding {
   if (!backup) return null
   if (backup.error)
-    return { title: t('The daily backup failed'), advice: `${backup.error} We try again every five minutes.` }
+    return { title: t('The daily backup failed'), advice: `${backup.error} ${t('We try again every five minutes.')}` }
   if (backup.missingFile)
     return {
       title: t('The last backup is missing'),
-      advice: `${backup.missingFile} is gone. We’ll make a new one. Find out what removed it.`,
+      advice: t('{file} is gone. We’ll make a new one. Find out what removed it.', { file: backup.missingFile }),
     }
   // No alert in the first minutes after a start, when the worker may still be making a backup that is due.
   if (uptime * 1000 < maxWaitMs || (backup.madeAt && now.getTime() - backup.madeAt.getTime() < maxBackupAgeMs))

@@ -9,6 +9,7 @@ export function cookieName(name: string): string {
 
 /** A Set-Cookie line: HttpOnly, SameSite=Lax, Secure on https. `maxAge` is in seconds; 0 deletes the cookie. */
 export function setCookie(name: string, value: string, maxAge: number): string {
+  // Not translated: a header.
   const flags = `Path=/; HttpOnly; SameSite=Lax; Max-Age=${Math.floor(maxAge)}${isHttpsSite() ? '; Secure' : ''}`
   return `${cookieName(name)}=${encodeURIComponent(value)}; ${flags}`
 }

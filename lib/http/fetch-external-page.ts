@@ -1,8 +1,9 @@
 import http, { type IncomingMessage } from 'node:http'
 import https from 'node:https'
-import { t } from '#lib/translation/t'
 import { type Resolve, resolveHost } from './dns.ts'
 import { addressCheckingLookup, isPrivateHost, isPublicAddress, notPublicError } from './public-ip-check.ts'
+
+// Not translated in this file: callers use only the codes of these errors.
 
 /** The limits on redirects and header bytes, as in browsers. Node's default for headers is only 16 KB. */
 const [maxRedirects, maxHeaderSize] = [20, 262_144]
@@ -52,9 +53,9 @@ export async function fetchExternalPage(url: string, limits: Partial<FetchLimits
         response.destroy()
       }
     }
-    throw errorWithCode(t('The redirects lead to no page.'), 'BAD_REDIRECT')
+    throw errorWithCode('The redirects lead to no page.', 'BAD_REDIRECT')
   } catch (error) {
-    throw signal.aborted ? errorWithCode(t('The request took too long.'), 'ETIMEDOUT') : error
+    throw signal.aborted ? errorWithCode('The request took too long.', 'ETIMEDOUT') : error
   }
 }
 
@@ -88,7 +89,7 @@ function sendRequest(
 ): Promise<IncomingMessage> {
   if (isPrivateHost(target.hostname, allows)) throw notPublicError()
   const client = target.protocol === 'https:' ? https : http
-  const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': t('Quorum (library)') }
+  const always = { accept: 'text/html, */*;q=0.5', 'accept-encoding': 'identity', 'user-agent': 'Quorum (library)' }
   const headers = { ...always, ...(cookie && { cookie }) }
   // Don't use Node's shared HTTP agent, so that no connection or proxy of another request is used.
   const options = { headers, agent: false, signal, maxHeaderSize, lookup: addressCheckingLookup(allows, resolve) }

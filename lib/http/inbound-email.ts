@@ -59,6 +59,7 @@ export async function handleInboundEmail<T>(
   if (received.ok) return ok({ done: received.value })
   const refusal = problemResponse(received.failure)
   // Amazon SNS sends its password only after a 401 with a WWW-Authenticate header.
-  if (refusal.status === 401) refusal.headers.set('www-authenticate', t('Basic realm="Inbound email"'))
+  // Not translated: a header.
+  if (refusal.status === 401) refusal.headers.set('www-authenticate', 'Basic realm="Inbound email"')
   return refusal
 }

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { errorBodyFor } from '#lib/http/server/error-and-redirect-pages'
 import { outagePage } from '#lib/http/server/outage-page'
+import { t } from '#lib/translation/t'
 import type { RequestContext } from './request-context.ts'
 import { isApiUrl, isMultipart } from './request-url-and-headers.ts'
 
@@ -52,7 +53,7 @@ export function correctNextErrorStatuses(
 
 function sendMethodNotAllowed(request: IncomingMessage, response: ServerResponse): void {
   const allow = request.method === 'POST' ? 'GET, HEAD, OPTIONS' : 'POST, OPTIONS'
-  const message = `This address takes ${allow} only.`
+  const message = t('This address takes {methods} only.', { methods: allow })
   const { type, body } = errorBodyFor(request, { status: 405, code: 'no-such-method', message })
   response.setHeader('Content-Type', type)
   response.setHeader('Cache-Control', 'no-store')

@@ -91,6 +91,7 @@ function consumeRateLimitByIp(limit: Limit, address: string): Promise<Result<nul
 function consumeRateLimitById(limit: Limit, id: string): Promise<Result<null>> {
   return consumeRateLimit(
     limit,
+    // Not translated: a key.
     counterKeyOf(`limited ${limit}`, id),
     t('You’ve done that too many times this hour. Try again later.'),
   )

@@ -4,6 +4,8 @@ import { lruCache } from '#lib/lru'
 import { cutAtWord, directionOf } from '#lib/unicode'
 import { loadSharp } from './load-sharp.ts'
 
+// Not translated in this file: its strings name fonts.
+
 // Draws what the site's own fonts lack. Pango, within sharp, joins and orders the letters, and also uses the server's fonts.
 
 /** Inter has Cyrillic, Greek and common signs. */

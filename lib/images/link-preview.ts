@@ -5,6 +5,7 @@ import { ImageResponse } from 'next/og'
 import type { ReactElement } from 'react'
 import { clientHasEtag } from '#lib/http/feed-response'
 import { lruCache } from '#lib/lru'
+import { t } from '#lib/translation/t'
 import { loadSharp } from './load-sharp.ts'
 
 /** The size that other sites expect of a link preview. */
@@ -17,6 +18,7 @@ type Font = { name: string; data: ArrayBuffer; weight: 400 | 700 }
 
 // The fonts of link previews. The renderer can't read woff2. It also takes only one file per font name, so each subset
 // of a font is registered under its own name.
+// Not translated: names of fonts.
 const fontFiles: [name: string, family: string, weight: 400 | 700, parts: string[]][] = [
   ['Heading', 'bricolage-grotesque', 700, ['latin', 'latin-ext', 'vietnamese']],
   ['Text', 'hanken-grotesk', 400, ['latin', 'latin-ext', 'vietnamese']],
@@ -101,12 +103,15 @@ export async function respondWithPreview(
 
 function rendererBusyResponse(): Response {
   const headers = { 'cache-control': 'no-store', 'retry-after': '10' }
-  return new Response('We’re drawing too many pictures right now. Try again in ten seconds.\n', {
+  return new Response(`${t('We’re drawing too many pictures right now. Try again in ten seconds.')}\n`, {
     status: 503,
     headers,
   })
 }
 
 export function pictureNotFound(): Response {
-  return new Response('We can’t find that picture.\n', { status: 404, headers: { 'cache-control': 'no-store' } })
+  return new Response(`${t('We can’t find that picture.')}\n`, {
+    status: 404,
+    headers: { 'cache-control': 'no-store' },
+  })
 }

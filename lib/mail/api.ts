@@ -15,6 +15,7 @@ const mail = z.strictObject({
 export const readLocalMail = operation({
   method: 'GET',
   path: '/api/local/mail',
+  // Not translated: the API’s document is English.
   tag: 'local mode',
   summary: 'Lists the emails that the site would have sent, newest first. Only in local mode, from the same machine.',
   identify: false,

@@ -2,8 +2,9 @@ import { type Actor, isOrganizer } from '#lib/auth/actor'
 import { db, readDatabaseTime, type Tx } from '#lib/db/client'
 import type { InboundHook } from '#lib/db/generated/client'
 import { env } from '#lib/env'
-import { t } from '#lib/translation/t'
+import { inLanguage } from '#lib/translation/catalogs'
 import { hasRepeatedBounces, isDeadAddress, isProbablyDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
+import { failureSentences } from './rules-delivery-failures.ts'
 import { type BouncedMail, type InboundPost, type InboundStatus, refusalAdvice } from './rules-inbound.ts'
 import {
   findBouncedMailId,
@@ -27,9 +28,9 @@ export async function processBounce(tx: Tx, bounce: BouncedMail): Promise<boolea
   const mailId = await findBouncedMailId(tx, bounce.ids)
   if (!mailId) return false
   const response = redactSmtpResponse(bounce.reason || bounce.status)
-  const reason = response
-    ? `It came back. The recipient’s server said: ${response}`
-    : t('It came back without a reason.')
+  const reason = inLanguage('en-US', () =>
+    response ? failureSentences.bounced(response) : failureSentences.bouncedWithoutReason(),
+  )
   await markBounced(tx, mailId, { lastError: reason, errorResponse: response || null })
   const isDead =
     isDeadAddress(bounce) ||

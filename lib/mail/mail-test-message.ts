@@ -8,7 +8,7 @@ export const testMails: Pick<MailTemplates, 'test'> = {
   test: async () => {
     const site = await getSite(visitor)
     return renderMail(
-      `Test email from ${isolateBidi(site.name)}`,
+      t('Test email from {community}', { community: isolateBidi(site.name) }),
       site,
       [
         { text: t('It works: emails from this site reach you.') },

@@ -23,6 +23,7 @@ import {
   type MailCount,
 } from './store.ts'
 import { listSuppressedAddresses, type SuppressedRecipient } from './store-suppressed-addresses.ts'
+import { translateMailError, withTranslatedReason } from './stored-errors.ts'
 
 export type FailedMail = FailedRow & { mayResend: boolean }
 
@@ -36,7 +37,11 @@ export async function getFailedMails(
   return ok({
     ...found,
     resendable,
-    mails: found.mails.map((mail) => ({ ...mail, mayResend: isResendableKind(mail.kind) })),
+    mails: found.mails.map((mail) => ({
+      ...mail,
+      lastError: mail.lastError && translateMailError(mail.lastError),
+      mayResend: isResendableKind(mail.kind),
+    })),
   })
 }
 
@@ -47,14 +52,16 @@ export async function getMailCounts(actor: Actor): Promise<Result<MailCount[]>> 
 
 /** How many emails are waiting for another attempt, by reason. For organizers. */
 export async function getRetryingMails(actor: Actor): Promise<Result<RetryingMails[]>> {
-  return isOrganizer(actor) ? ok(await countRetryingMails()) : organizersOnly(t('Only organizers can see this.'))
+  return isOrganizer(actor)
+    ? ok((await countRetryingMails()).map(withTranslatedReason))
+    : organizersOnly(t('Only organizers can see this.'))
 }
 
 export type { SuppressedRecipient } from './store-suppressed-addresses.ts'
 
 /** The addresses that we no longer email. For organizers. */
 export async function getSuppressedAddresses(actor: Actor): Promise<SuppressedRecipient[]> {
-  return isOrganizer(actor) ? listSuppressedAddresses() : []
+  return isOrganizer(actor) ? (await listSuppressedAddresses()).map(withTranslatedReason) : []
 }
 
 export type MailDelivery = {
@@ -75,7 +82,8 @@ export async function getDeliveryStatus(actor: Actor, id: string): Promise<Resul
   const mail = isId(id) ? await findMail(id) : null
   if (!mail)
     return fail('not-found', 'no-such-mail', t('We can’t find that email. We keep delivery records for 30 days.'))
-  const { kind, recipient, attempts, response, lastError, createdAt, sentAt, failedAt, droppedAt } = mail
+  const { kind, recipient, attempts, response, createdAt, sentAt, failedAt, droppedAt } = mail
+  const lastError = mail.lastError && translateMailError(mail.lastError)
   const at = sentAt ?? failedAt ?? droppedAt ?? createdAt
   return ok({ id, kind, recipient, status: deliveryStatusOf(mail), attempts, at, response, lastError })
 }

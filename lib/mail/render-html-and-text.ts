@@ -235,7 +235,7 @@ export function renderMail(about: string, from: MailSender, all: readonly MailBl
   // Put the subject on one line, since an email header must not contain line breaks.
   const subject = about.replace(/\s+/g, ' ').trim()
   const blocks = contactEmail ? all : all.filter((block) => !('asksForReply' in block))
-  const footer = contactEmail ? `${why} Questions? Reply, or write to ${contactEmail}.` : why
+  const footer = contactEmail ? `${why} ${t('Questions? Reply, or write to {email}.', { email: contactEmail })}` : why
   const text = `${blocks.map(blockToText).filter(Boolean).join('\n\n')}\n\n-- \n${name}\n${footer}\n`
   const rows = [
     mailLogo ? textRowHtml(name, 'padding:0 0 8px', logoImage(mailLogo)) : '',

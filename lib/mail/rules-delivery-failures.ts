@@ -1,5 +1,5 @@
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { isDeadAddress, redactSmtpResponse } from './rules-bounce.ts'
 
 /** A failed delivery, as nodemailer reports it. */
@@ -33,7 +33,7 @@ export type DeliveryCause =
 
 export type MailSetting = 'MAIL_URL' | 'MAIL_BROADCAST_URL'
 
-/** A failure as `OutgoingMail` stores it. `lastError` is text for people; code never parses it. */
+/** A failure as `OutgoingMail` stores it. `lastError` is English text for people; no decision depends on it. */
 export type MailFailure = {
   lastError: string
   errorCause?: DeliveryCause
@@ -134,18 +134,41 @@ export const adviceByCause = perLanguage(
   }),
 )
 
+/** What a stored `lastError` consists of, besides the advice. `translateMailError` recognizes these by their English. */
+export const failureSentences = {
+  unknown: () => t('Unknown.'),
+  invalidAddress: () => t('That isn’t a valid email address.'),
+  refusedAt: (code: string, command: string) =>
+    t('The mail server refused it with {code} at {command}.', { code, command }),
+  refused: (code: string) => t('The mail server refused it with {code}.', { code }),
+  broadcastRefusedAt: (code: string, command: string) =>
+    t('The mail server in MAIL_BROADCAST_URL refused it with {code} at {command}.', { code, command }),
+  broadcastRefused: (code: string) => t('The mail server in MAIL_BROADCAST_URL refused it with {code}.', { code }),
+  response: (response: string) => tIn('mail server', 'It said: {response}', { response }),
+  bounced: (response: string) => t('It came back. The recipient’s server said: {response}', { response }),
+  bouncedWithoutReason: () => t('It came back without a reason.'),
+  suppressed: () => t('We no longer email this address.'),
+}
+
+function describeRefusal(setting: MailSetting, code: string, command: string | undefined): string {
+  const { refused, refusedAt, broadcastRefused, broadcastRefusedAt } = failureSentences
+  if (setting === 'MAIL_URL') return command ? refusedAt(code, command) : refused(code)
+  return command ? broadcastRefusedAt(code, command) : broadcastRefused(code)
+}
+
 /** The cause of a failure, with a text that tells organizers what to do. Contains neither the content nor the recipient. */
 export function toMailFailure(error: unknown, setting: MailSetting): MailFailure {
   const { code, originalCode, command, responseCode, response } = error as DeliveryError
   if (!code && !responseCode)
-    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : t('Unknown.') }
+    return { lastError: error instanceof Error ? redactSmtpResponse(error.message) : failureSentences.unknown() }
   const failure = { errorCause: deliveryFailureCauseOf(error as DeliveryError), errorSetting: setting }
   const advice = adviceByCause()[failure.errorCause]?.replaceAll('MAIL_URL', setting)
   if (!responseCode)
-    return { ...failure, lastError: `${advice ?? 'That isn’t a valid email address.'} (${originalCode ?? code})` }
-  const server = setting === 'MAIL_URL' ? t('The mail server') : `The mail server in ${setting}`
-  const refused = `${server} refused it with ${responseCode}${command ? ` at ${command}` : ''}.`
+    return { ...failure, lastError: `${advice ?? failureSentences.invalidAddress()} (${originalCode ?? code})` }
+  const refused = describeRefusal(setting, String(responseCode), command)
   const errorResponse = response ? redactSmtpResponse(response) : null
-  const lastError = [advice, refused, errorResponse && `It said: ${errorResponse}`].filter(Boolean).join(' ')
+  const lastError = [advice, refused, errorResponse && failureSentences.response(errorResponse)]
+    .filter(Boolean)
+    .join(' ')
   return { ...failure, lastError, errorCommand: command ?? null, errorResponse }
 }

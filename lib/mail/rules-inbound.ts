@@ -1,12 +1,19 @@
 import PostalMime from 'postal-mime'
 import { z } from 'zod'
+import { t } from '#lib/translation/t'
 import { type Bounce, bouncedMailIds, readBounce } from './rules-bounce.ts'
 
 /** For each reason why the webhook for incoming email refuses a request: what the operator should do. */
 export const refusalAdvice = {
-  unreadable: 'It wasn’t an email in a format we know. Have your mail provider send the raw message.',
-  incomplete: 'It announced an email, but didn’t include it. Have your mail provider send the raw message.',
-  unconfirmed: 'Amazon SNS asks you to confirm its subscription. Open the link in the site’s log.',
+  get unreadable() {
+    return t('It wasn’t an email in a format we know. Have your mail provider send the raw message.')
+  },
+  get incomplete() {
+    return t('It announced an email, but didn’t include it. Have your mail provider send the raw message.')
+  },
+  get unconfirmed() {
+    return t('Amazon SNS asks you to confirm its subscription. Open the link in the site’s log.')
+  },
 } as const
 
 type InboundRefusal = keyof typeof refusalAdvice
@@ -155,11 +162,13 @@ const fromPostmark = makeProviderJsonParser(
       type: ContentType,
       text: fromBase64(Content),
     }))
+    // Not translated: a header.
     return parseRawInboundEmail(`From: ${email.From}\n${header}`, parts)
   },
 )
 
 /** The types that Postmark reports as bounces although the email has arrived or still can. */
+// Not translated: Postmark’s codes.
 const harmlessBounceTypes = [
   'Transient',
   'AutoResponder',

@@ -55,13 +55,16 @@ export function senderDnsRecords(mailFrom: string): SenderRecord[] {
     {
       kind: 'SPF',
       name: domain,
-      example: 'v=spf1 include:(what your mail provider names) -all',
-      why: `Lists the servers that can send email for ${domain}. Use the record that your provider gives you: some need none, or put it on a subdomain. A domain has only one SPF record.`,
+      example: t('v=spf1 include:(what your mail provider names) -all'),
+      why: t(
+        'Lists the servers that can send email for {domain}. Use the record that your provider gives you: some need none, or put it on a subdomain. A domain has only one SPF record.',
+        { domain },
+      ),
     },
     {
       kind: 'DKIM',
-      name: `(selector)._domainkey.${domain}`,
-      example: 'v=DKIM1; k=rsa; p=(the public key)',
+      name: t('(selector)._domainkey.{domain}', { domain }),
+      example: t('v=DKIM1; k=rsa; p=(the public key)'),
       why: t(
         'The public key for checking our emails’ signatures. Your provider’s settings show the selector. It’s also the s= value in the DKIM-Signature header of any email that arrived.',
       ),

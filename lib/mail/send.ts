@@ -5,6 +5,7 @@ import { env } from '#lib/env'
 import { retryJobsNow } from '#lib/jobs/queue'
 import type { Attempt } from '#lib/jobs/worker'
 import { log } from '#lib/log'
+import { inLanguage } from '#lib/translation/catalogs'
 import {
   kindsAfterDeletion,
   type MailKind,
@@ -13,7 +14,13 @@ import {
 } from './payload-and-template-types.ts'
 import { sampleGuestDomain } from './rules.ts'
 import { redactSmtpResponse } from './rules-bounce.ts'
-import { type DeliveryError, isPermanentFailure, type MailSetting, toMailFailure } from './rules-delivery-failures.ts'
+import {
+  type DeliveryError,
+  failureSentences,
+  isPermanentFailure,
+  type MailSetting,
+  toMailFailure,
+} from './rules-delivery-failures.ts'
 import { beginDeliveryAttempt, deleteMail, recordAttemptResult, reserveSendSlot } from './store.ts'
 import { isUserRequestedMail, suppressRecipient } from './store-suppressed-addresses.ts'
 import { deliverMail, mailServerFor } from './transport.ts'
@@ -34,7 +41,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     const suppressionReason = isUserRequestedMail(mail.kind) ? null : mail.suppressed
     if (suppressionReason)
       return await recordFinalMailStatus(mail, {
-        failure: { lastError: `We no longer email this address. ${suppressionReason}` },
+        failure: { lastError: `${inLanguage('en-US', failureSentences.suppressed)} ${suppressionReason}` },
         final: true,
       })
     const rendered = await render(mail.payload, mail.recipient)
@@ -43,7 +50,7 @@ export async function sendQueuedMail(templates: MailTemplates, mailId: string, {
     await waitForSendSlot()
     response = await deliverMail(mailId, mail.recipient, rendered)
   } catch (error) {
-    const failure = toMailFailure(error, setting)
+    const failure = inLanguage('en-US', () => toMailFailure(error, setting))
     const final = last || isPermanentFailure(error as DeliveryError)
     if (final) await recordFinalMailStatus(mail, { failure, final })
     else await recordAttemptResult(mailId, { failure, final })

@@ -20,6 +20,7 @@ import type { Bytes } from '#lib/site/pictures/queries'
 import { convertLogo } from '#lib/site/queries-logo'
 import { customAccentOf } from '#lib/site/rules-accent-color'
 import { readSite, saveLogo } from '#lib/site/store'
+import { switchDefaultTexts } from '#lib/site/switch-default-texts'
 import { t } from '#lib/translation/t'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
@@ -99,6 +100,7 @@ export async function setUpCommunity(
 
     const now = await readDatabaseTime(tx)
     await createEmptySite(tx, name)
+    await switchDefaultTexts(tx, language)
     await tx.site.updateMany({
       data: {
         name,
@@ -133,7 +135,7 @@ async function backUpSample(): Promise<Result<null>> {
     return fail(
       'conflict',
       'no-backup',
-      `We couldn’t make the backup, so the sample is still here. ${(error as Error).message}`,
+      `${t('We couldn’t make the backup, so the sample is still here.')} ${(error as Error).message}`,
     )
   }
 }

@@ -1,14 +1,16 @@
 import type { Tx } from '#lib/db/client'
+import { defaultLanguage } from '#lib/language'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
 import { createSite, createSiteTexts } from '#lib/site/store'
 import { type SiteTextKey, type SiteTexts, siteTextKeys } from '#lib/site/view'
 import { defaultSiteTexts } from '#lib/site/view-default-texts'
+import { inLanguage } from '#lib/translation/catalogs'
 import { unwrapLines } from '#prisma/seed/unwrap-lines'
 
 /** Creates the settings and default texts of a community. Returns false if there is one already. */
 export async function createEmptySite(tx: Tx, name: string): Promise<boolean> {
   if (!(await createSite(tx, { name, stage: 'empty' }))) return false
-  await createSiteTexts(tx, renderTexts(defaultSiteTexts()))
+  await createSiteTexts(tx, renderTexts(inLanguage(defaultLanguage, defaultSiteTexts)))
   return true
 }
 

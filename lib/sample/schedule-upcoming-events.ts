@@ -17,6 +17,8 @@ import { type Member, runCommandAs } from './simulated-board.ts'
 import * as store from './store.ts'
 import { recordSampleInvitation } from './subscribers.ts'
 
+// Not translated in this file: the sample community is English.
+
 const timeZone = 'America/Los_Angeles'
 
 /** The id of the sample's series. It is fixed, so that the series is created only once. */

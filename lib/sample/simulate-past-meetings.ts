@@ -17,6 +17,8 @@ import { type Member, SimulatedBoard } from './simulated-board.ts'
 import * as store from './store.ts'
 import { seedSubscribers } from './subscribers.ts'
 
+// Not translated in this file: the sample community is English.
+
 const timeZone = 'America/Los_Angeles'
 
 /** In this many of the latest sample events, only the first action item is marked as done. */

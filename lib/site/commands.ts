@@ -11,6 +11,7 @@ import { mayEditSite } from './policy.ts'
 import { customAccentOf } from './rules-accent-color.ts'
 import type { SiteSettings } from './schema.ts'
 import * as store from './store.ts'
+import { switchDefaultTexts } from './switch-default-texts.ts'
 import { markdownKindOfSiteText, type SiteTextKey, type SiteTexts, siteTextKeys } from './view.ts'
 
 const logoChanged = () =>
@@ -45,8 +46,9 @@ export async function saveSiteSettings(actor: Actor, input: SiteSettings): Promi
         t('Someone else just saved the settings.'),
         t('Check the marked fields: saving again replaces theirs with yours.'),
       )
-    await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
     for (const key of siteTextKeys) await store.saveSiteText(tx, key, texts.value[key])
+    await switchDefaultTexts(tx, language)
+    await store.saveSite(tx, { ...row, language, contactEmail, accent }, await readDatabaseTime(tx))
     await recordAuditEntry(tx, actor, { act: 'settings-saved', subject: 'site' })
     return ok(null)
   })

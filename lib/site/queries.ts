@@ -3,6 +3,7 @@ import { db } from '#lib/db/client'
 import { env } from '#lib/env'
 import { excerptOf } from '#lib/markdown/excerpt'
 import { renderMarkdownOrThrow } from '#lib/markdown/render'
+import { t } from '#lib/translation/t'
 import * as store from './store.ts'
 import { defaultSite, markdownKindOfSiteText, type SiteTexts, type SiteView } from './view.ts'
 import { defaultConduct } from './view-default-code-of-conduct.ts'
@@ -20,7 +21,7 @@ export function isSampleCommunity({ stage }: Pick<SiteView, 'stage'>): boolean {
 
 /** The site's name, marked if it is the sample. For link previews, feeds and calendars, which show no sample notice. */
 export function siteNameWithSampleSuffix(site: Pick<SiteView, 'name' | 'stage'>): string {
-  return isSampleCommunity(site) ? `${site.name} (sample)` : site.name
+  return isSampleCommunity(site) ? t('{community} (sample)', { community: site.name }) : site.name
 }
 
 /** The site’s longer texts. All but the code of conduct can be empty. */

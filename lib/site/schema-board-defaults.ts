@@ -1,11 +1,14 @@
 import { z } from 'zod'
-import { tLater } from '#lib/translation/t'
+import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-timeboxes.ts'
 
-const range = (what: string, least: number, most: number) => `${what} can be ${least} to ${most} seconds.`
+const range = (what: LazyText, least: number, most: number) => ({
+  error: () => t('{field} can be {least} to {most} seconds.', { field: what(), least, most }),
+})
+const thumbVoteRange = range(tField('The thumb vote'), 0, 300)
 
 /** The schema for a board's duration setting: whole seconds, from `least` up to an hour. */
-export function boardDurationSchema(what: string, least: number): z.ZodInt {
+export function boardDurationSchema(what: LazyText, least: number): z.ZodInt {
   const error = range(what, least, 3600)
   return z.int(error).min(least, error).max(3600, error)
 }
@@ -36,14 +39,14 @@ const rules = {
       'Who can join. `guests`: anyone who gives a name. `code`: people with the board’s code or an RSVP. `members`: members. `rsvps`: only people with an RSVP.',
     ),
   ladder: z
-    .array(boardDurationSchema('A timebox', 5), { error: tLater('List the timeboxes.') })
+    .array(boardDurationSchema(tField('A timebox'), 5), { error: tLater('List the timeboxes.') })
     .min(1, { error: tLater('A topic needs a timebox.') })
-    .max(maxTimeboxes, `A topic can have up to ${maxTimeboxes} timeboxes.`)
+    .max(maxTimeboxes, { error: tLater('A topic can have up to {max} timeboxes.', { max: maxTimeboxes }) })
     .describe('The timeboxes of a topic, in seconds. The last one repeats.'),
   romanVoteSeconds: z
-    .int(range('The thumb vote', 0, 300))
-    .min(0, range('The thumb vote', 0, 300))
-    .max(300, range('The thumb vote', 0, 300))
+    .int(thumbVoteRange)
+    .min(0, thumbVoteRange)
+    .max(300, thumbVoteRange)
     .describe(
       'How long a thumb vote is open at most: it ends two seconds after everyone has voted. At 0, it is open until the moderator ends it.',
     ),

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import { timeZone } from '#lib/dates'
 import { languageCodes } from '#lib/language'
 import { checkbox, emailAddress, label, optional, prose, revisionNumber } from '#lib/text'
-import { t, tField, tLater } from '#lib/translation/t'
+import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { defaultAccent } from './rules-accent-color.ts'
 import { boardRules, extensionsText, maxTimeboxes, timeboxesText } from './schema-board-defaults.ts'
 import { defaultBoard } from './view.ts'
@@ -13,30 +13,31 @@ const maxTopics = 40
 
 const topicLines = prose(tField('The topics'), 6000).transform((text, context) => {
   const lines = text.split('\n').flatMap((line) => line.trim() || [])
-  if (lines.length > maxTopics) context.addIssue({ code: 'custom', message: `List up to ${maxTopics} topics.` })
+  if (lines.length > maxTopics)
+    context.addIssue({ code: 'custom', message: t('List up to {max} topics.', { max: maxTopics }) })
   if (lines.some((line) => line.length > 140))
     context.addIssue({ code: 'custom', message: t('A topic can have up to 140 characters.') })
   return lines
 })
 
 function boundedIntegerSchema(
-  what: string,
+  what: LazyText,
   least: number,
   most: number,
   unset: number,
 ): z.ZodDefault<z.ZodCoercedNumber> {
-  const range = `${what} can be ${least} to ${most}.`
+  const range = { error: () => t('{field} can be {least} to {most}.', { field: what(), least, most }) }
   return z.coerce.number(range).int(range).min(least, range).max(most, range).default(unset)
 }
 
-const text = (what: string) => prose(what, 20_000).default('')
+const text = prose(tField('The text'), 20_000).default('')
 
 export const accent = optional(
   z
     .string()
     .trim()
     .toLowerCase()
-    .regex(/^#[\da-f]{6}$/, `Choose a color, like ${defaultAccent}.`),
+    .regex(/^#[\da-f]{6}$/, { error: tLater('Choose a color, like {color}.', { color: defaultAccent }) }),
 )
 
 export const language = z.enum(languageCodes, { error: tLater('Choose a language.') })
@@ -55,15 +56,15 @@ export const siteSettings = z
     hourCycle: z.enum(['h12', 'h23'], { error: tLater('Choose a time format.') }).default('h12'),
     contactEmail: optional(emailAddress),
     topics: topicLines.default([]),
-    about: text('The text'),
-    format: text('The text'),
-    problems: text('The text'),
-    credits: text('The text'),
-    call: text('The text'),
-    conduct: text('The text'),
-    privacy: text('The text'),
-    imprint: text('The text'),
-    votesEach: boundedIntegerSchema('Votes', 1, 10, defaultBoard.votesEach),
+    about: text,
+    format: text,
+    problems: text,
+    credits: text,
+    call: text,
+    conduct: text,
+    privacy: text,
+    imprint: text,
+    votesEach: boundedIntegerSchema(tField('Votes'), 1, 10, defaultBoard.votesEach),
     votesHidden: checkbox,
     earlyVoting: checkbox,
     stacking: checkbox,
@@ -79,7 +80,7 @@ export const siteSettings = z
     extensions: extensionsText,
     romanVoteSeconds: z.preprocess(
       (value) => (value === '' ? undefined : value),
-      boundedIntegerSchema('Seconds for the thumb vote', 0, 300, defaultBoard.romanVoteSeconds),
+      boundedIntegerSchema(tField('Seconds for the thumb vote'), 0, 300, defaultBoard.romanVoteSeconds),
     ),
     /** If checked, thumb votes have no time limit, whatever `romanVoteSeconds` says. */
     noThumbLimit: checkbox,
@@ -87,7 +88,7 @@ export const siteSettings = z
   })
   .refine(({ ladder, extensions = [] }) => ladder.length + extensions.length <= maxTimeboxes, {
     path: ['extensions'],
-    error: `A topic can have up to ${maxTimeboxes} timeboxes.`,
+    error: tLater('A topic can have up to {max} timeboxes.', { max: maxTimeboxes }),
   })
 
 export type SiteSettings = z.output<typeof siteSettings>

@@ -6,6 +6,7 @@ import { CommunityOverview } from '#components/site/community-overview.tsx'
 import { GetInvolvedSection } from '#components/site/get-involved-section.tsx'
 import { SiteMarkdown } from '#components/site/site-markdown.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor } from '#lib/auth/current-request'
 import { zoneName } from '#lib/date-format'
@@ -39,7 +40,7 @@ export default async function AboutPage(): Promise<ReactNode> {
             {[site.frequency, zoneName(site.timeZone)].filter(Boolean).join(' · ')}
           </span>
         }
-        title={`About ${site.name}`}
+        title={t('About {community}', { community: site.name })}
         lead={site.tagline}
       />
       <div className="grid gap-x-16 gap-y-12 lg:grid-cols-[minmax(0,1fr)_20rem] lg:grid-rows-[auto_1fr]">
@@ -61,7 +62,11 @@ export default async function AboutPage(): Promise<ReactNode> {
               id="books"
               title={t('Books')}
               aside={
-                books > maxBooks ? <TextLink href={paths.resources('book')}>See all {books} books</TextLink> : null
+                books > maxBooks ? (
+                  <TextLink href={paths.resources('book')}>
+                    {t('{count, plural, one {See # book} other {See all # books}}', { count: books })}
+                  </TextLink>
+                ) : null
               }
             >
               <ul className="grid gap-2">
@@ -71,10 +76,7 @@ export default async function AboutPage(): Promise<ReactNode> {
                       <bdi>{title}</bdi>
                     </TextLink>
                     {author ? (
-                      <span className="text-muted">
-                        {' '}
-                        by <bdi>{author}</bdi>
-                      </span>
+                      <span className="text-muted"> {tRich('by {author}', { author: <bdi>{author}</bdi> })}</span>
                     ) : null}
                   </li>
                 ))}

@@ -13,7 +13,6 @@ import { auditQuery, auditSubjects } from '#lib/events/schema-audit'
 import { paths } from '#lib/paths'
 import { currentSite } from '#lib/site/cached-settings'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: audit log'), robots: { index: false } })
 
@@ -41,7 +40,10 @@ export default async function AuditPage({ searchParams }: PageProps<'/organize/a
         rows={rows}
         of={of}
         zone={zone}
-        caption={`${formatCount(total, 'entry', 'entries')}, latest first, in ${zoneName(zone)}`}
+        caption={t('{count, plural, one {# entry} other {# entries}}, latest first, in {zone}', {
+          count: total,
+          zone: zoneName(zone),
+        })}
       />
       <Pager page={log.value.page} pages={pages} href={(to) => paths.organizeAudit({ of, page: to })} />
     </Page>

@@ -9,6 +9,7 @@ import { TokenTable } from '#components/people/access-tokens/token-table.tsx'
 import { WebhookDeliveryTable } from '#components/site/webhook-delivery-table.tsx'
 import { WebhookForm } from '#components/site/webhook-form.tsx'
 import { WebhookList } from '#components/site/webhook-list.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { paths } from '#lib/paths'
 import { getAccessTokens } from '#lib/people/access-tokens'
 import { currentSite } from '#lib/site/cached-settings'
@@ -35,12 +36,11 @@ export default async function IntegrationsPage({
       <PageHeader title={t('Integrations')} lead={t('Connect other programs to this site.')} />
       <Section title={t('Access tokens')} id="tokens">
         <p className="mb-6 max-w-[36rem]">
-          A program with an access token can do what you do to events, guests, and subscribers. Treat it like a
-          password. The{' '}
-          <a href={paths.api.document()} className="text-link">
-            {t('API document')}
-          </a>{' '}
-          lists everything it can do.
+          {tRich(
+            'A program with an access token can do what you do to events, guests, and subscribers. Treat it like a password. The <link>API document</link> lists everything it can do.',
+            // biome-ignore lint/a11y/useAnchorContent: tRich adds the words
+            { link: <a href={paths.api.document()} className="text-link" /> },
+          )}
         </p>
         <div className="mb-10">
           <TokenForm action={makeToken} />

@@ -12,6 +12,7 @@ import { Pager } from '#components/organize/pager.tsx'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { SuccessNotice } from '#components/organize/success-notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { getInboundStatus } from '#lib/mail/bounces-and-inbound-webhook'
 import { getFailedMails, getMailCounts, getRetryingMails, getSuppressedAddresses } from '#lib/mail/queries'
 import { paths } from '#lib/paths'
@@ -53,8 +54,10 @@ export default async function MailPage({ searchParams }: PageProps<'/organize/ma
       <Section title={t('Do our emails arrive?')}>
         <SingleButtonForm action={tryOut} fields={{}} className="grid max-w-[40rem] justify-items-start gap-4">
           <p>
-            Send a test email to your own address, <span className="wrap-anywhere">{actor.email}</span>. We’ll show you
-            what the mail server said, and what to check if it doesn’t arrive.
+            {tRich(
+              'Send a test email to your own address, {email}. We’ll show you what the mail server said, and what to check if it doesn’t arrive.',
+              { email: <span className="wrap-anywhere">{actor.email}</span> },
+            )}
           </p>
           <SubmitButton variant="secondary">{t('Send a test email')}</SubmitButton>
         </SingleButtonForm>

@@ -48,7 +48,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
       {confirmation ? <FlashMessage key={since} title={confirmation} className="mb-8" /> : null}
       <PageHeader title={t('Site settings')} />
       <SettingsForm
-        key={`form ${since}`}
+        key={`form-${since}`}
         who={actor.id}
         action={saveSettings}
         values={settingsFormValuesOf(site, texts)}
@@ -56,7 +56,7 @@ export default async function SiteSettingsPage({ searchParams }: PageProps<'/org
       />
       <div className="mt-10 max-w-[46rem] border-line border-t">
         <LogoForm
-          key={`logo ${since}`}
+          key={`logo-${since}`}
           version={site.logoVersion}
           save={changeLogo}
           remove={takeLogoAway}

@@ -2,6 +2,8 @@ import { z } from 'zod'
 import type { Files, Operation, Refusals } from './api-operation.ts'
 import { problemType } from './problem-response.ts'
 
+// Not translated in this file: the API’s document is English.
+
 type Json = Record<string, unknown>
 
 const jsonType = 'application/json'

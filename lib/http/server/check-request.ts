@@ -54,7 +54,12 @@ function isNextInternalPath(path: string, dev: boolean): boolean {
 
 function methodNotAllowed(allowed: readonly string[]): Verdict {
   const allow = allowed.join(', ')
-  return { status: 405, code: 'no-such-method', message: `This address takes ${allow} only.`, allow }
+  return {
+    status: 405,
+    code: 'no-such-method',
+    message: t('This address takes {methods} only.', { methods: allow }),
+    allow,
+  }
 }
 
 function checkLocalRequest(request: RequestHead, url: string, host: string, method: string): Verdict {

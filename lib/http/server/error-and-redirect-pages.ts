@@ -4,20 +4,25 @@ import { problemType, serializeProblemJson, statusOf } from '#lib/http/handler/p
 import type { HeaderOf } from '#lib/http/origin-check'
 import { findRequestContext } from '#lib/http/request-context'
 import { headerOf, isApiUrl } from '#lib/http/request-url-and-headers'
+import { siteLanguage } from '#lib/language'
 import type { Failure } from '#lib/result'
 import { t } from '#lib/translation/t'
 
-const describeWait = (seconds: number) =>
-  seconds < 90 ? 'in a minute' : seconds < 3_600 ? `in ${Math.ceil(seconds / 60)} minutes` : 'in an hour'
+function describeWait(seconds: number): string {
+  if (seconds >= 3_600) return t('It should work again in an hour.')
+  const minutes = seconds < 90 ? 1 : Math.ceil(seconds / 60)
+  return t('It should work again in {minutes, plural, one {a minute} other {# minutes}}.', { minutes })
+}
 
 /** A short page that needs neither React nor the database. */
 function plainHtml(title: string, body: string): string {
+  // Not translated: markup and styles.
   return `<!doctype html>
-<html lang="en">
+<html lang="${siteLanguage()}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="robots" content="noindex">
-<title>${title}</title>
+<title>${escapeHtml(title)}</title>
 <style nonce="${findRequestContext()?.nonce ?? ''}">
   :root { color-scheme: light dark }
   body { max-width: 34rem; margin: 20vh auto 0; padding: 0 1.5rem; font: 1.125rem/1.6 system-ui, sans-serif }
@@ -44,9 +49,9 @@ export function rateLimitPage(failure: Failure, back: string, cookie: string | n
   const seconds = Math.ceil(failure.retryAfter ?? 60)
   const headers = new Headers({ 'retry-after': String(seconds) })
   if (cookie) headers.append('set-cookie', cookie)
-  const body = `  <h1>Give it a minute.</h1>
-  <p role="alert">${escapeHtml(failure.message)} It should work again ${describeWait(seconds)}.</p>
-  <p><a href="${escapeHtml(back)}">Back to the form</a></p>`
+  const body = `  <h1>${escapeHtml(t('Give it a minute.'))}</h1>
+  <p role="alert">${escapeHtml(failure.message)} ${escapeHtml(describeWait(seconds))}</p>
+  <p><a href="${escapeHtml(back)}">${escapeHtml(t('Back to the form'))}</a></p>`
   return htmlResponse(plainHtml(t('Give it a minute'), body), headers, statusOf(failure))
 }
 
@@ -58,8 +63,10 @@ export function externalRedirectPage(to: string, cookies: readonly string[]): Re
   const headers = new Headers({ refresh: `0; url=${to}`, 'referrer-policy': 'origin' })
   for (const cookie of cookies) headers.append('set-cookie', cookie)
   const { host } = new URL(to)
-  const body = `  <h1>One moment.</h1>
-  <p>You’re on your way to <a href="${escapeHtml(to)}">${escapeHtml(host)}</a>.</p>`
+  const link = `<a href="${escapeHtml(to)}">${escapeHtml(host)}</a>`
+  const sentence = escapeHtml(t('You’re on your way to {address}.', { address: host }))
+  const body = `  <h1>${escapeHtml(t('One moment.'))}</h1>
+  <p>${sentence.replace(escapeHtml(host), () => link)}</p>`
   return htmlResponse(plainHtml(t('One moment'), body), headers, 200)
 }
 
@@ -80,14 +87,15 @@ function errorPageHtml(message: string, method: string | undefined, sent?: SentF
   const fields = Object.entries(sent?.values ?? {}).map(
     ([name, value]) => `    <input type="hidden" name="${escapeHtml(name)}" value="${escapeHtml(value)}">\n`,
   )
-  const again = `  <p>What you typed is safe.</p>
+  const again = `  <p>${escapeHtml(t('What you typed is safe.'))}</p>
   <form method="post" action="${escapeHtml(sent?.action ?? '')}">
-${fields.join('')}    <button>Send it again</button>
+${fields.join('')}    <button>${escapeHtml(t('Send it again'))}</button>
   </form>\n`
-  const back = method === 'POST' ? '  <p>Go back in your browser: what you typed is still there.</p>\n' : ''
-  const body = `  <h1>Something spilled.</h1>
+  const back =
+    method === 'POST' ? `  <p>${escapeHtml(t('Go back in your browser: what you typed is still there.'))}</p>\n` : ''
+  const body = `  <h1>${escapeHtml(t('Something spilled.'))}</h1>
   <p role="alert">${escapeHtml(message)}</p>
-${sent ? again : back}  <p><a href="/">Go to the home page</a></p>`
+${sent ? again : back}  <p><a href="/">${escapeHtml(t('Go to the home page'))}</a></p>`
   return plainHtml(t('Something spilled'), body)
 }
 

@@ -37,7 +37,10 @@ export function checkLocalModeHost(
     return refuse(
       403,
       'proxied',
-      `Local mode does not answer requests that a proxy forwarded (${proxied}). Set SITE_URL to run this site for others.`,
+      t(
+        'Local mode does not answer requests that a proxy forwarded ({header}). Set SITE_URL to run this site for others.',
+        { header: proxied },
+      ),
     )
   const host = headers.host ?? ''
   const name = hostName(host)

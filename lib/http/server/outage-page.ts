@@ -1,4 +1,7 @@
+import { escapeHtml } from '#lib/html'
+import { siteLanguage } from '#lib/language'
 import { themeColorsCss } from '#lib/theme-css'
+import { t } from '#lib/translation/t'
 
 const colors = themeColorsCss({
   enamel: ['#f4f7fa', '#0d162c'],
@@ -10,12 +13,13 @@ const colors = themeColorsCss({
 
 /** The page for a database outage. It uses no React, scripts or data, since Next could only send an empty page. */
 export function outagePage(nonce: string, diskFull = false): string {
+  const cause = diskFull ? t('Our server’s disk is full.') : t('We can’t reach our database.')
   return `<!doctype html>
-<html lang="en">
+<html lang="${siteLanguage()}">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="robots" content="noindex">
-<title>Back in a moment</title>
+<title>${escapeHtml(t('Back in a moment'))}</title>
 <style nonce="${nonce}">
   ${colors}
   body { display: grid; place-content: center; justify-items: center; min-height: 100dvh; margin: 0; padding: 1.5rem;
@@ -34,9 +38,9 @@ export function outagePage(nonce: string, diskFull = false): string {
     <path d="M84 36h14a12 12 0 0 1 0 24H84" /><circle cx="48" cy="48" r="43" fill="var(--enamel)" />
     <circle cx="48" cy="48" r="33" fill="var(--soft)" stroke="none" />
   </svg>
-  <h1>Something spilled.</h1>
-  <p>${diskFull ? 'Our server’s disk is full.' : 'We can’t reach our database.'} What you saved before is safe. Please try again in a moment.</p>
-  <p><a href="">Try again</a></p>
+  <h1>${escapeHtml(t('Something spilled.'))}</h1>
+  <p>${escapeHtml(cause)} ${escapeHtml(t('What you saved before is safe. Please try again in a moment.'))}</p>
+  <p><a href="">${escapeHtml(t('Try again'))}</a></p>
 </main>
 </html>
 `

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
+import { t } from '#lib/translation/t'
 
 const defaultSize = { atOnce: 8, maxWaiting: 300 }
 /** A request frees its render slot after this many ms even if unfinished, so that a slow one cannot block the queue. */
@@ -53,5 +54,5 @@ export class RenderQueue {
 
 function sendOverloadedResponse(response: ServerResponse): void {
   const headers = { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store', 'retry-after': '5' }
-  response.writeHead(503, headers).end('We’re very busy right now. Try again in five seconds.\n')
+  response.writeHead(503, headers).end(`${t('We’re very busy right now. Try again in five seconds.')}\n`)
 }

@@ -5,7 +5,8 @@ import { extname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import { pathOf } from '#lib/http/request-url-and-headers'
-import { t } from '#lib/translation/t'
+
+// Not translated in this file: it answers requests for scripts and styles.
 
 const contentTypes: Record<string, string> = {
   '.js': 'application/javascript; charset=utf-8',
@@ -58,7 +59,7 @@ export function makeStaticFileHandler(build: string, builds: string): StaticFile
     else
       response
         .writeHead(404, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' })
-        .end(t('Not Found'))
+        .end('Not Found')
     return true
   }
 }

@@ -22,6 +22,7 @@ export function makeUntrustedProxyWarner(
     if (trusts(address) || (trustProxy.length > 0 && !isLoopback(address))) return
     watching = false
     warn(
+      // Not translated: it goes to the log.
       'A request came with X-Forwarded-For from an address that TRUST_PROXY does not name. If a proxy stands before this site, name it there: until then all visitors count as one.',
     )
   }

@@ -1,6 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
-import { formatNumber } from '#lib/wording'
 
 /** A stored picture, as pages and the API show it. `url` is a path on this site. */
 export type PictureView = { url: string; alt: string; width: number; height: number }
@@ -92,7 +91,7 @@ export function unreadablePictureError(use: PictureUse): Result<never> {
 export function checkPictureSize(width: number, height: number, use: PictureUse): Result<null> {
   if (width * height <= maxPicturePixels) return ok(null)
   const millions = Math.round((width * height) / 1_000_000)
-  const message = `That picture has ${formatNumber(millions)} megapixels. Choose one with up to 100.`
+  const message = t('That picture has {millions, number} megapixels. Choose one with up to 100.', { millions })
   return refuse(use, 'too-large', `${use}-too-large`, message)
 }
 

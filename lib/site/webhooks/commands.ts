@@ -11,6 +11,7 @@ import { log } from '#lib/log'
 import { fail, ok, organizersOnly, type Result } from '#lib/result'
 import { mayEditSite } from '#lib/site/policy'
 import { getSite } from '#lib/site/queries'
+import { inLanguage } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
 import {
   convertWebhookBody,
@@ -37,7 +38,10 @@ export async function addWebhook(
     return wrongUrl('not-public', notPublicReason())
   return transaction(async (tx) => {
     if ((await store.listWebhooks(tx)).length >= maxWebhooks)
-      return wrongUrl('too-many-webhooks', `You already have ${maxWebhooks} webhooks. Remove one first.`)
+      return wrongUrl(
+        'too-many-webhooks',
+        t('You already have {max} webhooks. Remove one first.', { max: maxWebhooks }),
+      )
     await store.createWebhook(tx, { url, kinds, format })
     await recordAuditEntry(tx, actor, { act: 'webhook-added', subject: 'site' })
     return ok(null)
@@ -58,7 +62,7 @@ export async function removeWebhook(actor: Actor, id: string): Promise<Result<nu
 export async function testWebhook(actor: Actor, id: string): Promise<Result<null>> {
   if (!mayEditSite(actor)) return organizersOnly(t('Only organizers can manage webhooks.'))
   const { name } = await getSite(actor)
-  const text = `A test from ${name}. It works!`
+  const text = t('A test from {community}. It works!', { community: name })
   const body = webhookBody('webhook.test', new Date().toISOString(), {}, text)
   const deliveryId = await transaction(async (tx) => {
     const added = await store.addDelivery(tx, id, { messageId: `msg_${newId()}`, kind: 'webhook.test', body })
@@ -100,9 +104,17 @@ async function attemptDelivery(deliveryId: string, last: boolean): Promise<void>
     ...webhookHeaders(webhookId, { messageId, body }, new Date()),
   }
   const isOwn = isAllowedHost(url, env().webhookHosts)
+  // Errors are stored in English, and translated when they are shown.
   const { outcome, error, pausedUntil } = await postToExternalUrl(url, headers, body, isOwn).then(
-    (answer) => ({ ...deliveryOutcomeOf(answer), pausedUntil: retryAfterDate(answer.retryAfter, new Date()) }),
-    (failure: unknown) => ({ outcome: 'failed' as const, error: describeDeliveryError(failure), pausedUntil: null }),
+    (answer) => ({
+      ...inLanguage('en-US', () => deliveryOutcomeOf(answer)),
+      pausedUntil: retryAfterDate(answer.retryAfter, new Date()),
+    }),
+    (failure: unknown) => ({
+      outcome: 'failed' as const,
+      error: inLanguage('en-US', () => describeDeliveryError(failure)),
+      pausedUntil: null,
+    }),
   )
   if (outcome === 'sent') {
     await store.saveDeliveryResult(deliveryId, { sentAt: new Date(), lastError: null })

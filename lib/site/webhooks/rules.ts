@@ -1,5 +1,5 @@
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import type { WebhookFormat } from './view.ts'
 
 /** Whether a URL's host is in this allowlist. An entry without a port allows all ports. */
@@ -10,12 +10,12 @@ export function isAllowedHost(url: string, hosts: readonly string[]): boolean {
 
 const allowHost = () => t('If it’s on your own network, ask whoever runs this site to add its host to WEBHOOK_HOSTS.')
 
-export const notPublicReason = () => `This address isn’t on the public internet. ${allowHost()}`
+export const notPublicReason = () => `${t('This address isn’t on the public internet.')} ${allowHost()}`
 
 const errorMessages = perLanguage(
   (): Record<string, string> => ({
     NOT_PUBLIC: notPublicReason(),
-    ENOTFOUND: `We can’t find a server with that name. ${allowHost()}`,
+    ENOTFOUND: `${t('We can’t find a server with that name.')} ${allowHost()}`,
     EAI_AGAIN: t('We can’t look up that name right now.'),
     ECONNREFUSED: t('The server refused the connection.'),
     ECONNRESET: t('The server closed the connection.'),
@@ -27,10 +27,23 @@ const errorMessages = perLanguage(
 /** Turns an error into a text that tells organizers why a webhook message did not arrive. */
 export function describeDeliveryError(error: unknown): string {
   const code = String((error as { code?: unknown }).code ?? '')
-  return Object.hasOwn(errorMessages(), code)
-    ? (errorMessages()[code] ?? code)
-    : `The request failed${code ? ` (${code})` : ''}.`
+  if (Object.hasOwn(errorMessages(), code)) return errorMessages()[code] ?? code
+  return code ? failedWithCode(code) : failed()
 }
+
+const failed = () => t('The request failed.')
+const failedWithCode = (code: string) => t('The request failed ({code}).', { code })
+const answered = (status: string) => t('The server answered {status}.', { status })
+const answeredWithText = (status: string, text: string) => t('The server answered {status}: {text}', { status, text })
+
+/** All that a delivery's stored error can say. */
+export const deliveryErrorSentences = () => [
+  ...Object.keys(errorMessages()).map((code) => () => describeDeliveryError({ code })),
+  failed,
+  failedWithCode,
+  answeredWithText,
+  answered,
+]
 
 /** Matches the body of Discord's and Slack's 404 for a deleted webhook. Other 404s may be temporary. */
 const deletedWebhookText = /Unknown Webhook|^no_service$/
@@ -42,7 +55,7 @@ export function deliveryOutcomeOf({ status, text }: { status: number; text: stri
 } {
   if (status >= 200 && status < 300) return { outcome: 'sent', error: null }
   const responseText = text.replace(/\s+/g, ' ').replaceAll('\u0000', '').toWellFormed().trim().slice(0, 200)
-  const error = `The server answered ${status}${responseText ? `: ${responseText}` : '.'}`
+  const error = responseText ? answeredWithText(String(status), responseText) : answered(String(status))
   return {
     outcome: status === 410 || (status === 404 && deletedWebhookText.test(responseText)) ? 'gone' : 'failed',
     error,
@@ -78,12 +91,14 @@ export function convertWebhookBody(body: string, format: WebhookFormat): string 
   if (format === 'text') return JSON.stringify({ text: text.replaceAll('@', '@\u200B') })
   const lines = content.split('\n')
   const url = /^https?:\S+$/.test(lines.at(-1) ?? '') ? lines.pop() : undefined
+  // Not translated: a code of Teams.
+  const openUrlAction = 'Action.OpenUrl'
   const card = {
     type: 'AdaptiveCard',
     version: '1.2',
     // Use a TextRun, because Teams would read the text of a TextBlock as Markdown.
     body: lines.map((line) => ({ type: 'RichTextBlock', inlines: [{ type: 'TextRun', text: line }] })),
-    actions: url ? [{ type: t('Action.OpenUrl'), title: t('Open'), url }] : [],
+    actions: url ? [{ type: openUrlAction, title: tIn('verb', 'Open'), url }] : [],
   }
   const attachment = { contentType: 'application/vnd.microsoft.card.adaptive', contentUrl: null, content: card }
   return JSON.stringify({ type: 'message', attachments: [attachment] })

@@ -4,12 +4,14 @@ import type { ReactNode } from 'react'
 import { notFoundPage } from '#app/guard'
 import { Page, PageHeader } from '#components/layout/page.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { getSamplePersonForSignIn } from '#lib/people/queries'
 import { currentSite } from '#lib/site/cached-settings'
+import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 
 export const generateMetadata = (): Metadata => ({ title: t('Sign in') })
@@ -25,17 +27,7 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
   setTokenPagePrivacyHeaders()
   return (
     <Page width="narrow">
-      <PageHeader
-        kicker={t('Local mode')}
-        title={t('Sign in')}
-        lead={
-          <>
-            You’ll be signed in as <strong dir="auto">{person.name}</strong>,{' '}
-            {role === 'organizer' ? 'an organizer' : 'a member'} of{' '}
-            {site.stage === 'sample' ? 'the sample community' : <bdi>{site.name}</bdi>}.
-          </>
-        }
-      />
+      <PageHeader kicker={t('Local mode')} title={t('Sign in')} lead={signInText(role, person.name, site)} />
       <form method="post" action={paths.api.localSignIn()}>
         <input type="hidden" name="role" value={role} />
         <SubmitButton>{t('Sign in')}</SubmitButton>
@@ -46,17 +38,13 @@ export default async function LocalSignInPage({ params }: PageProps<'/local/sign
 
 /** Explains how to create an organizer or a member, for a site without the sample community. */
 function NoAccountYet({ role }: { role: 'organizer' | 'member' }): ReactNode {
-  const organizer = (
-    <>
-      <code>npm run organizer -- you@example.org</code> makes someone an organizer and prints a link to sign in.
-    </>
-  )
-  const member = (
-    <>
-      <TextLink href={paths.signIn()}>{t('Sign in')}</TextLink> with any email address, then open the{' '}
-      <TextLink href={paths.localMail()}>mailbox</TextLink>.
-    </>
-  )
+  const organizer = tRich('{command} makes someone an organizer and prints a link to sign in.', {
+    command: <code>npm run organizer -- you@example.org</code>,
+  })
+  const member = tRich('<signIn>Sign in</signIn> with any email address, then open the <mailbox>mailbox</mailbox>.', {
+    signIn: <TextLink href={paths.signIn()} />,
+    mailbox: <TextLink href={paths.localMail()} />,
+  })
   return (
     <Page width="narrow">
       <PageHeader
@@ -66,4 +54,16 @@ function NoAccountYet({ role }: { role: 'organizer' | 'member' }): ReactNode {
       />
     </Page>
   )
+}
+
+function signInText(role: 'organizer' | 'member', personName: string, site: SiteView): ReactNode {
+  const name = <strong dir="auto">{personName}</strong>
+  if (site.stage === 'sample')
+    return role === 'organizer'
+      ? tRich('You’ll be signed in as {name}, an organizer of the sample community.', { name })
+      : tRich('You’ll be signed in as {name}, a member of the sample community.', { name })
+  const community = <bdi>{site.name}</bdi>
+  return role === 'organizer'
+    ? tRich('You’ll be signed in as {name}, an organizer of {community}.', { name, community })
+    : tRich('You’ll be signed in as {name}, a member of {community}.', { name, community })
 }

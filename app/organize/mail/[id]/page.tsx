@@ -7,6 +7,7 @@ import { DeliveryStatusNotice } from '#components/mail/delivery-status.tsx'
 import { DeliveryStatusPoller } from '#components/mail/delivery-status-poller.tsx'
 import { SenderDnsRecords } from '#components/mail/sender-dns-records.tsx'
 import { mailKindLabel } from '#components/organize/mail-kind-labels.ts'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { env } from '#lib/env'
 import { getDeliveryStatus, getMailSenderSetup } from '#lib/mail/queries'
@@ -28,11 +29,7 @@ export default async function DeliveryStatusPage({ params }: PageProps<'/organiz
       <OrganizeNav active="mail" />
       <PageHeader
         title={mailKindLabel(kind)}
-        lead={
-          <>
-            To <span className="wrap-anywhere">{recipient}</span>
-          </>
-        }
+        lead={tRich('To {recipient}', { recipient: <span className="wrap-anywhere">{recipient}</span> })}
       />
       <DeliveryStatusNotice mail={mail.value} mailbox={env().mailUrl ? null : paths.localMail()} />
       {open ? <DeliveryStatusPoller href={paths.organizeMailStatus(id)} /> : null}
