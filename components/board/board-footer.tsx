@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { t } from '#lib/translation/t'
 
 export function ModeratorLogButton({ timeZone }: { timeZone: string }): ReactNode {
@@ -40,9 +41,7 @@ export function GuestNameButton({ named = false }: { named?: boolean }): ReactNo
   return (
     <Button size="small" variant="quiet" className="needs-script" onClick={() => openDialog({ kind: 'name' })}>
       {named ? (
-        <span className="wrap-anywhere">
-          Not <bdi>{name}</bdi>? Change name
-        </span>
+        <span className="wrap-anywhere">{tRich('Not {name}? Change name', { name: <bdi>{name}</bdi> })}</span>
       ) : (
         t('Change name')
       )}

@@ -12,9 +12,10 @@ import { Button } from '#components/ui/button.tsx'
 import { CommunityLogo } from '#components/ui/community-logo.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import { LinkProgress } from '#components/ui/nav-link.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { Meeting } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 export type BoardEvent = {
@@ -51,7 +52,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
         href={practice ? paths.home() : paths.event(event.slug)}
         prefetch={false}
         className="board-logo relative"
-        aria-label={practice ? t('Home') : `Event page: ${event.title}`}
+        aria-label={practice ? t('Home') : t('Event page: {title}', { title: event.title })}
       >
         <CommunityLogo url={event.logoUrl} className={event.logoUrl ? 'h-9' : 'h-8'} />
         <LinkProgress />
@@ -72,10 +73,7 @@ export function BoardHeader({ event, children }: { event: BoardEvent; children?:
         >
           <span className="sr-only">{t('People on this board:')} </span>
           <Icon of={Users} />
-          <span>
-            {present}
-            <span className="wide-word"> here</span>
-          </span>
+          <span>{tRich('{count}<wide> here</wide>', { count: present, wide: <span className="wide-word" /> })}</span>
         </button>
         <InviteButton address={event.joinAddress} slug={event.slug} />
         {event.callUrl && isOpen ? <JoinCallButton url={event.callUrl} /> : null}
@@ -136,7 +134,7 @@ function InviteButton({ address, slug }: { address: string | null; slug: string 
       onClick={() => openDialog({ kind: 'invite', address, slug })}
     >
       <Icon of={QrCode} />
-      <span className="wide-word">{t('Invite')}</span>
+      <span className="wide-word">{tIn('verb', 'Invite')}</span>
     </button>
   )
 }

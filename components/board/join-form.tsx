@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate, durationText } from '#components/board/live/labels-and-formatting.ts'
 import { NameAndAdmissionCodeForm } from '#components/board/topics/name-and-admission-code-form.tsx'
 import { Notice } from '#components/ui/notice.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { checkAdmission } from '#lib/board/decide/people'
 import type { BoardView } from '#lib/board/view/view'
 import { paths } from '#lib/paths'
@@ -34,7 +35,9 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
     return (
       <Notice silent tone="warning" className="board-join">
         <p>
-          You’re signed out. <a href={signIn}>{t('Sign in again')}</a> to take part, or just follow along.
+          {tRich('You’re signed out. <link>Sign in again</link> to take part, or just follow along.', {
+            link: <a href={signIn} />,
+          })}
         </p>
       </Notice>
     )
@@ -44,37 +47,34 @@ export function JoinForm({ slug, idea, scope = 'join' }: { slug: string; idea: s
   return (
     <Notice silent className="board-join">
       <p>
-        <CannotJoinReason refused={refused} slug={slug} signIn={member ? null : signIn} /> You can still follow along.
+        <CannotJoinReason refused={refused} slug={slug} signIn={member ? null : signIn} />{' '}
+        {t('You can still follow along.')}
       </p>
     </Notice>
   )
 }
 
 function joinFormLeadTextOf({ phase, proposing, settings }: BoardView, idea: string): string {
-  if (idea && proposing) return `Join to propose “${bidiIsolate(idea.toWellFormed())}”.`
+  if (idea && proposing) return t('Join to propose “{title}”.', { title: bidiIsolate(idea.toWellFormed()) })
   if (phase === 'discussing') return t('We’re discussing: join to speak, take notes, and vote on more time.')
-  return `Everyone proposes topics and votes, then we discuss the favorites for ${durationText(settings.ladder[0] ?? 300)} each.`
+  return t('Everyone proposes topics and votes, then we discuss the favorites for {duration} each.', {
+    duration: durationText(settings.ladder[0] ?? 300),
+  })
 }
 
 type CannotJoinReasonProps = { refused: string; slug: string; signIn: string | null }
 
 function CannotJoinReason({ refused, slug, signIn }: CannotJoinReasonProps): ReactNode {
   if (refused === 'board-locked') return t('The moderator locked this board, so no one new can join.')
-  if (refused === 'rsvps-only')
-    return (
-      <>
-        Only people with an RSVP can join. <a href={paths.event(slug)}>{t('RSVP')}</a>
-        {signIn ? (
-          <>
-            , or <a href={signIn}>sign in</a> if you already have
-          </>
-        ) : null}
-        .
-      </>
-    )
-  return (
-    <>
-      Only members can join. <a href={signIn ?? paths.signIn()}>{t('Sign in')}</a> to take part.
-    </>
-  )
+  if (refused !== 'rsvps-only')
+    return tRich('Only members can join. <link>Sign in</link> to take part.', {
+      link: <a href={signIn ?? paths.signIn()} />,
+    })
+  const rsvp = <a href={paths.event(slug)} />
+  return signIn
+    ? tRich('Only people with an RSVP can join. <rsvp>RSVP</rsvp>, or <signIn>sign in</signIn> if you already have.', {
+        rsvp,
+        signIn: <a href={signIn} />,
+      })
+    : tRich('Only people with an RSVP can join. <rsvp>RSVP</rsvp>.', { rsvp })
 }

@@ -47,7 +47,7 @@ export function ModeratorToolButtons({
         </Button>
       ) : null}
       <div ref={tools} className="board-tools">
-        <MoreMenu name="this board" labeled>
+        <MoreMenu label={t('More for this board')} labeled>
           <ToolMenuItems onSetTimer={() => setSetsTimer(true)} onTables={openTables} />
         </MoreMenu>
         {/* An invisible button for the Settings keyboard shortcut, which can't click a button in a closed menu. */}

@@ -85,9 +85,9 @@ function NextPhaseButton({ event }: Parameters<typeof PhaseBar>[0]): ReactNode {
         {to === 'voting' ? t('Start voting') : t('Start the discussion')}
       </CommandButton>
       <p className="phase-advice">
-        {again ? 'Everyone got back their votes on discussed topics. ' : ''}
+        {again ? `${t('Everyone got back their votes on discussed topics.')} ` : ''}
         {to === 'voting' ? t('Wait until there’s enough to choose from.') : t('Wait until everyone’s done.')}
-        {hidden && to === 'discussing' ? ' This reveals the votes.' : ''}
+        {hidden && to === 'discussing' ? ` ${t('This reveals the votes.')}` : ''}
       </p>
     </div>
   )
@@ -115,7 +115,9 @@ export function CloseBoardButton(): ReactNode {
 function tablesStillDiscussingText({ view, index }: BoardState): string {
   const sentences = view.tables?.map(({ number, current }) => {
     const title = index.topics.get(current?.topicId ?? '')?.title
-    return title ? `Table ${number} is still discussing “${bidiIsolate(title)}”. ` : ''
+    return title
+      ? `${t('Table {table} is still discussing “{title}”.', { table: number, title: bidiIsolate(title) })} `
+      : ''
   })
   return sentences?.join('') ?? ''
 }
@@ -126,14 +128,19 @@ function useCloseBoard(): () => void {
   const startsAt = useBoard(({ meeting }) => meeting?.startsAt ?? '')
   const notStartedWarning = () =>
     Date.parse(startsAt) > Date.now()
-      ? 'This event hasn’t started yet. It stays upcoming, but no one can add topics. '
+      ? `${t('This event hasn’t started yet. It stays upcoming, but no one can add topics.')} `
       : ''
   const openDialog = useDialog()
   return () =>
     openDialog({
       kind: 'confirm',
       title: t('Close this board?'),
-      text: `${notStartedWarning()}${running}This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.`,
+      text:
+        notStartedWarning() +
+        running +
+        t(
+          'This ends the discussion and starts the closing round: everyone can add one takeaway. We’ll draft the notes. A moderator can reopen the board later.',
+        ),
       choices: [{ yes: t('Close board'), command: { type: 'set-phase', phase: 'closed', from } }],
       place: 'phase',
     })

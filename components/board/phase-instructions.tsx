@@ -5,14 +5,15 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { BoardState } from '#components/board/live/store.ts'
 import { PhaseAndTime } from '#components/board/stage/event-time-status.tsx'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import type { BoardEvent } from './board-header.tsx'
 
 /** What to do now. Empty for moderators (the phase bar advises them) and visitors (they see the join form). */
 function participantInstructionsOf({ view, me }: BoardState): string {
   if (!me || me.removed || me.moderator) return ''
   if (view.phase === 'voting')
-    return `Give your ${formatCount(view.settings.votesEach, 'vote')} to what you most want to talk about.`
+    return t('Give your {count, plural, one {# vote} other {# votes}} to what you most want to talk about.', {
+      count: view.settings.votesEach,
+    })
   return view.voting
     ? t('Propose a topic, and vote early if you like: you can move your votes as more topics arrive.')
     : t('Propose what you’d like to talk about, and we’ll vote once the moderator starts voting.')

@@ -16,12 +16,17 @@ export async function buildCarryOverMailBlocks(
   const waiting = await readTopicsToCarryOver(db(), eventId, personId)
   if (waiting.length === 0) return []
   const open = waiting.filter(({ anonymous }) => !anonymous)
-  const lines = open.slice(0, maxNamedTopics).map(({ title }) => `“${isolateBidi(title)}”`)
+  const lines = open.slice(0, maxNamedTopics).map(({ title }) => t('“{title}”', { title: isolateBidi(title) }))
   const more = waiting.length - lines.length
-  if (more > 0) lines.push(lines.length > 0 ? `and ${more} more` : `${more} that you proposed anonymously`)
+  if (more > 0)
+    lines.push(
+      lines.length > 0
+        ? t('and {count} more', { count: more })
+        : t('{count} that you proposed anonymously', { count: more }),
+    )
   return [
     {
-      text: `Still interested? You proposed this before, and we didn’t get to it:\n${lines.join('\n')}\n`,
+      text: `${t('Still interested? You proposed this before, and we didn’t get to it:')}\n${lines.join('\n')}\n`,
       links: [
         { label: waiting.length === 1 ? t('Bring it back or drop it') : t('Bring them back or drop them'), url: link },
       ],

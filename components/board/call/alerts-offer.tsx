@@ -8,7 +8,8 @@ import { useHydrated } from '#components/ui/use-hydrated.ts'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
-const storageKey = () => 'quorum board alerts offered'
+// Not translated: a key.
+const storageKey = 'quorum board alerts offered'
 
 const texts = perLanguage(() => ({
   asked: t('Don’t miss a vote or your turn.'),
@@ -19,7 +20,7 @@ const texts = perLanguage(() => ({
 /** Whether the offer was answered in this browser. Also true if storage is blocked, as alerts can't be saved then. */
 function wasAnswered(): boolean {
   try {
-    return localStorage.getItem(storageKey()) !== null || hasBackgroundAlerts()
+    return localStorage.getItem(storageKey) !== null || hasBackgroundAlerts()
   } catch {
     return true
   }
@@ -33,7 +34,7 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
 
   function remember(given: NonNullable<typeof answer>): void {
     setAnswer(given)
-    localStorage.setItem(storageKey(), given)
+    localStorage.setItem(storageKey, given)
   }
 
   async function turnOn(): Promise<void> {
@@ -55,7 +56,7 @@ export function AlertsOffer({ className }: { className?: string }): ReactNode {
         aria-describedby={id}
         onClick={() => (answer ? remember('closed') : void turnOn())}
       >
-        {answer ? 'OK' : t('Turn on sound and notifications')}
+        {answer ? t('OK') : t('Turn on sound and notifications')}
       </Button>
       {answer ? null : (
         <Button size="small" variant="quiet" onClick={() => remember('closed')}>

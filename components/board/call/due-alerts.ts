@@ -6,7 +6,6 @@ import { isThumbMissing, mayGiveThumb, needsManualThumbDecision } from '#compone
 import type { Instant } from '#lib/board/model/state'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 // What someone who isn't looking at the board needs to know, computed from its state and the server's time.
 
@@ -53,6 +52,7 @@ function timeUpMomentOf(state: BoardState): AlertMoment {
   return mayGiveThumb(state) ? 'thumbs' : 'zero'
 }
 
+// Not translated: a key.
 const turnKeyOf = ({ view }: BoardState) => `turn ${view.current?.topicId}`
 
 /** The keys of occasions that are over and may come again: voting for topics, and a turn to speak on the current topic. */
@@ -73,6 +73,7 @@ export function dueAlertsOf(state: BoardState, now: Instant): DueAlert[] {
     if (moment) due.push({ key, moment: moment === 'zero' ? timeUpMomentOf(state) : moment })
   }
   if (view.round?.outcome === 'undecided' && mustDecide(state))
+    // Not translated: a key.
     due.push({ key: `decide ${view.round.id}`, moment: 'decide' })
   if (isSpeaker(state)) due.push({ key: turnKeyOf(state), moment: 'turn' })
   return due
@@ -88,7 +89,7 @@ export function tabStatusTextOf(state: BoardState, now: Instant): string {
   return [
     prompt && promptTexts()[prompt],
     isOver ? !prompt && t('Time’s up') : time,
-    hands && formatCount(hands, 'hand'),
+    hands && t('{count, plural, one {# hand} other {# hands}}', { count: hands }),
   ]
     .filter(Boolean)
     .join(' · ')

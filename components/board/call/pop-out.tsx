@@ -13,10 +13,10 @@ import { ThumbVotePanel } from '#components/board/stage/thumb-vote-panel.tsx'
 import { TimeLeft } from '#components/board/stage/time-left.tsx'
 import { useSecondsLeft } from '#components/board/stage/use-countdown.ts'
 import { Button } from '#components/ui/button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { Current } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 import { shareableTitleOf } from './due-alerts.ts'
 
 /** The content of the pop-out window `target`: the topic, its timer, the thumbs and the buttons of the discussion. */
@@ -61,12 +61,8 @@ function RunningTopic({ current }: { current: Current }): ReactNode {
         <ThumbVotePanel timeboxId={timebox.id} />
       ) : (
         <p className="fact text-muted">
-          {speaker ? (
-            <>
-              <bdi>{speaker.name}</bdi> is speaking.{' '}
-            </>
-          ) : null}
-          {hands > 0 ? `${formatCount(hands, 'hand')} raised.` : null}
+          {speaker ? <>{tRich('{name} is speaking.', { name: <bdi>{speaker.name}</bdi> })} </> : null}
+          {hands > 0 ? t('{count, plural, one {# hand} other {# hands}} raised.', { count: hands }) : null}
         </p>
       )}
       <div className="hand-bar">

@@ -3,13 +3,13 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { isUndiscussedTopic } from '#lib/board/rules/after-meeting'
 import type { TopicView } from '#lib/board/view/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 
 const byVotes = (a: TopicView, b: TopicView) => (b.votes ?? 0) - (a.votes ?? 0)
 
@@ -19,6 +19,7 @@ export function CarryOverList(): ReactNode {
   const cancelled = useBoard((state) => state.view.cancelled)
   const topics = useBoard((state) => state.view.topics.filter(isUndiscussedTopic).toSorted(byVotes), haveSameItems)
   if (!moderator || cancelled || topics.length === 0) return null
+  const offeredCount = topics.filter(({ dropped, hidden }) => !dropped && !hidden).length
   const carriedCount = topics.filter(({ dropped }) => !dropped).length
   return (
     <section aria-labelledby="stayed-title" data-home="stayed-title" className="stayed">
@@ -27,12 +28,14 @@ export function CarryOverList(): ReactNode {
           {t('Carry over to the next event')}
         </h2>
         <span className="fact text-muted">
-          {topics.filter(({ dropped, hidden }) => !dropped && !hidden).length} of {topics.length} carried over
+          {t('{count} of {total} carried over', { count: offeredCount, total: topics.length })}
         </span>
       </div>
       <p className="text-muted">
-        We didn’t get to {formatCount(topics.length, 'topic')}. Topics you carry over will be offered next time. Dropped
-        topics won’t.
+        {t(
+          'We didn’t get to {count, plural, one {# topic} other {# topics}}. Topics you carry over will be offered next time. Dropped topics won’t.',
+          { count: topics.length },
+        )}
       </p>
       <ul className="stayed-list">
         {topics.map((topic) => (
@@ -69,6 +72,7 @@ export function CarryOverList(): ReactNode {
 }
 
 function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }: { topic: TopicView }): ReactNode {
+  // Not translated: a key.
   const place = `stayed ${topicId}`
   return (
     <li className={dropped ? 'stayed-topic dropped' : 'stayed-topic'}>
@@ -78,8 +82,8 @@ function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }
         </p>
         <p className="fact text-muted">
           {[
-            votes !== undefined && formatCount(votes, 'vote'),
-            dropped ? 'dropped' : hidden ? 'hidden, so not carried over' : 'carried over',
+            votes !== undefined && voteCountText(votes),
+            dropped ? t('dropped') : hidden ? t('hidden, so not carried over') : t('carried over'),
           ]
             .filter(Boolean)
             .join(' · ')}
@@ -92,9 +96,9 @@ function CarryOverItem({ topic: { id: topicId, title, dropped, votes, hidden } }
         className="needs-script"
         place={place}
         command={{ type: dropped ? 'carry-topic' : 'drop-topic', topicId }}
-        aria-label={dropped ? `Carry over ${title}` : `Drop ${title}`}
+        aria-label={dropped ? t('Carry over {title}', { title }) : t('Drop {title}', { title })}
       >
-        {dropped ? t('Carry over') : t('Drop')}
+        {dropped ? t('Carry over') : tIn('verb', 'Drop')}
       </CommandButton>
     </li>
   )

@@ -14,7 +14,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { elapsedMinutesOf } from '#components/ui/topic-time-ring.tsx'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { BoardOutcomeList } from './board-outcome-list.tsx'
 import { CarryOverList } from './carry-over-list.tsx'
 import { ClosingRound, useMayWriteTakeaway } from './closing-round.tsx'
@@ -45,8 +44,14 @@ export function ClosedSummary({ event, children }: { event: BoardEvent; children
           <LabeledDetailsList
             className="mt-5"
             items={[
-              { label: t('Discussed'), value: formatCount(discussed.length, 'topic') },
-              { label: t('Time spent'), value: formatCount(minutes, 'minute') },
+              {
+                label: t('Discussed'),
+                value: t('{count, plural, one {# topic} other {# topics}}', { count: discussed.length }),
+              },
+              {
+                label: t('Time spent'),
+                value: t('{count, plural, one {# minute} other {# minutes}}', { count: minutes }),
+              },
               { label: t('On the board'), value: people },
               ...(next
                 ? [{ label: t('Next event'), value: <TextLink href={paths.event(next.slug)}>{next.when}</TextLink> }]
@@ -91,9 +96,7 @@ function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
         </ButtonLink>
       ) : (
         <p className="text-muted">
-          {writes
-            ? `This board’s topics and notes are in the editor. ${publishes ? 'Review them, then publish them.' : 'Review them. An organizer will publish them.'}`
-            : t('Notes will be up once an organizer has reviewed them.')}
+          {writes ? reviewNotesText(publishes) : t('Notes will be up once an organizer has reviewed them.')}
         </p>
       )}
       {writes ? (
@@ -103,4 +106,10 @@ function NotesButtons({ event }: { event: BoardEvent }): ReactNode {
       ) : null}
     </div>
   )
+}
+
+function reviewNotesText(publishes: boolean): string {
+  return publishes
+    ? t('This board’s topics and notes are in the editor. Review them, then publish them.')
+    : t('This board’s topics and notes are in the editor. Review them. An organizer will publish them.')
 }

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
+import { linePlace } from '#components/board/live/places.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
@@ -11,11 +12,11 @@ import { Avatar } from '#components/ui/avatar.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { isClosingRoundOpen } from '#lib/board/view/takeaways'
 import type { TakeawayView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 import { TakeawayForm, takeawayErrorKey } from './takeaway-form.tsx'
 
 export function useMayWriteTakeaway(): boolean {
@@ -50,7 +51,11 @@ export function ClosingRound(): ReactNode {
         <h2 ref={title} id="closing-title" tabIndex={-1} className="heading-tight text-title lg:text-display">
           {t('Closing round')}
         </h2>
-        {all.length > 0 ? <span className="fact text-muted">{formatCount(all.length, 'takeaway')}</span> : null}
+        {all.length > 0 ? (
+          <span className="fact text-muted">
+            {t('{count, plural, one {# takeaway} other {# takeaways}}', { count: all.length })}
+          </span>
+        ) : null}
       </div>
       {mayWrite && (editing || !own) ? (
         <Card tone="act" className="needs-script">
@@ -59,7 +64,7 @@ export function ClosingRound(): ReactNode {
       ) : null}
       {mayWrite && own && unrated && !editing ? (
         <p className="needs-script text-muted">
-          Thank you. One more thing: <a href="#rate-title">rate the hour</a>.
+          {tRich('Thank you. One more thing: <link>rate the hour</link>.', { link: <a href="#rate-title" /> })}
         </p>
       ) : null}
       <RefusalMessage place={takeawayErrorKey} />
@@ -90,7 +95,7 @@ type TakeawayProps = { takeaway: TakeawayView; own: boolean; children: ReactNode
 /** One takeaway as a sticky note. `children` are extra buttons, shown only on the viewer's own takeaway. */
 function Takeaway({ takeaway: { id, text, authorId, hidden }, own, children }: TakeawayProps): ReactNode {
   const author = useBoard(({ index }) => index.people.get(authorId ?? ''))
-  const place = `line ${id}`
+  const place = linePlace(id)
   return (
     <StickyNote as="li" seed={id} className="takeaway">
       <p dir={directionOf(text)} className={hidden ? 'hidden-words' : undefined}>

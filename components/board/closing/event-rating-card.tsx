@@ -5,6 +5,7 @@ import { useBoard, useBoardLive } from '#components/board/live/board-provider.ts
 import { ratingText } from '#components/board/live/rating-text.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { RATING_PERIOD_MS } from '#lib/board/rules/after-meeting'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
@@ -57,12 +58,14 @@ function RatingScale({ values: counts }: { values: readonly number[] | null }): 
           <span className="rate-number" aria-hidden="true">
             {value}
           </span>
-          <span className="sr-only">{value} of 5</span>
+          <span className="sr-only">{t('{rating} of 5', { rating: value })}</span>
           {endLabels()[value] ? <span className="sr-only">, {endLabels()[value]}</span> : null}
           {counts ? (
             <span className="fact text-muted">
-              {counts[value - 1]}
-              <span className="sr-only"> {counts[value - 1] === 1 ? 'rating' : 'ratings'}</span>
+              {tRich('{count, plural, one {#<unseen> rating</unseen>} other {#<unseen> ratings</unseen>}}', {
+                count: counts[value - 1] ?? 0,
+                unseen: <span className="sr-only" />,
+              })}
             </span>
           ) : null}
         </label>

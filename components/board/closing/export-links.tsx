@@ -2,18 +2,15 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
-import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 
-const formats = perLanguage(
-  () =>
-    [
-      { format: 'md', name: t('Markdown') },
-      { format: 'csv', name: 'CSV' },
-      { format: 'json', name: 'JSON' },
-    ] as const,
-)
+// Not translated: names of file formats.
+const formats = [
+  { format: 'md', name: 'Markdown' },
+  { format: 'csv', name: 'CSV' },
+  { format: 'json', name: 'JSON' },
+] as const
 
 /** Download links for the board. They work without JavaScript. */
 export function ExportLinks(): ReactNode {
@@ -21,8 +18,8 @@ export function ExportLinks(): ReactNode {
   if (practice) return null
   return (
     <p className="export-links fact text-muted">
-      Export:{' '}
-      {formats().map(({ format, name }, at) => (
+      {t('Export:')}{' '}
+      {formats.map(({ format, name }, at) => (
         <Fragment key={format}>
           {at > 0 ? ', ' : null}
           <a href={paths.api.boardExport(boardId, format)} download className="touch">

@@ -16,6 +16,7 @@ export const takeawayErrorKey = 'takeaway'
 export function TakeawayForm({ saved, onDone }: { saved?: string | undefined; onDone: () => void }): ReactNode {
   const { run, boardId } = useBoardLive()
   const field = useRef<HTMLTextAreaElement>(null)
+  // Not translated: a key.
   const saveDraft = useDraft(saved === undefined ? `takeaway ${boardId}` : null, field)
   const busy = useIsCommandPending(takeawayErrorKey)
   const id = useId()

@@ -11,7 +11,7 @@ import { PaperVotesForm } from '#components/board/voting/paper-votes.tsx'
 import { ResetVotesForm } from '#components/board/voting/reset-votes-form.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { TimerAlertSettingsForm } from './alerts-form.tsx'
 import { GuestNameForm } from './guest-name-form.tsx'
 import { InviteDialogContent } from './invite.tsx'
@@ -29,7 +29,7 @@ const titles = perLanguage(() => ({
   name: t('Change your name'),
   acts: t('Moderator log'),
   invite: t('Invite people'),
-  tables: t('Tables'),
+  tables: tIn('group of people', 'Tables'),
   keys: t('Keyboard shortcuts'),
   signals: t('Sounds and alerts'),
   settings: t('Board settings'),

@@ -1,6 +1,7 @@
 import { areShortcutsEnabled, findShortcut, type ShortcutKeyPress } from './shortcut-keys.ts'
 
-const textInputSelector = () => 'input, textarea, select, [contenteditable]'
+// Not translated: a CSS selector.
+const textInputSelector = 'input, textarea, select, [contenteditable]'
 
 /** Matches an open dialog. Shortcuts are off while there is one, even if the focus has left it. */
 const openDialogSelector = 'dialog[open]'
@@ -16,7 +17,7 @@ export function handleShortcut(
   if (event.key === 'Escape' && !event.isComposing && from.matches('[data-key="line"]'))
     leaveNoteField(from as HTMLElement)
   if (!pressed?.action || event.repeat || event.defaultPrevented) return
-  if (from.closest(textInputSelector()) || document.querySelector(openDialogSelector)) return
+  if (from.closest(textInputSelector) || document.querySelector(openDialogSelector)) return
   if (pressed.action === 'keys') {
     event.preventDefault()
     showShortcutList()

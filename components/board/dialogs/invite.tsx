@@ -34,7 +34,7 @@ export function InviteDialogContent({ address, slug }: { address: string; slug: 
       <div className="invite">
         <QrCode
           text={linkWithCode(address, code)}
-          label={`QR code of ${withoutUrlScheme(address)}`}
+          label={t('QR code of {address}', { address: withoutUrlScheme(address) })}
           className="invite-qr"
         />
         <div className="grid content-center gap-4">

@@ -39,14 +39,14 @@ function PersonRow({ person }: { person: PersonView }): ReactNode {
     <li>
       <PersonName person={person} marksGuests={moderator} />
       <PersonStatus id={id} />
-      {person.table ? <span className="fact text-muted">Table {person.table}</span> : null}
+      {person.table ? <span className="fact text-muted">{t('Table {table}', { table: person.table })}</span> : null}
       {moderates ? <Badge>{t('Moderator')}</Badge> : null}
       {hidden && (moderator || mine) ? (
         <span className="fact text-muted">
           {mine ? t('A moderator hid your name. Others see “Someone”.') : t('Name hidden')}
         </span>
       ) : null}
-      <HideButton what="person" targetId={id} hidden={hidden === true} name={`name: ${name}`} place="people" />
+      <HideButton what="person" targetId={id} hidden={hidden === true} name={name} place="people" />
       {mine ? <GuestNameButton /> : null}
       <PersonActions person={person} mine={mine} />
     </li>
@@ -64,12 +64,8 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
   const remove = () =>
     openDialog({
       kind: 'confirm',
-      title: `Remove ${bidiIsolate(name)}?`,
-      text: `They lose their votes but can still follow along. ${
-        keepsContent
-          ? 'Under the Chatham House Rule, their topics and notes stay.'
-          : 'Their topics and notes stay unless you remove those too. Anonymous topics always stay.'
-      } You can let them back in.`,
+      title: t('Remove {name}?', { name: bidiIsolate(name) }),
+      text: removalText(keepsContent),
       choices: [
         { yes: t('Remove'), command },
         ...(keepsContent
@@ -98,7 +94,7 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
           variant="secondary"
           place="people"
           command={{ type: 'end-moderator', participantId: id }}
-          aria-label={`Remove ${name} as moderator`}
+          aria-label={t('Remove {name} as moderator', { name })}
         >
           {t('Remove as moderator')}
         </CommandButton>
@@ -108,13 +104,13 @@ function PersonActions({ person: { id, name, guest, moderates }, mine }: PersonA
           variant="secondary"
           place="people"
           command={{ type: 'make-moderator', participantId: id }}
-          aria-label={`Make moderator: ${name}`}
+          aria-label={t('Make moderator: {name}', { name })}
         >
           {t('Make moderator')}
         </CommandButton>
       )}
       {mine ? null : (
-        <Button size="small" variant="danger" aria-label={`Remove ${name} from the board`} onClick={remove}>
+        <Button size="small" variant="danger" aria-label={t('Remove {name} from the board', { name })} onClick={remove}>
           {t('Remove')}
         </Button>
       )}
@@ -142,7 +138,7 @@ function RemovedPeople(): ReactNode {
                 variant="secondary"
                 place="people"
                 command={{ type: 'readmit-participant', participantId: person.id }}
-                aria-label={`Let ${person.name} back in`}
+                aria-label={t('Let {name} back in', { name: person.name })}
               >
                 {t('Let back in')}
               </CommandButton>
@@ -152,4 +148,14 @@ function RemovedPeople(): ReactNode {
       </ul>
     </section>
   )
+}
+
+function removalText(keepsContent: boolean): string {
+  return keepsContent
+    ? t(
+        'They lose their votes but can still follow along. Under the Chatham House Rule, their topics and notes stay. You can let them back in.',
+      )
+    : t(
+        'They lose their votes but can still follow along. Their topics and notes stay unless you remove those too. Anonymous topics always stay. You can let them back in.',
+      )
 }

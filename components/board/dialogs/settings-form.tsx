@@ -61,7 +61,7 @@ export function SettingsForm({ close }: { close: () => void }): ReactNode {
       <BoardSettingsFields field={field} values={values} />
       <div className="dialog-foot">
         <Button type="submit" aria-busy={busy}>
-          Save
+          {t('Save')}
           <BusyDots on={busy} />
         </Button>
         <Button variant="secondary" onClick={close}>

@@ -1,11 +1,16 @@
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /** The groups of the shortcuts dialog, in order. */
-export const shortcutGroups = perLanguage(
-  () => [t('Topics'), t('Voting'), t('Discussion'), t('Everywhere'), t('Timer'), t('Moderating')] as const,
-)
-export type ShortcutGroup = ReturnType<typeof shortcutGroups>[number]
+export const shortcutGroups = perLanguage(() => ({
+  topics: t('Topics'),
+  voting: t('Voting'),
+  discussion: t('Discussion'),
+  everywhere: t('Everywhere'),
+  timer: t('Timer'),
+  moderating: t('Moderating'),
+}))
+export type ShortcutGroup = keyof ReturnType<typeof shortcutGroups>
 
 /**
  * A keyboard shortcut. It clicks the button whose `data-key` equals `action`, looking in the focused topic card first
@@ -25,47 +30,51 @@ export type Shortcut = {
 
 /** All shortcuts. Those that change the phase need Shift, to avoid accidents. */
 export const shortcuts = perLanguage((): readonly Shortcut[] => [
-  { group: t('Topics'), key: 'j', action: 'next-card', description: t('Go to the next topic') },
-  { group: t('Topics'), key: 'k', action: 'last-card', description: t('Go to the previous topic') },
-  { group: t('Topics'), key: 'p', action: 'propose', description: t('Propose a topic') },
-  { group: t('Voting'), key: 'v', action: 'vote', inCard: true, description: t('Vote for the selected topic') },
+  { group: 'topics', key: 'j', action: 'next-card', description: t('Go to the next topic') },
+  { group: 'topics', key: 'k', action: 'last-card', description: t('Go to the previous topic') },
+  { group: 'topics', key: 'p', action: 'propose', description: t('Propose a topic') },
+  { group: 'voting', key: 'v', action: 'vote', inCard: true, description: t('Vote for the selected topic') },
   {
-    group: t('Voting'),
+    group: 'voting',
     key: 'v',
     shift: true,
     action: 'unvote',
     inCard: true,
     description: t('Take back a vote from it'),
   },
-  { group: t('Voting'), key: 'd', action: 'done', description: t('I’m done voting (on or off)') },
-  { group: t('Discussion'), key: 'h', action: 'hand', description: t('Raise or lower your hand') },
-  { group: t('Discussion'), key: 'l', action: 'line', description: t('Add a note') },
-  { group: t('Discussion'), key: t('Esc'), description: t('Leave the note, to vote or raise your hand') },
-  { group: t('Discussion'), key: '1', action: 'thumb-up', description: t('Thumb up: more time') },
-  { group: t('Discussion'), key: '2', action: 'thumb-sideways', description: t('Thumb sideways: either is fine') },
-  { group: t('Discussion'), key: '3', action: 'thumb-down', description: t('Thumb down: move on') },
-  { group: t('Timer'), key: 'g', action: 'go', description: t('Start, pause, or resume'), only: 'run' },
-  { group: t('Timer'), key: '+', action: 'minute-more', description: t('Add a minute'), only: 'run' },
-  { group: t('Timer'), key: '-', action: 'minute-less', description: t('Take off a minute'), only: 'run' },
-  { group: t('Timer'), key: 'e', action: 'end', description: t('Start the thumb vote now'), only: 'run' },
-  { group: t('Timer'), key: 'c', action: 'continue', description: t('Give the topic more time'), only: 'run' },
-  { group: t('Timer'), key: 'x', action: 'hold', description: t('Stop the countdown'), only: 'run' },
-  { group: t('Timer'), key: 'n', action: 'next', description: t('Go on to the next topic'), only: 'run' },
-  { group: t('Timer'), key: 'a', action: 'park', description: t('Park the topic'), only: 'moderate' },
-  { group: t('Moderating'), key: 'f', action: 'floor', description: t('Call on the next speaker'), only: 'run' },
-  { group: t('Moderating'), key: 'z', action: 'undo', description: t('Undo the last action'), only: 'run' },
+  { group: 'voting', key: 'd', action: 'done', description: t('I’m done voting (on or off)') },
+  { group: 'discussion', key: 'h', action: 'hand', description: t('Raise or lower your hand') },
+  { group: 'discussion', key: 'l', action: 'line', description: t('Add a note') },
   {
-    group: t('Moderating'),
+    group: 'discussion',
+    key: tIn('keyboard key', 'Esc'),
+    description: t('Leave the note, to vote or raise your hand'),
+  },
+  { group: 'discussion', key: '1', action: 'thumb-up', description: t('Thumb up: more time') },
+  { group: 'discussion', key: '2', action: 'thumb-sideways', description: t('Thumb sideways: either is fine') },
+  { group: 'discussion', key: '3', action: 'thumb-down', description: t('Thumb down: move on') },
+  { group: 'timer', key: 'g', action: 'go', description: t('Start, pause, or resume'), only: 'run' },
+  { group: 'timer', key: '+', action: 'minute-more', description: t('Add a minute'), only: 'run' },
+  { group: 'timer', key: '-', action: 'minute-less', description: t('Take off a minute'), only: 'run' },
+  { group: 'timer', key: 'e', action: 'end', description: t('Start the thumb vote now'), only: 'run' },
+  { group: 'timer', key: 'c', action: 'continue', description: t('Give the topic more time'), only: 'run' },
+  { group: 'timer', key: 'x', action: 'hold', description: t('Stop the countdown'), only: 'run' },
+  { group: 'timer', key: 'n', action: 'next', description: t('Go on to the next topic'), only: 'run' },
+  { group: 'timer', key: 'a', action: 'park', description: t('Park the topic'), only: 'moderate' },
+  { group: 'moderating', key: 'f', action: 'floor', description: t('Call on the next speaker'), only: 'run' },
+  { group: 'moderating', key: 'z', action: 'undo', description: t('Undo the last action'), only: 'run' },
+  {
+    group: 'moderating',
     key: 'm',
     action: 'move',
     inCard: true,
     description: t('Grab the selected topic'),
     only: 'moderate',
   },
-  { group: t('Moderating'), key: '↑ ↓', description: t('Move the topic you grabbed'), only: 'moderate' },
-  { group: t('Moderating'), key: t('Home'), description: t('Move it to the top'), only: 'moderate' },
+  { group: 'moderating', key: '↑ ↓', description: t('Move the topic you grabbed'), only: 'moderate' },
+  { group: 'moderating', key: tIn('keyboard key', 'Home'), description: t('Move it to the top'), only: 'moderate' },
   {
-    group: t('Moderating'),
+    group: 'moderating',
     key: 'c',
     shift: true,
     action: 'phase-collecting',
@@ -73,7 +82,7 @@ export const shortcuts = perLanguage((): readonly Shortcut[] => [
     only: 'moderate',
   },
   {
-    group: t('Moderating'),
+    group: 'moderating',
     key: 'b',
     shift: true,
     action: 'phase-voting',
@@ -81,7 +90,7 @@ export const shortcuts = perLanguage((): readonly Shortcut[] => [
     only: 'moderate',
   },
   {
-    group: t('Moderating'),
+    group: 'moderating',
     key: 'd',
     shift: true,
     action: 'phase-discussing',
@@ -89,25 +98,25 @@ export const shortcuts = perLanguage((): readonly Shortcut[] => [
     only: 'moderate',
   },
   {
-    group: t('Moderating'),
+    group: 'moderating',
     key: 'x',
     shift: true,
     action: 'close',
     description: t('Close the board (asks first)'),
     only: 'moderate',
   },
-  { group: t('Moderating'), key: 's', action: 'settings', description: t('Board settings'), only: 'moderate' },
-  { group: t('Everywhere'), key: 'w', action: 'people', description: t('See who’s here') },
-  { group: t('Everywhere'), key: 'i', action: 'invite', description: t('Invite people') },
-  { group: t('Everywhere'), key: 'o', action: 'acts', description: t('Moderator log') },
-  { group: t('Everywhere'), key: 't', action: 'signals', description: t('Sounds and alerts') },
-  { group: t('Everywhere'), key: '?', action: 'keys', description: t('Show these shortcuts') },
+  { group: 'moderating', key: 's', action: 'settings', description: t('Board settings'), only: 'moderate' },
+  { group: 'everywhere', key: 'w', action: 'people', description: t('See who’s here') },
+  { group: 'everywhere', key: 'i', action: 'invite', description: t('Invite people') },
+  { group: 'everywhere', key: 'o', action: 'acts', description: t('Moderator log') },
+  { group: 'everywhere', key: 't', action: 'signals', description: t('Sounds and alerts') },
+  { group: 'everywhere', key: '?', action: 'keys', description: t('Show these shortcuts') },
 ])
 
 /** The key labels to display for a shortcut, such as `['Shift', 'V']`. */
 export function keyLabelsOf({ key, shift }: Pick<Shortcut, 'key' | 'shift'>): string[] {
   const cap = key.length === 1 ? key.toUpperCase() : key
-  return shift ? [t('Shift'), cap] : [cap]
+  return shift ? [tIn('keyboard key', 'Shift'), cap] : [cap]
 }
 
 export type ShortcutKeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey'>
@@ -130,14 +139,15 @@ export function findShortcut({
   )
 }
 
-const storageKey = () => 'quorum board keys'
+// Not translated: a key.
+const storageKey = 'quorum board keys'
 /** The on/off setting for shortcuts, used only in browsers without localStorage. */
 let enabledInMemory = true
 
 /** Whether shortcuts are on in this browser. Voice control may trigger them, so they can be turned off (WCAG 2.1.4). */
 export function areShortcutsEnabled(): boolean {
   try {
-    return localStorage.getItem(storageKey()) !== 'off'
+    return localStorage.getItem(storageKey) !== 'off'
   } catch {
     return enabledInMemory
   }
@@ -146,8 +156,8 @@ export function areShortcutsEnabled(): boolean {
 export function setShortcutsEnabled(on: boolean): void {
   enabledInMemory = on
   try {
-    if (on) localStorage.removeItem(storageKey())
-    else localStorage.setItem(storageKey(), 'off')
+    if (on) localStorage.removeItem(storageKey)
+    else localStorage.setItem(storageKey, 'off')
   } catch {
     // Without localStorage, shortcuts are on again after a reload.
   }

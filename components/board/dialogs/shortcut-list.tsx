@@ -15,12 +15,12 @@ export function ShortcutList(): ReactNode {
   return (
     <>
       <div className="keys-groups">
-        {shortcutGroups().map((group) => {
+        {Object.entries(shortcutGroups()).map(([group, heading]) => {
           const keys = shown.filter((key) => key.group === group)
           if (keys.length === 0) return null
           return (
-            <section key={group} aria-label={group}>
-              <h3 className="text-lead">{group}</h3>
+            <section key={group} aria-label={heading}>
+              <h3 className="text-lead">{heading}</h3>
               <dl className="keys">
                 {keys.map((key) => (
                   <div key={key.description}>

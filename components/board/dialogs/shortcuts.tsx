@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect } from 'react'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 import { handleShortcut } from './handle-shortcut.ts'
 
 /** Listens for the board's keyboard shortcuts. Renders the button that lists them, except on touch-only devices. */
@@ -16,8 +17,7 @@ export function BoardShortcuts(): ReactNode {
   return (
     <p className="board-keys needs-script">
       <Button size="small" variant="quiet" data-key="keys" onClick={() => openDialog({ kind: 'keys' })}>
-        Shortcuts
-        <kbd>?</kbd>
+        {t('Shortcuts')} <kbd>?</kbd>
       </Button>
     </p>
   )

@@ -26,6 +26,7 @@ export function findTimerAlertDueBetween(before: number, now: number, lengthSeco
   return minute && lengthSeconds > shortTimerSeconds ? 'minute' : null
 }
 
+// Not translated: a key.
 const storageKeyOf = (alertKind: AlertKind) => `quorum board ${alertKind}`
 
 /** Whether the user turned this alert on in this browser. All are off by default. */

@@ -3,7 +3,6 @@ import type { ActView } from '#lib/board/view/moderator-log'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { bidiIsolate } from './labels-and-formatting.ts'
 
 /** Absences shorter than this get no "While you were away" notice. */
@@ -65,7 +64,7 @@ function describeVoteReset(before: SeenView, { acts, voting, settings }: BoardVi
   if (!voting) return { text: t('Votes were reset.'), isStillTrue: isStillReset }
   const { votesEach } = settings
   return {
-    text: `Votes were reset. You have ${formatCount(votesEach, 'new vote')}.`,
+    text: t('Votes were reset. You have {count, plural, one {# new vote} other {# new votes}}.', { count: votesEach }),
     isStillTrue: (view, me) => isStillReset(view) && view.voting && (me?.votesLeft ?? votesEach) === votesEach,
   }
 }
@@ -77,7 +76,10 @@ function describeDiscussedTopics(before: SeenView, after: BoardView): MissedLine
     after.topics.filter(({ id, status }) => status === to && was.get(id) !== to)
   const done = changedTo('discussed')
   const now = changedTo('discussing').find(({ id }) => id === after.current?.topicId)
-  const text = [done.length > 0 && `${summarizeTopicTitles(done)} discussed.`, now && `Now it’s ${quotedTitleOf(now)}.`]
+  const text = [
+    done[0] && discussedText(done[0], done.length - 1),
+    now && t('Now it’s “{title}”.', { title: bidiIsolate(now.title) }),
+  ]
     .filter(Boolean)
     .join(' ')
   const mentioned = now ? [...done, now] : done
@@ -86,14 +88,19 @@ function describeDiscussedTopics(before: SeenView, after: BoardView): MissedLine
   return text ? { text, isStillTrue } : null
 }
 
-function summarizeTopicTitles(topics: readonly TopicView[]): string {
-  const [first, ...more] = topics
-  if (!first) return ''
-  if (more.length === 0) return `${quotedTitleOf(first)} was`
-  return `${quotedTitleOf(first)} and ${formatCount(more.length, 'more topic')} were`
+function discussedText(first: TopicView, more: number): string {
+  const title = bidiIsolate(first.title)
+  return more === 0
+    ? t('“{title}” was discussed.', { title })
+    : t('“{title}” and {more, plural, one {# more topic} other {# more topics}} were discussed.', { title, more })
 }
 
-const quotedTitleOf = ({ title }: TopicView) => `“${bidiIsolate(title)}”`
+function proposedText(first: TopicView, more: number): string {
+  const title = bidiIsolate(first.title)
+  return more === 0
+    ? t('“{title}” was proposed.', { title })
+    : t('“{title}” and {more, plural, one {# more topic} other {# more topics}} were proposed.', { title, more })
+}
 
 /** The line about new notes. It counts decisions, actions and takeaways or, if there are none, all new notes. */
 function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null {
@@ -101,11 +108,15 @@ function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null
   const added = after.lines.filter(({ id }) => !known.has(id))
   if (added.length === 0) return null
   const count = (kind: string) => added.filter((line) => line.kind === kind).length
-  const kinds = ['decision', 'action', 'takeaway'] as const
-  const agreed = kinds.flatMap((kind) => (count(kind) > 0 ? [formatCount(count(kind), kind)] : []))
-  const plain = `${formatCount(added.length, 'note')} ${added.length === 1 ? 'was' : 'were'} added.`
+  const [decisions, actions, takeaways] = [count('decision'), count('action'), count('takeaway')]
+  const agreed = [
+    decisions && t('{count, plural, one {# decision} other {# decisions}}', { count: decisions }),
+    actions && t('{count, plural, one {# action} other {# actions}}', { count: actions }),
+    takeaways && t('{count, plural, one {# takeaway} other {# takeaways}}', { count: takeaways }),
+  ].filter(Boolean)
+  const plain = t('{count, plural, one {# note was added.} other {# notes were added.}}', { count: added.length })
   return {
-    text: agreed.length > 0 ? `New in the notes: ${agreed.join(', ')}.` : plain,
+    text: agreed.length > 0 ? t('New in the notes: {list}.', { list: agreed.join(', ') }) : plain,
     isStillTrue: ({ lines }) => isItemVisibilityUnchanged(added, lines),
   }
 }
@@ -113,9 +124,9 @@ function describeNewNotes(before: SeenView, after: BoardView): MissedLine | null
 function describeNewTopics(before: SeenView, after: BoardView): MissedLine | null {
   const known = new Set(before.topics.flatMap(({ id, merged = [] }) => [id, ...merged.map((other) => other.id)]))
   const added = after.topics.filter(({ id, secret, hidden }) => !known.has(id) && !secret && !hidden)
-  return added.length > 0
+  return added[0]
     ? {
-        text: `${summarizeTopicTitles(added)} proposed.`,
+        text: proposedText(added[0], added.length - 1),
         isStillTrue: ({ topics }) => isItemVisibilityUnchanged(added, topics),
       }
     : null

@@ -1,11 +1,10 @@
 import type { LineKind, Phase, ThumbValue } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
 import { formatMonthAndDay } from '#lib/date-format'
-import { perLanguage } from '#lib/language'
+import { perLanguage, siteLanguage } from '#lib/language'
 import { asWebUrl } from '#lib/markdown/urls'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { cutAtWord } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 
 /** Wraps user text in Unicode isolates, so that its direction does not affect the text around it. */
 export function bidiIsolate(text: string): string {
@@ -25,13 +24,18 @@ export function formatMinutesSeconds(ms: number): string {
 export function spokenDurationText(ms: number): string {
   const seconds = Math.max(0, Math.ceil(ms / 1000))
   const minutes = Math.floor(seconds / 60)
-  const parts = [minutes > 0 && formatCount(minutes, 'minute'), seconds % 60 > 0 && formatCount(seconds % 60, 'second')]
-  return parts.filter(Boolean).join(' ') || 'no time'
+  const parts = [
+    minutes > 0 && t('{count, plural, one {# minute} other {# minutes}}', { count: minutes }),
+    seconds % 60 > 0 && t('{count, plural, one {# second} other {# seconds}}', { count: seconds % 60 }),
+  ]
+  return parts.filter(Boolean).join(' ') || tIn('duration', 'no time')
 }
 
 /** Formats a duration: "5 minutes" for whole minutes, otherwise like "4:30". */
 export function durationText(seconds: number): string {
-  return seconds % 60 === 0 ? formatCount(seconds / 60, 'minute') : formatMinutesSeconds(seconds * 1000)
+  return seconds % 60 === 0
+    ? t('{count, plural, one {# minute} other {# minutes}}', { count: seconds / 60 })
+    : formatMinutesSeconds(seconds * 1000)
 }
 
 export const phaseNames = perLanguage(
@@ -44,10 +48,28 @@ export const phaseNames = perLanguage(
 )
 
 export const thumbChoices = perLanguage(
-  (): readonly { value: ThumbValue; sign: string; word: string; accessibleLabel: string }[] => [
-    { value: 'up', sign: '▲', word: t('More time'), accessibleLabel: t('Thumb up: more time') },
-    { value: 'sideways', sign: '▬', word: t('Either'), accessibleLabel: t('Thumb sideways: either is fine') },
-    { value: 'down', sign: '▼', word: t('Move on'), accessibleLabel: t('Thumb down: move on') },
+  (): readonly { value: ThumbValue; sign: string; word: string; tallyWord: string; accessibleLabel: string }[] => [
+    {
+      value: 'up',
+      sign: '▲',
+      word: t('More time'),
+      tallyWord: tIn('after a number of thumbs', 'more time'),
+      accessibleLabel: t('Thumb up: more time'),
+    },
+    {
+      value: 'sideways',
+      sign: '▬',
+      word: t('Either'),
+      tallyWord: tIn('after a number of thumbs', 'either'),
+      accessibleLabel: t('Thumb sideways: either is fine'),
+    },
+    {
+      value: 'down',
+      sign: '▼',
+      word: t('Move on'),
+      tallyWord: tIn('after a number of thumbs', 'move on'),
+      accessibleLabel: t('Thumb down: move on'),
+    },
   ],
 )
 
@@ -63,7 +85,7 @@ export const noteKindLabels = perLanguage(
 
 /** The owner and due date of an action, such as "Ana, due December 1". Empty if it has neither. */
 export function ownerAndDueText(owner: string | undefined, due: string | undefined): string {
-  return [owner && bidiIsolate(owner), due && `due ${formatMonthAndDay(new Date(due), 'UTC')}`]
+  return [owner && bidiIsolate(owner), due && t('due {date}', { date: formatMonthAndDay(new Date(due), 'UTC') })]
     .filter(Boolean)
     .join(', ')
 }
@@ -78,10 +100,10 @@ export function withoutUrlScheme(address: string): string {
   return address.replace(/^https?:\/\//i, '')
 }
 
-export const manualOrderSuffix = () => ' · in the moderator’s order'
+export const manualOrderSuffix = () => ` · ${t('in the moderator’s order')}`
 
 export function capitalizeFirst(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
+  return text.charAt(0).toLocaleUpperCase(siteLanguage()) + text.slice(1)
 }
 
 /** The beginning of long details, on one line and without Markdown. Null for details short enough to show in full. */
@@ -99,7 +121,10 @@ export function detailsExcerptOf(details: string, longest = 100): string | null 
 
 /** The hint that says who will see a vote, shown before voting. Undefined if votes are visible and anonymous. */
 export function voteVisibilityText(hidden: boolean, named: boolean): string | undefined {
-  if (hidden) return `Votes are hidden until voting ends${named ? ', then shown with names' : ''}`
+  if (hidden)
+    return named
+      ? t('Votes are hidden until voting ends, then shown with names')
+      : t('Votes are hidden until voting ends')
   return named ? t('Votes are shown with names') : undefined
 }
 
@@ -110,3 +135,10 @@ export function linkWithCode(address: string, code: string | undefined): string 
 
 /** The admission code in two halves, which are easier to read aloud. */
 export const formatAdmissionCode = (code: string): string => `${code.slice(0, 5)}-${code.slice(5)}`
+
+export const voteCountText = (count: number): string => t('{count, plural, one {# vote} other {# votes}}', { count })
+
+export function timeLeftText(ms: number, paused = false): string {
+  const duration = spokenDurationText(ms)
+  return paused ? t('{duration} left, paused.', { duration }) : t('{duration} left.', { duration })
+}

@@ -10,6 +10,7 @@ export type LastSeenOptions = { who(): Id | undefined; boardId: Id; view(): Boar
  * reloaded page compares the stored board with the current one to show what the user missed.
  */
 export function createLastSeenBoardStore(gap: DisconnectionTracker, { boardId, who, view }: LastSeenOptions) {
+  // Not translated: a key.
   const name = (): string => draftKey(who() ?? '', `seen ${boardId}`)
 
   function save(): void {

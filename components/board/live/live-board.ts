@@ -63,6 +63,7 @@ export function createBoardLive(
     onRefused: ({ place, command }, refusal) => store.refuse(place, membership.handleRefusal(refusal), command),
     onSaved: syncAfterSave,
     storage: server.practice ? null : tabStorage(),
+    // Not translated: a key.
     keys: () => viewerIdsOf(store.server().me, store.get().viewer).map((who) => `board ${boardId} ${who}`),
   })
 

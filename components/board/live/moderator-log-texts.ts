@@ -1,104 +1,171 @@
 import type { ActKind } from '#lib/board/decide/moderator-log'
 import type { ActView } from '#lib/board/view/moderator-log'
-import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import type { BoardIndex } from './board-lookup-maps.ts'
 import { bidiIsolate } from './labels-and-formatting.ts'
-
-/** The text for each kind of log entry. The person's name goes before it, and `…` stands for a topic or person. */
-const logTemplates = perLanguage(
-  () =>
-    ({
-      'phase-collecting': 'went back to collecting topics',
-      'phase-voting': 'started voting',
-      'phase-discussing': 'started the discussion',
-      'phase-closed': 'closed the board',
-      reopen: 'reopened the board',
-      'start-clock': 'set a timer',
-      'stop-clock': 'stopped the timer',
-      'change-settings': 'changed the settings',
-      'show-votes': 'revealed the votes',
-      'hide-votes': 'hid the votes',
-      'lock-board': 'locked the board',
-      'unlock-board': 'unlocked the board',
-      'renew-code': 'changed the board code',
-      'fresh-ballots': 'reset the votes',
-      'set-paper-voters': 'changed the number of paper voters',
-      'set-paper-votes': 'entered paper votes for …',
-      'remove-topic': 'removed …',
-      'park-topic': 'parked …',
-      'unpark-topic': 'brought back …',
-      'move-topic': 'moved …',
-      'merge-topics': 'merged … with another topic',
-      'unmerge-topic': 'unmerged …',
-      'name-table': 'changed the name of a table',
-      'set-tables': 'changed the number of tables',
-      'start-topic': 'started …',
-      'pause-timebox': 'paused the timer',
-      'resume-timebox': 'resumed the timer',
-      'extend-timebox': 'added time',
-      'shorten-timebox': 'shortened the timer',
-      'end-timebox': 'started the thumb vote',
-      'continue-topic': 'gave the topic more time',
-      'finish-topic': 'finished the topic',
-      'hold-outcome': 'stopped the countdown',
-      'vote-continued': 'added time to …',
-      'vote-moved-on': 'finished …',
-      'take-over': 'took over as acting moderator',
-      'moderator-back': t('A moderator is back, so … is no longer acting moderator'),
-      'drop-topic': 'dropped …',
-      'drop-topics': 'dropped all open topics',
-      'carry-topic': 'carried … over',
-      'carry-topics': 'carried over all open topics',
-      'remove-participant': 'removed … from the board',
-      'readmit-participant': 'let … back in',
-      'make-moderator': 'made … a moderator',
-      'end-moderator': 'removed … as moderator',
-      'remove-line': 'removed a note',
-      'hide-topic': 'hid …',
-      'hide-line': 'hid a note',
-      'hide-person': 'hid the name of …',
-      'restore-topic': 'unhid …',
-      'restore-line': 'unhid a note',
-      'restore-person': 'unhid the name of …',
-    }) as const satisfies Record<ActKind, string>,
-)
-
-export function hasLogTemplate(kind: string): kind is ActKind {
-  return Object.hasOwn(logTemplates(), kind)
-}
 
 type NameIndex = Pick<BoardIndex, 'topics' | 'people'>
 
 /** A log entry as a sentence, such as "Mo started “Tea”". Uses only names that this viewer may see. */
 export function logEntryText(
-  act: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>,
+  { kind, by, target, table }: Pick<ActView, 'kind' | 'by' | 'target' | 'table'>,
   named: NameIndex,
   meId?: string,
 ): string {
-  const { kind, by, target, table } = act
-  const unnamed = table ? t('Someone') : t('A moderator')
-  const who = kind.startsWith('vote-') ? t('The vote') : by === meId ? t('You') : personNameOf(by, named, unnamed)
-  if (kind === 'moderator-back')
-    return logTemplates()[kind].replace('…', () => logEntryTargetNameOf(kind, target, named))
-  const what = hasLogTemplate(kind) ? logTemplates()[kind] : 'did something'
-  return `${who} ${what.replace('…', () => logEntryTargetNameOf(kind, target, named))}${table ? ` at table ${table}` : ''}`
+  const sentence = sentenceOf(kind as ActKind, {
+    byYou: by === meId,
+    name: personNameOf(by, named) ?? (table ? t('Someone') : t('A moderator')),
+    topic: quotedTitleOf(target, named) ?? tIn('in place of a title', 'a topic'),
+    person: personNameOf(target, named) ?? tIn('in place of the person in a log entry', 'someone'),
+  })
+  return table ? `${sentence} · ${t('table {table}', { table })}` : sentence
 }
 
 export function undoneByText({ undoneBy }: Pick<ActView, 'undoneBy'>, named: NameIndex, meId?: string): string {
-  if (!undoneBy) return 'undone'
-  return `undone by ${undoneBy === meId ? 'you' : personNameOf(undoneBy, named, 'a moderator')}`
+  if (!undoneBy) return t('undone')
+  if (undoneBy === meId) return t('undone by you')
+  const name = personNameOf(undoneBy, named)
+  return name ? t('undone by {name}', { name }) : t('undone by a moderator')
 }
 
-function personNameOf(id: string | null, { people }: NameIndex, other: string): string {
+function personNameOf(id: string | null, { people }: NameIndex): string | null {
   const name = people.get(id ?? '')?.name
-  return name ? bidiIsolate(name) : other
+  return name ? bidiIsolate(name) : null
 }
 
-function logEntryTargetNameOf(kind: string, target: string | null, named: NameIndex): string {
-  const topic = named.topics.get(target ?? '')
-  const title = topic?.secret ? undefined : topic?.title
-  if (title) return `“${bidiIsolate(title)}”`
-  const aboutTopic = kind.includes('topic') || kind.includes('votes') || kind.startsWith('vote-')
-  return aboutTopic ? 'a topic' : personNameOf(target, named, 'someone')
+function quotedTitleOf(id: string | null, { topics }: NameIndex): string | null {
+  const topic = topics.get(id ?? '')
+  return topic && !topic.secret ? t('“{title}”', { title: bidiIsolate(topic.title) }) : null
+}
+
+/** `name` is who acted. `topic` or `person` is their target. */
+type Entry = { byYou: boolean; name: string; topic: string; person: string }
+
+function sentenceOf(kind: ActKind, { byYou, name, topic, person }: Entry): string {
+  switch (kind) {
+    case 'phase-collecting':
+      return byYou ? t('You went back to collecting topics') : t('{name} went back to collecting topics', { name })
+    case 'phase-voting':
+      return byYou ? t('You started voting') : t('{name} started voting', { name })
+    case 'phase-discussing':
+      return byYou ? t('You started the discussion') : t('{name} started the discussion', { name })
+    case 'phase-closed':
+      return byYou ? t('You closed the board') : t('{name} closed the board', { name })
+    case 'reopen':
+      return byYou ? t('You reopened the board') : t('{name} reopened the board', { name })
+    case 'start-clock':
+      return byYou ? t('You set a timer') : t('{name} set a timer', { name })
+    case 'stop-clock':
+      return byYou ? t('You stopped the timer') : t('{name} stopped the timer', { name })
+    case 'change-settings':
+      return byYou ? t('You changed the settings') : t('{name} changed the settings', { name })
+    case 'show-votes':
+      return byYou ? t('You revealed the votes') : t('{name} revealed the votes', { name })
+    case 'hide-votes':
+      return byYou ? t('You hid the votes') : t('{name} hid the votes', { name })
+    case 'lock-board':
+      return byYou ? t('You locked the board') : t('{name} locked the board', { name })
+    case 'unlock-board':
+      return byYou ? t('You unlocked the board') : t('{name} unlocked the board', { name })
+    case 'renew-code':
+      return byYou ? t('You changed the board code') : t('{name} changed the board code', { name })
+    case 'fresh-ballots':
+      return byYou ? t('You reset the votes') : t('{name} reset the votes', { name })
+    case 'set-paper-voters':
+      return byYou
+        ? t('You changed the number of paper voters')
+        : t('{name} changed the number of paper voters', { name })
+    case 'set-paper-votes':
+      return byYou
+        ? t('You entered paper votes for {topic}', { topic })
+        : t('{name} entered paper votes for {topic}', { name, topic })
+    case 'remove-topic':
+      return byYou ? t('You removed {topic}', { topic }) : t('{name} removed {topic}', { name, topic })
+    case 'park-topic':
+      return byYou ? t('You parked {topic}', { topic }) : t('{name} parked {topic}', { name, topic })
+    case 'unpark-topic':
+      return byYou ? t('You brought back {topic}', { topic }) : t('{name} brought back {topic}', { name, topic })
+    case 'move-topic':
+      return byYou ? t('You moved {topic}', { topic }) : t('{name} moved {topic}', { name, topic })
+    case 'merge-topics':
+      return byYou
+        ? t('You merged {topic} with another topic', { topic })
+        : t('{name} merged {topic} with another topic', { name, topic })
+    case 'unmerge-topic':
+      return byYou ? t('You unmerged {topic}', { topic }) : t('{name} unmerged {topic}', { name, topic })
+    case 'name-table':
+      return byYou ? t('You changed the name of a table') : t('{name} changed the name of a table', { name })
+    case 'set-tables':
+      return byYou ? t('You changed the number of tables') : t('{name} changed the number of tables', { name })
+    case 'start-topic':
+      return byYou ? t('You started {topic}', { topic }) : t('{name} started {topic}', { name, topic })
+    case 'pause-timebox':
+      return byYou ? t('You paused the timer') : t('{name} paused the timer', { name })
+    case 'resume-timebox':
+      return byYou ? t('You resumed the timer') : t('{name} resumed the timer', { name })
+    case 'extend-timebox':
+      return byYou ? t('You added time') : t('{name} added time', { name })
+    case 'shorten-timebox':
+      return byYou ? t('You shortened the timer') : t('{name} shortened the timer', { name })
+    case 'end-timebox':
+      return byYou ? t('You started the thumb vote') : t('{name} started the thumb vote', { name })
+    case 'continue-topic':
+      return byYou ? t('You gave the topic more time') : t('{name} gave the topic more time', { name })
+    case 'finish-topic':
+      return byYou ? t('You finished the topic') : t('{name} finished the topic', { name })
+    case 'hold-outcome':
+      return byYou ? t('You stopped the countdown') : t('{name} stopped the countdown', { name })
+    case 'vote-continued':
+      return t('The vote added time to {topic}', { topic })
+    case 'vote-moved-on':
+      return t('The vote finished {topic}', { topic })
+    case 'take-over':
+      return byYou ? t('You took over as acting moderator') : t('{name} took over as acting moderator', { name })
+    case 'drop-topic':
+      return byYou ? t('You dropped {topic}', { topic }) : t('{name} dropped {topic}', { name, topic })
+    case 'drop-topics':
+      return byYou ? t('You dropped all open topics') : t('{name} dropped all open topics', { name })
+    case 'carry-topic':
+      return byYou ? t('You carried {topic} over', { topic }) : t('{name} carried {topic} over', { name, topic })
+    case 'carry-topics':
+      return byYou ? t('You carried over all open topics') : t('{name} carried over all open topics', { name })
+    case 'remove-participant':
+      return byYou
+        ? t('You removed {person} from the board', { person })
+        : t('{name} removed {person} from the board', { name, person })
+    case 'readmit-participant':
+      return byYou ? t('You let {person} back in', { person }) : t('{name} let {person} back in', { name, person })
+    case 'make-moderator':
+      return byYou
+        ? t('You made {person} a moderator', { person })
+        : t('{name} made {person} a moderator', { name, person })
+    case 'end-moderator':
+      return byYou
+        ? t('You removed {person} as moderator', { person })
+        : t('{name} removed {person} as moderator', { name, person })
+    case 'remove-line':
+      return byYou ? t('You removed a note') : t('{name} removed a note', { name })
+    case 'hide-topic':
+      return byYou ? t('You hid {topic}', { topic }) : t('{name} hid {topic}', { name, topic })
+    case 'hide-line':
+      return byYou ? t('You hid a note') : t('{name} hid a note', { name })
+    case 'hide-person':
+      return byYou
+        ? t('You hid the name of {person}', { person })
+        : t('{name} hid the name of {person}', { name, person })
+    case 'restore-topic':
+      return byYou ? t('You unhid {topic}', { topic }) : t('{name} unhid {topic}', { name, topic })
+    case 'restore-line':
+      return byYou ? t('You unhid a note') : t('{name} unhid a note', { name })
+    case 'restore-person':
+      return byYou
+        ? t('You unhid the name of {person}', { person })
+        : t('{name} unhid the name of {person}', { name, person })
+    case 'moderator-back':
+      return t('A moderator is back, so {person} is no longer acting moderator', { person })
+    default:
+      // A newer server may send a kind that this page doesn't know.
+      kind satisfies never
+      return byYou ? t('You did something') : t('{name} did something', { name })
+  }
 }

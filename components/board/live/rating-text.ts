@@ -1,11 +1,22 @@
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
-import { formatCount } from '#lib/wording'
+import { siteLanguage } from '#lib/language'
+import { t } from '#lib/translation/t'
 
 /** A summary such as "Rated 4.1 out of 5 by 7 people". With too few ratings it gives only their number. */
 export function ratingText(ratings: Ratings): string {
   const { count } = ratings
   const average = averageRatingOf(ratings)
   if (count === 0) return ''
-  if (average !== null) return `Rated ${average.toFixed(1)} out of 5 by ${formatCount(count, 'person', 'people')}`
-  return `${formatCount(count, 'rating')} so far. The average needs ${MIN_RATINGS} ratings.`
+  if (average !== null)
+    return t('Rated {average} out of 5 by {count, plural, one {# person} other {# people}}', {
+      average: formatAverage(average),
+      count,
+    })
+  return t('{count, plural, one {# rating} other {# ratings}} so far. The average needs {min} ratings.', {
+    count,
+    min: MIN_RATINGS,
+  })
 }
+
+const formatAverage = (average: number) =>
+  Number(average.toFixed(1)).toLocaleString(siteLanguage(), { minimumFractionDigits: 1 })

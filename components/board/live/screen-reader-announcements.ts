@@ -1,11 +1,11 @@
+import type { Outcome } from '#lib/board/model/state'
 import { OVERRULE_MS } from '#lib/board/rules/thumb-vote'
-import type { BoardView, Me } from '#lib/board/view/view'
+import type { BoardView, Me, Tally } from '#lib/board/view/view'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 import { votesWereReset } from './changes-while-away.ts'
-import { bidiIsolate, durationText, thumbChoices } from './labels-and-formatting.ts'
-import { inSeconds, thumbVoteDeciderLabel, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
+import { bidiIsolate, durationText } from './labels-and-formatting.ts'
+import { nextExtensionSeconds, thumbVoteOutcomeText } from './thumb-vote-texts.ts'
 
 const phaseTexts = perLanguage(() => ({
   collecting: t('We’re collecting topics.'),
@@ -41,7 +41,9 @@ export function ownRoleChangeAnnouncement(before: Me | null, after: Me | null): 
 
 function tableCountAnnouncement({ tables: was }: BoardView, { tables: is, phase }: BoardView): string | null {
   if (was?.length === is?.length || phase === 'closed') return null
-  return is ? `There are ${is.length} tables now.` : t('We’re back at one table.')
+  return is
+    ? t('{count, plural, one {There is # table now.} other {There are # tables now.}}', { count: is.length })
+    : t('We’re back at one table.')
 }
 
 function actingModeratorAnnouncement(
@@ -51,25 +53,29 @@ function actingModeratorAnnouncement(
   if (was === is || phase === 'closed') return null
   if (is === null) return t('There’s no acting moderator anymore.')
   const name = people.find(({ id }) => id === is)?.name
-  return `${name ? bidiIsolate(name) : 'Someone'} is acting moderator.`
+  return name ? t('{name} is acting moderator.', { name: bidiIsolate(name) }) : t('Someone is acting moderator.')
 }
 
 /** The announcement that votes were reset. Null if they weren't, or if the viewer could see that there were none. */
 function voteResetAnnouncement(before: BoardView, after: BoardView): string | null {
   const any = before.votesHidden || before.topics.some(({ votes = 0 }) => votes > 0)
   return any && votesWereReset(before.acts, after.acts)
-    ? `Votes were reset. Everyone has ${formatCount(after.settings.votesEach, 'new vote')}.`
+    ? t('Votes were reset. Everyone has {count, plural, one {# new vote} other {# new votes}}.', {
+        count: after.settings.votesEach,
+      })
     : null
 }
 
 function phaseAnnouncement(before: BoardView, after: BoardView): string {
   const words = phaseTexts()[after.phase]
   if (before.phase !== 'voting' || after.phase === 'closed') return words
-  return after.votesHidden ? `${words} Votes stay hidden until voting ends.` : `Voting is over. ${words}`
+  return after.votesHidden
+    ? `${words} ${t('Votes stay hidden until voting ends.')}`
+    : `${t('Voting is over.')} ${words}`
 }
 
 function phaseTimerAnnouncement({ clock: was, phase }: BoardView, { clock: is, phase: now }: BoardView): string | null {
-  if (is && is.id !== was?.id) return `Timer set to ${durationText(is.lengthMs / 1000)}.`
+  if (is && is.id !== was?.id) return t('Timer set to {duration}.', { duration: durationText(is.lengthMs / 1000) })
   return was && !is && phase === now ? t('The timer was stopped.') : null
 }
 
@@ -78,29 +84,49 @@ function thumbVoteAnnouncement({ round: was }: BoardView, after: BoardView): str
   const { round: is, current } = after
   if (!is || is.open || was?.id !== is.id) return null
   const stays = current?.roundId === is.id
-  if (!was.open)
-    return stays && was.actsAt !== null && is.actsAt === null
-      ? `The countdown was stopped. The ${thumbVoteDeciderLabel(after)} decides.`
-      : null
+  if (!was.open) return stays && was.actsAt !== null && is.actsAt === null ? countdownStoppedText(after) : null
   const { tally, outcome } = is
-  const counts = thumbChoices().map(({ value, word }) => `${tally?.[value]} ${word.toLowerCase()}`)
-  const acts = is.actsAt === null ? '' : ` ${inSeconds(OVERRULE_MS / 1000)}`
   const parts = [
-    tally && is.thumbs > 0 && `Thumbs: ${counts.join(', ')}.`,
-    stays && outcome && `${thumbVoteOutcomeText(outcome, after)}${acts}.`,
+    tally && is.thumbs > 0 && tallyText(tally),
+    stays &&
+      outcome &&
+      (is.actsAt === null ? `${thumbVoteOutcomeText(outcome, after)}.` : comingOutcomeText(outcome, after)),
   ]
   return parts.filter(Boolean).join(' ') || null
+}
+
+function countdownStoppedText({ tables }: BoardView): string {
+  return tables
+    ? t('The countdown was stopped. The table decides.')
+    : t('The countdown was stopped. The moderator decides.')
+}
+
+function tallyText({ up, sideways, down }: Tally): string {
+  return t('Thumbs: {up} more time, {sideways} either, {down} move on.', { up, sideways, down })
+}
+
+function comingOutcomeText(outcome: Outcome, view: BoardView): string {
+  const seconds = OVERRULE_MS / 1000
+  if (outcome === 'continue')
+    return t('Another {duration} in {seconds, plural, one {# second} other {# seconds}}.', {
+      duration: durationText(nextExtensionSeconds(view)),
+      seconds,
+    })
+  return view.topics.some(({ status }) => status === 'open')
+    ? t('Next topic in {seconds, plural, one {# second} other {# seconds}}.', { seconds })
+    : t('Finish topic in {seconds, plural, one {# second} other {# seconds}}.', { seconds })
 }
 
 function currentTopicAnnouncement(before: BoardView, after: BoardView): string | null {
   const was = before.current
   const is = after.current
-  const title = (topicId: string) => after.topics.find(({ id }) => id === topicId)?.title ?? 'a topic'
-  if (!is) return was && after.phase !== 'closed' ? `Done: ${title(was.topicId)}` : null
+  const title = (topicId: string) =>
+    after.topics.find(({ id }) => id === topicId)?.title ?? tIn('in place of a title', 'a topic')
+  if (!is) return was && after.phase !== 'closed' ? t('Done: {title}', { title: title(was.topicId) }) : null
   const length = durationText(is.timebox.lengthMs / 1000)
-  if (is.topicId !== was?.topicId) return `${length} for: ${title(is.topicId)}`
+  if (is.topicId !== was?.topicId) return t('{duration} for: {title}', { duration: length, title: title(is.topicId) })
   if (is.roundId && !was.roundId) return t('Time’s up. Another sip? Vote with your thumb.')
-  if (is.timebox.id !== was.timebox.id) return `${length} more.`
+  if (is.timebox.id !== was.timebox.id) return t('{duration} more.', { duration: length })
   const paused = is.timebox.endsAt === null
   if (paused === (was.timebox.endsAt === null)) return null
   return paused ? t('The timer is paused.') : t('The timer is running again.')

@@ -275,7 +275,7 @@ export function createBoardStore(first: Snapshot, initialViewer: Viewer, now: ()
     setMissed(lines: readonly MissedLine[]): void {
       const missed = filterStillTrue(lines)
       const texts = missed.map(({ text }) => text).join(' ')
-      setState({ missed, ...(texts && { news: announcement(`While you were away: ${texts}`) }) })
+      setState({ missed, ...(texts && { news: announcement(`${t('While you were away')}: ${texts}`) }) })
     },
     announce: (text: string, kind: AnnouncementKind = 'own'): void => setState({ news: announcement(text, kind) }),
     /** Shows and announces a refusal. If `command` is given, the refusal is cleared once it no longer applies. */

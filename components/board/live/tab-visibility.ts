@@ -116,6 +116,7 @@ export function watchTabVisibility(boardId: Id, callbacks: TabVisibilityCallback
 /** Opens the channel between tabs. Null if the browser lacks BroadcastChannel or blocks site data. */
 function openCrossTabChannel(): BroadcastChannel | null {
   try {
+    // Not translated: a channel name.
     return new BroadcastChannel('quorum tabs')
   } catch {
     return null

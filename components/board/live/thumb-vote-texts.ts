@@ -1,7 +1,6 @@
 import { type Outcome, timeboxSeconds } from '#lib/board/model/state'
 import type { BoardView, RoundView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { durationText } from './labels-and-formatting.ts'
 
 /** How many more votes a thumb vote needs for a quorum, which is more than half of those present. */
@@ -16,13 +15,15 @@ export function thumbVoteTurnoutText({
 }: Pick<RoundView, 'thumbs' | 'headCount' | 'open'>): string {
   if (thumbs + headCount === 0) return t('No one’s here to vote')
   const missing = votesNeededForQuorum({ thumbs, headCount })
-  const voted = `${thumbs} of ${Math.max(headCount, thumbs)} voted`
-  if (missing === 0) return voted
-  return open ? `${voted}, ${missing} more needed` : `${voted}, ${missing} short`
+  const total = Math.max(headCount, thumbs)
+  if (missing === 0) return t('{count} of {total} voted', { count: thumbs, total })
+  return open
+    ? t('{count} of {total} voted, {missing} more needed', { count: thumbs, total, missing })
+    : t('{count} of {total} voted, {missing} short', { count: thumbs, total, missing })
 }
 
 export function thumbVotePrompt(view: Pick<BoardView, 'current' | 'settings'>): string {
-  return `Vote on another ${durationText(nextExtensionSeconds(view))}.`
+  return t('Vote on another {duration}.', { duration: durationText(nextExtensionSeconds(view)) })
 }
 
 /** Explains how a thumb vote is decided. Once a topic reaches its last configured timebox, one thumb down ends it. */
@@ -32,8 +33,8 @@ export function thumbVoteRuleText(view: Pick<BoardView, 'current' | 'settings'>)
     : t('A tie means we move on.')
 }
 
-export function thumbVoteDeciderLabel({ tables }: Pick<BoardView, 'tables'>): string {
-  return tables ? 'table' : 'moderator'
+function whoDecidesText({ tables }: Pick<BoardView, 'tables'>): string {
+  return tables ? t('The table decides') : t('The moderator decides')
 }
 
 export function thumbVoteOutcomeText(
@@ -42,11 +43,11 @@ export function thumbVoteOutcomeText(
 ): string {
   switch (outcome) {
     case 'continue':
-      return `Another ${durationText(nextExtensionSeconds(view))}`
+      return t('Another {duration}', { duration: durationText(nextExtensionSeconds(view)) })
     case 'move-on':
       return endTopicButtonLabel(view)
     case 'undecided':
-      return `Not enough votes, so the ${thumbVoteDeciderLabel(view)} decides`
+      return view.tables ? t('Not enough votes, so the table decides') : t('Not enough votes, so the moderator decides')
   }
 }
 
@@ -56,9 +57,7 @@ export function thumbVoteResultText(
   view: Pick<BoardView, 'current' | 'settings' | 'topics' | 'tables'>,
 ): string {
   const stopped = outcome !== 'undecided' && actsAt === null
-  return outcome === null || stopped
-    ? `The ${thumbVoteDeciderLabel(view)} decides`
-    : thumbVoteOutcomeText(outcome, view)
+  return outcome === null || stopped ? whoDecidesText(view) : thumbVoteOutcomeText(outcome, view)
 }
 
 export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'current' | 'settings'>): number {
@@ -68,5 +67,3 @@ export function nextExtensionSeconds({ current, settings }: Pick<BoardView, 'cur
 export function endTopicButtonLabel({ topics }: Pick<BoardView, 'topics'>): string {
   return topics.some(({ status }) => status === 'open') ? t('Next topic') : t('Finish topic')
 }
-
-export const inSeconds = (seconds: number): string => `in ${formatCount(seconds, 'second')}`

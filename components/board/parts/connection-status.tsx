@@ -5,7 +5,6 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { ConnectionState } from '#components/board/live/event-stream-connection.ts'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 const names = perLanguage(
   (): Record<ConnectionState, string> => ({
@@ -21,7 +20,10 @@ export function ConnectionStatus(): ReactNode {
   const stuck = useBoard((state) => state.stuck)
   const waiting = useBoard((state) => state.pending.filter((item) => item.state !== 'saved').length)
   const away = link === 'reconnecting' || (stuck && waiting > 0)
-  const word = stuck && waiting > 0 ? `Offline: ${formatCount(waiting, 'change')} waiting` : names()[link]
+  const word =
+    stuck && waiting > 0
+      ? t('Offline: {count, plural, one {# change} other {# changes}} waiting', { count: waiting })
+      : names()[link]
   return (
     <span className={away ? 'connection away' : link === 'live' ? 'connection on' : 'connection'}>
       <i aria-hidden="true" />

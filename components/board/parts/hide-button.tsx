@@ -19,17 +19,26 @@ type Props = {
 export function HideButton({ what, targetId, hidden, name, place }: Props): ReactNode {
   const moderator = useBoard(({ me }) => me?.moderator === true)
   if (!moderator) return null
-  const word = hidden ? t('Restore') : t('Hide')
+  const [text, label] = textsOf(what, hidden, name)
   return (
     <CommandButton
       size="small"
       variant="secondary"
       place={place}
       command={{ type: hidden ? 'restore' : 'hide', what, targetId }}
-      aria-label={`${word} ${name}`}
+      aria-label={label}
     >
-      {word}
-      {what === 'person' ? ' name' : null}
+      {text}
     </CommandButton>
   )
+}
+
+function textsOf(what: Hideable, hidden: boolean, name: string): [text: string, label: string] {
+  if (what === 'person')
+    return hidden
+      ? [t('Restore name'), t('Restore name: {name}', { name })]
+      : [t('Hide name'), t('Hide name: {name}', { name })]
+  return hidden
+    ? [t('Restore'), t('Restore {title}', { title: name })]
+    : [t('Hide'), t('Hide {title}', { title: name })]
 }

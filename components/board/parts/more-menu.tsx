@@ -6,14 +6,14 @@ import { Icon } from '#components/ui/icon.tsx'
 import { t } from '#lib/translation/t'
 
 type Props = {
-  name: string
+  label: string
   /** Shows the word "More" beside the dots. */
   labeled?: boolean
   children: ReactNode
 }
 
 /** A dropdown menu. It avoids native popovers, which need iOS 17, and iOS 18.3 to close on an outside tap. */
-export function MoreMenu({ name, labeled, children }: Props): ReactNode {
+export function MoreMenu({ label, labeled, children }: Props): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const button = useRef<HTMLButtonElement>(null)
   const [open, setOpen] = useState(false)
@@ -50,7 +50,7 @@ export function MoreMenu({ name, labeled, children }: Props): ReactNode {
   }
   return (
     <div ref={menu} className="more needs-script">
-      <button ref={button} type="button" aria-label={`More for ${name}`} aria-expanded={open} onClick={toggle}>
+      <button ref={button} type="button" aria-label={label} aria-expanded={open} onClick={toggle}>
         <Icon of={Ellipsis} size={20} />
         {labeled ? <span>{t('More')}</span> : null}
       </button>

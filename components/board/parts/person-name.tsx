@@ -25,7 +25,7 @@ export function PersonName({ person, marksGuests = false }: { person: PersonView
       <PersonAvatar id={person.id} />
       <span>
         <bdi>{name}</bdi>
-        {marksGuests && person.guest ? <span className="text-muted"> (guest)</span> : null}
+        {marksGuests && person.guest ? <span className="text-muted"> {t('(guest)')}</span> : null}
       </span>
     </span>
   )

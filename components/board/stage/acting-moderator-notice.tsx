@@ -26,12 +26,12 @@ export function ActingModeratorNotice(): ReactNode {
   return (
     <div className="board-notice stand-in">
       <p>
-        {away ? `${begun ? 'The moderator has stepped away' : 'No moderator is here right now'}. ` : ''}
+        {away ? `${begun ? t('The moderator has stepped away.') : t('No moderator is here right now.')} ` : ''}
         {away && !deputyId && !may ? whoMayTakeOverText(anybody) : ''}
         {mine
           ? t('You’re the acting moderator until the moderator is back.')
           : deputyId
-            ? `${name ? bidiIsolate(name) : 'Someone'} is the acting moderator.`
+            ? actingModeratorText(name)
             : ''}
       </p>
       {away && may ? (
@@ -48,4 +48,10 @@ function whoMayTakeOverText(anybody: boolean): string {
   return anybody
     ? t('Join the board to take over.')
     : t('Anyone signed in with a seat can take over. After 3 minutes, anyone here can.')
+}
+
+function actingModeratorText(name: string | undefined): string {
+  return name
+    ? t('{name} is the acting moderator.', { name: bidiIsolate(name) })
+    : t('Someone is the acting moderator.')
 }

@@ -7,6 +7,7 @@ import {
   capitalizeFirst,
   formatMinutesSeconds,
   manualOrderSuffix,
+  voteCountText,
 } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
@@ -25,7 +26,6 @@ import type { Current, Timebox } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 import { DiscussionActionBar } from './discussion-action-bar.tsx'
 import { SoundButton } from './sound-button.tsx'
 import { SpeakingQueue } from './speaking-queue.tsx'
@@ -55,7 +55,7 @@ function CurrentTopic({ current, topic }: { current: Current; topic: TopicView }
   const followsTableOne = useBoard(hasNoTableYet)
   const facts = [
     followsTableOne ? t('Discussing now at table 1') : t('Discussing now'),
-    topic.votes !== undefined && formatCount(topic.votes, 'vote'),
+    topic.votes !== undefined && voteCountText(topic.votes),
     author,
     intro,
   ]
@@ -112,12 +112,15 @@ function TimeSpentOnTopic({ current, spentMs }: { current: Current; spentMs: num
   const { timebox, clockStartedAt } = current
   const left = useSecondsLeft(timebox) * 1000
   const running = timebox.endsAt === null || clockStartedAt === null ? 0 : timebox.endsAt - clockStartedAt - left
-  return ` · ${formatMinutesSeconds(spentMs + Math.max(0, running))} so far`
+  return ` · ${t('{duration} so far', { duration: formatMinutesSeconds(spentMs + Math.max(0, running)) })}`
 }
 
 function timeboxText({ number, lengthMs }: Timebox): string {
-  const length = lengthMs % 60_000 === 0 ? `${lengthMs / 60_000}-minute` : formatMinutesSeconds(lengthMs)
-  return `${length} ${number === 1 ? 'timebox' : 'extension'}`
+  const minutes = lengthMs / 60_000
+  if (Number.isInteger(minutes))
+    return number === 1 ? t('{minutes}-minute timebox', { minutes }) : t('{minutes}-minute extension', { minutes })
+  const duration = formatMinutesSeconds(lengthMs)
+  return number === 1 ? t('{duration} timebox', { duration }) : t('{duration} extension', { duration })
 }
 
 function NextTopic(): ReactNode {
@@ -150,12 +153,16 @@ function NextTopic(): ReactNode {
     <div className="stage-top speckled">
       <p className="fact text-muted">
         {anyDiscussed ? t('Up next') : t('Up first')}
-        {next.elsewhere ? ` · from table ${next.elsewhere}` : next.placed ? manualOrderSuffix() : ''}
+        {next.elsewhere
+          ? ` · ${t('from table {table}', { table: next.elsewhere })}`
+          : next.placed
+            ? manualOrderSuffix()
+            : ''}
       </p>
       <h2 id="stage" tabIndex={-1} dir={directionOf(next.title)} className={topicTitleClassOf(next)}>
         {next.title}
       </h2>
-      {next.votes === undefined ? null : <p className="fact text-muted">{formatCount(next.votes, 'vote')}</p>}
+      {next.votes === undefined ? null : <p className="fact text-muted">{voteCountText(next.votes)}</p>}
       {intro ? <p className="fact text-muted">{intro}</p> : null}
       <EmptyCupDrawing className="my-3 w-32" />
       {controls ? <controls.StartTopicButtons topicId={next.id} /> : null}

@@ -6,7 +6,6 @@ import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import type { Current } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { WriteOrSendNoteButton } from './current-topic-notes.tsx'
 import { ownParticipantId, RaiseHandButton } from './raise-hand-button.tsx'
 import { ThumbVoteBar } from './thumb-vote-bar.tsx'
@@ -41,7 +40,9 @@ export function SpeakingQueuePosition({ announces = false }: { announces?: boole
 }
 
 function queuePositionText(hand: number): string {
-  return hand === 1 ? t('You’re next') : `${formatCount(hand - 1, 'person', 'people')} ahead of you`
+  return hand === 1
+    ? t('You’re next')
+    : t('{count, plural, one {# person} other {# people}} ahead of you', { count: hand - 1 })
 }
 
 /** Tells screen readers when the viewer's position in the speaking queue changes. Silent on page load. */
@@ -53,6 +54,9 @@ function useSpeakingTurnAnnouncements(hand: number, speaks: boolean): void {
     last.current = { hand, speaks }
     if (speaks && !before.speaks) store.announce(t('It’s your turn to speak.'))
     else if (hand === 1 && before.hand !== 1) store.announce(t('Your hand is up. You’re next.'))
-    else if (hand > 1 && before.hand === 0) store.announce(`Your hand is up. ${queuePositionText(hand)}.`)
+    else if (hand > 1 && before.hand === 0)
+      store.announce(
+        t('Your hand is up. {count, plural, one {# person} other {# people}} ahead of you.', { count: hand - 1 }),
+      )
   }, [hand, speaks, store])
 }

@@ -14,7 +14,7 @@ import { Icon } from '#components/ui/icon.tsx'
 import type { Current, Id } from '#lib/board/model/state'
 import type { PersonView } from '#lib/board/view/view'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { LastActionWithUndo } from './last-action-with-undo.tsx'
 import { RaiseHandButton, raisedHandsOf } from './raise-hand-button.tsx'
 import { RaiseHandOnBehalfControl } from './raise-hand-for-other.tsx'
@@ -45,7 +45,7 @@ export function MainDiscussionButtons({ current }: { current: Current }): ReactN
           aria-disabled={over || undefined}
           command={{ type: paused ? 'resume-timebox' : 'pause-timebox', timeboxId }}
         >
-          {paused ? t('Resume') : t('Pause')}
+          {paused ? t('Resume') : tIn('verb', 'Pause')}
         </CommandButton>
         <CommandButton data-key="next" place="next" command={{ type: 'finish-topic', timeboxId }}>
           {next}
@@ -71,7 +71,7 @@ function OverruleVoteButtons({ current }: { current: Current }): ReactNode {
         place="clock"
         command={{ type: 'continue-topic', timeboxId }}
       >
-        {realThumbs ? t('More time') : `Add ${durationText(more)}`}
+        {realThumbs ? t('More time') : t('Add {duration}', { duration: durationText(more) })}
       </CommandButton>
       {isCountingDown ? (
         <CommandButton variant="secondary" data-key="hold" place="clock" command={{ type: 'hold-outcome', timeboxId }}>
@@ -149,7 +149,7 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
             command={{ type: 'park-topic', topicId }}
             aria-label={t('Park this topic. You can bring it back later.')}
           >
-            {t('Park')}
+            {tIn('verb', 'Park')}
           </CommandButton>
         ) : null}
         <RaiseHandButton topicId={topicId} variant="quiet" />
@@ -162,17 +162,21 @@ export function SecondaryDiscussionButtons({ current }: { current: Current }): R
 }
 
 const minuteButtons = perLanguage(() => [
-  { seconds: -60, sign: '−1 min', accessibleLabel: 'take off one minute' },
-  { seconds: 60, sign: '+1 min', accessibleLabel: 'add one minute' },
+  { seconds: -60, sign: t('−1 min'), accessibleLabel: t('take off one minute') },
+  { seconds: 60, sign: t('+1 min'), accessibleLabel: t('add one minute') },
 ])
 
 export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: PersonView }): ReactNode {
   const { id: participantId } = person
-  const name = useBoard(({ index }) => index.people.get(participantId)?.name)
+  const name = useBoard(({ index }) => index.people.get(participantId)?.name ?? person.name)
   const look = { size: 'small', variant: 'quiet', place: 'hands' } as const
   return (
     <>
-      <CommandButton {...look} command={{ type: 'call-on', topicId, participantId }} aria-label={`Call on ${name}`}>
+      <CommandButton
+        {...look}
+        command={{ type: 'call-on', topicId, participantId }}
+        aria-label={t('Call on {name}', { name })}
+      >
         <PersonName person={person} />
       </CommandButton>
       <PersonStatus id={participantId} />
@@ -180,7 +184,7 @@ export function RaisedHandButtons({ topicId, person }: { topicId: Id; person: Pe
         {...look}
         className="hand-lower needs-script"
         command={{ type: 'lower-hand', topicId, participantId }}
-        aria-label={`Lower ${name}’s hand`}
+        aria-label={t('Lower {name}’s hand', { name })}
       >
         <Icon of={X} />
       </CommandButton>
@@ -206,13 +210,14 @@ export function StartTopicButtons({ topicId }: { topicId: Id | undefined }): Rea
 /** Start is placed where the Pause button is during a topic. */
 export function StartTopicButton({ topicId }: { topicId: Id }): ReactNode {
   const seconds = useBoard((state) => state.view.settings.ladder[0] ?? 300)
+  // Not translated: a key.
   const place = 'start next'
   return (
     <div className="hand-bar needs-script">
       <RefusalMessage place={place} />
       <div className="bar-row bar-thirds">
         <CommandButton className="start" data-key="go" place={place} command={{ type: 'start-topic', topicId }}>
-          Start ({durationText(seconds)})
+          {t('Start ({duration})', { duration: durationText(seconds) })}
         </CommandButton>
       </div>
     </div>

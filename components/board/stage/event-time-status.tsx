@@ -5,6 +5,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { phaseNames } from '#components/board/live/labels-and-formatting.ts'
 import { useHourCycle } from '#components/ui/hour-cycle.tsx'
 import { formatTime } from '#lib/date-format'
+import { t } from '#lib/translation/t'
 import { useCurrentMinute } from './use-countdown.ts'
 import { type MeetingEnd, useEventEnd } from './use-event-end.ts'
 
@@ -31,13 +32,14 @@ export function EventTimeStatus({ event }: { event: MeetingEnd & { startsAt: str
   if (until === null || stage === 'closed') return null
   const starts = Date.parse(event.startsAt)
   const time = (instant: number) => formatTime(new Date(instant), event.timeZone, hourCycle)
-  if (stage === 'before') return starts > now && starts - now < showStartWithinMs ? `Starts ${time(starts)}` : null
+  if (stage === 'before')
+    return starts > now && starts - now < showStartWithinMs ? t('Starts {time}', { time: time(starts) }) : null
   const left = Math.ceil((until - now) / 60_000)
-  if (left <= 0) return `Ended ${time(until)}`
+  if (left <= 0) return t('Ended {time}', { time: time(until) })
   return (
     <>
-      Ends {time(until)}
-      {now >= starts ? <span className="hour-left">{` · ${left} min left`}</span> : null}
+      {t('Ends {time}', { time: time(until) })}
+      {now >= starts ? <span className="hour-left">{` · ${t('{minutes} min left', { minutes: left })}`}</span> : null}
     </>
   )
 }

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/labels-and-formatting.ts'
+import { formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { votingProgressOf } from '#components/board/voting/voting-progress.tsx'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
@@ -30,7 +30,8 @@ export function PhaseProgress(): ReactNode {
         {clock ? <PhaseTimerLabel clock={clock} voting={voting} /> : null}
         {voting ? (
           <span className="fact text-muted">
-            {done} of {people} done voting{onPaper > 0 ? ` · ${onPaper}\u00a0on\u00a0paper` : ''}
+            {t('{count} of {total} done voting', { count: done, total: people })}
+            {onPaper > 0 ? ` · ${t('{count} on paper', { count: onPaper }).replaceAll(' ', '\u00a0')}` : ''}
           </span>
         ) : null}
       </p>
@@ -50,7 +51,7 @@ export function VotingProgressCup({ people, done, className }: VotingProgressCup
       className={className}
       fraction={0}
       label={people > 99 ? String(done) : `${done}/${people}`}
-      text={`${done} of ${people} done voting.`}
+      text={t('{count} of {total} done voting.', { count: done, total: people })}
       total={people}
       filled={done}
     />
@@ -68,7 +69,7 @@ export function PhaseTimerCup({ clock, people, done, className }: PhaseTimerCupP
       className={className}
       fraction={(seconds * 1000) / clock.lengthMs}
       label={formatMinutesSeconds(seconds * 1000)}
-      text={seconds > 0 ? `${spokenDurationText(seconds * 1000)} left.` : t('Time’s up.')}
+      text={seconds > 0 ? timeLeftText(seconds * 1000) : t('Time’s up.')}
       total={people}
       filled={done}
       over={seconds === 0}
@@ -78,8 +79,8 @@ export function PhaseTimerCup({ clock, people, done, className }: PhaseTimerCupP
 
 function PhaseTimerLabel({ clock, voting }: { clock: PhaseClock; voting: boolean }): ReactNode {
   const over = useSecondsLeft(asTimebox(clock)) === 0
-  const what = voting ? 'to vote' : 'to propose topics'
-  return <span className="font-semibold">{over ? t('Time’s up.') : `Time ${what}`}</span>
+  const label = voting ? t('Time to vote') : t('Time to propose topics')
+  return <span className="font-semibold">{over ? t('Time’s up.') : label}</span>
 }
 
 function usePhaseTimerAnnouncements({ lengthMs }: PhaseClock, seconds: number): void {

@@ -4,7 +4,7 @@ import { type FormEvent, type ReactNode, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const presetMinutes = [1, 2, 3, 5]
 
@@ -42,7 +42,7 @@ export function PhaseTimerMenu({ onClose }: { onClose: () => void }): ReactNode 
     <fieldset className="clock-lengths" aria-label={t('Set a timer')}>
       {presetMinutes.map((minutes, at) => (
         <Button key={minutes} size="small" variant="secondary" autoFocus={at === 0} onClick={() => start(minutes * 60)}>
-          {minutes} min
+          {t('{minutes} min', { minutes })}
         </Button>
       ))}
       <form noValidate onSubmit={submitCustomLength} className="clock-own">
@@ -55,7 +55,7 @@ export function PhaseTimerMenu({ onClose }: { onClose: () => void }): ReactNode 
           errors={error ? [error] : []}
         />
         <Button size="small" variant="secondary" type="submit">
-          {t('Start')}
+          {tIn('verb', 'Start')}
         </Button>
       </form>
       <Button size="small" variant="quiet" onClick={onClose}>

@@ -6,7 +6,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /** Lets the moderator raise a hand for someone in the room who has no phone. */
 export function RaiseHandOnBehalfControl({ topicId }: { topicId: Id }): ReactNode {
@@ -49,7 +49,7 @@ function RaiseHandForm({ topicId }: { topicId: Id }): ReactNode {
         aria-disabled={!id || undefined}
         command={{ type: 'raise-hand', topicId, participantId: id }}
       >
-        {t('Raise')}
+        {tIn('a hand', 'Raise')}
       </CommandButton>
     </div>
   )

@@ -6,6 +6,7 @@ import { useBoard } from '#components/board/live/board-provider.tsx'
 import { useDiscussionControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar, PersonName, PersonStatus } from '#components/board/parts/person-name.tsx'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { raisedHandsOf } from './raise-hand-button.tsx'
@@ -26,9 +27,7 @@ export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
       {speaker ? (
         <p className="speaker">
           <PersonAvatar id={speaker.id} />
-          <span>
-            <bdi>{speaker.name}</bdi> is speaking
-          </span>
+          <span>{tRich('{name} is speaking', { name: <bdi>{speaker.name}</bdi> })}</span>
         </p>
       ) : null}
       {waiting ? (
@@ -48,7 +47,9 @@ export function SpeakingQueue({ topicId }: { topicId: Id }): ReactNode {
         </ol>
       ) : null}
       {several ? (
-        <p className="fact text-muted">New voices go first.{controls ? ' Pick a name to skip ahead.' : ''}</p>
+        <p className="fact text-muted">
+          {controls ? t('New voices go first. Pick a name to skip ahead.') : t('New voices go first.')}
+        </p>
       ) : null}
       {takesPart && !speaker && !waiting ? (
         <p className="speakers-advice text-muted">

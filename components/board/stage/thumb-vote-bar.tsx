@@ -26,7 +26,7 @@ export function ThumbVoteBar(): ReactNode {
       <p id="thumb-bar-title">
         <strong>{result ?? t('Another sip?')}</strong>
         {round.open ? <span className="fact">{question}</span> : null}
-        {closesIn > 0 ? <span className="fact thumb-seconds">{`${closesIn} sec`}</span> : null}
+        {closesIn > 0 ? <span className="fact thumb-seconds">{t('{seconds} sec', { seconds: closesIn })}</span> : null}
       </p>
       {round.open ? (
         <fieldset aria-labelledby="thumb-bar-title">

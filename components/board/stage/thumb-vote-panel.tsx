@@ -6,8 +6,6 @@ import { thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
 import { hasNoTableYet } from '#components/board/live/thumb-vote-state.ts'
 import {
-  inSeconds,
-  thumbVoteDeciderLabel,
   thumbVotePrompt,
   thumbVoteResultText,
   thumbVoteRuleText,
@@ -91,17 +89,20 @@ export function ThumbVotePanel({ timeboxId }: { timeboxId: Id }): ReactNode {
 function ThumbVoteStatus({ round, runs }: { round: RoundView; runs: boolean }): ReactNode {
   const closesIn = useSecondsUntil(round.open ? round.endsAt : null)
   const actsIn = useSecondsUntil(round.actsAt)
-  const who = useBoard(({ view }) => thumbVoteDeciderLabel(view))
+  const isSplit = useBoard(({ view }) => view.tables !== undefined)
   if (round.open) {
-    const closes = round.endsAt === null ? '' : closesIn > 0 ? ` · closes ${inSeconds(closesIn)}` : ' · counting votes'
+    const closes =
+      closesIn > 0
+        ? t('closes in {seconds, plural, one {# second} other {# seconds}}', { seconds: closesIn })
+        : t('counting votes')
     return (
       <>
         {thumbVoteTurnoutText(round)}
-        <span className="thumbs-countdown">{closes}</span>
+        <span className="thumbs-countdown">{round.endsAt === null ? '' : ` · ${closes}`}</span>
       </>
     )
   }
-  if (actsIn > 0) return `Happens ${inSeconds(actsIn)}, unless ${runs ? 'you decide' : `the ${who} decides`} otherwise`
+  if (actsIn > 0) return countdownText(actsIn, runs, isSplit)
   return round.actsAt === null ? (runs ? t('It’s your call.') : '') : t('One moment…')
 }
 
@@ -118,11 +119,23 @@ export function LastThumbVoteResult({ round }: { round: RoundView }): ReactNode 
 function TallyRow({ tally }: { tally: Tally }): ReactNode {
   return (
     <ul className="tally fact">
-      {thumbChoices().map(({ value, sign, word }) => (
+      {thumbChoices().map(({ value, sign, tallyWord }) => (
         <li key={value} className={`tally-${value}`}>
-          <span aria-hidden="true">{sign}</span> {tally[value]} <span className="text-muted">{word.toLowerCase()}</span>
+          <span aria-hidden="true">{sign}</span> {tally[value]} <span className="text-muted">{tallyWord}</span>
         </li>
       ))}
     </ul>
   )
+}
+
+function countdownText(seconds: number, runs: boolean, isSplit: boolean): string {
+  if (runs)
+    return t('Happens in {seconds, plural, one {# second} other {# seconds}}, unless you decide otherwise', { seconds })
+  return isSplit
+    ? t('Happens in {seconds, plural, one {# second} other {# seconds}}, unless the table decides otherwise', {
+        seconds,
+      })
+    : t('Happens in {seconds, plural, one {# second} other {# seconds}}, unless the moderator decides otherwise', {
+        seconds,
+      })
 }

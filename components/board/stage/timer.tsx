@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds, spokenDurationText } from '#components/board/live/labels-and-formatting.ts'
+import { formatMinutesSeconds, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
 import { timerAnnouncement } from '#components/board/live/timer-announcement.ts'
 import { TimerCup } from '#components/ui/timer-cup.tsx'
 import type { Current, Timebox } from '#lib/board/model/state'
@@ -26,9 +26,10 @@ export function TopicTimer({ current }: { current: Current }): ReactNode {
     over && round
       ? { total: Math.max(round.headCount, round.thumbs), filled: round.thumbs }
       : { total: people, filled: present }
-  const spoken = over
-    ? `Time’s up.${round ? ` ${ring.filled} of ${ring.total} voted.` : ''}`
-    : `${spokenDurationText(seconds * 1000)} left${paused ? ', paused' : ''}. ${presenceText(present, people)}`
+  const timeUp = round
+    ? t('Time’s up. {count} of {total} voted.', { count: ring.filled, total: ring.total })
+    : t('Time’s up.')
+  const spoken = over ? timeUp : `${timeLeftText(seconds * 1000, paused)} ${presenceText(present, people)}`
   return (
     <TimerCup
       className="board-cup"
@@ -38,16 +39,20 @@ export function TopicTimer({ current }: { current: Current }): ReactNode {
       total={ring.total}
       filled={ring.filled}
       over={over}
-      {...(paused && { note: 'paused' })}
+      {...(paused && { note: t('paused') })}
     />
   )
 }
 
 export function presenceText(present: number, people: number): string {
   if (present === 0) return t('No one is here.')
-  if (people === 1) return '1 person is here.'
-  if (present === people) return people === 2 ? t('Both people are here.') : `All ${people} people are here.`
-  return `${present} of ${people} people ${present === 1 ? 'is' : 'are'} here.`
+  if (people === 1) return t('1 person is here.')
+  if (present === people)
+    return people === 2 ? t('Both people are here.') : t('All {total} people are here.', { total: people })
+  return t('{count, plural, one {# of {total} people is here.} other {# of {total} people are here.}}', {
+    count: present,
+    total: people,
+  })
 }
 
 /** Tells screen readers that a minute is left. "Time's up" is announced with the thumb vote instead. */

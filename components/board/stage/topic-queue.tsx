@@ -26,7 +26,9 @@ export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZon
   const below = ids.indexOf(line?.fits.at(-1) ?? '') + 1
   const item = line && (
     <li key="finish-line" className="finish-line fact">
-      {fitting === 0 ? `We probably won’t get to these by ${end}` : `We probably won’t get past here by ${end}`}
+      {fitting === 0
+        ? t('We probably won’t get to these by {time}', { time: end })
+        : t('We probably won’t get past here by {time}', { time: end })}
     </li>
   )
   return (
@@ -35,7 +37,11 @@ export function TopicQueue({ until, timeZone }: { until: Instant | null; timeZon
       title={t('To discuss')}
       empty={tables ? t('No topics left at this table.') : t('No topics left. Propose one.')}
       aside={
-        line && line.waiting > 0 ? `Time for ${all ? 'all of these' : `${fitting} of ${line.waiting}`}` : undefined
+        line && line.waiting > 0
+          ? all
+            ? t('Time for all of these')
+            : t('Time for {count} of {total}', { count: fitting, total: line.waiting })
+          : undefined
       }
       line={line && !all ? { below, item } : undefined}
     >

@@ -16,7 +16,7 @@ export function UndoButton({ actId, text, variant }: Props): ReactNode {
       data-key="undo"
       place="undo"
       command={{ type: 'undo', actId }}
-      aria-label={`Undo: ${text}`}
+      aria-label={`${t('Undo')}: ${text}`}
     >
       {t('Undo')}
     </CommandButton>

@@ -14,8 +14,7 @@ import { Card } from '#components/ui/card.tsx'
 import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft-storage.ts'
 import { Icon } from '#components/ui/icon.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 import { TableList } from './table-list.tsx'
 
 /** Asks which table the viewer is at. Once they have chosen, it shows their table and collapses the list. */
@@ -28,7 +27,8 @@ export function ChooseTableBar(): ReactNode {
   const [open, unfold] = useState(false)
   const scanned = useJoinTableFromQrCode()
   useRestoreTableControls()
-  if (scanned) return <p className="guide-advice">You’ll be at table {scanned} once you’ve joined.</p>
+  if (scanned)
+    return <p className="guide-advice">{t('You’ll be at table {table} once you’ve joined.', { table: scanned })}</p>
   if (table === null && !moderator)
     return (
       <Card as="section" size="small" aria-labelledby="which-table" className="table-choice">
@@ -40,13 +40,14 @@ export function ChooseTableBar(): ReactNode {
       </Card>
     )
   return (
-    <section aria-label={t('Tables')} className={moderator ? 'table-bar moderated' : 'table-bar'}>
+    <section aria-label={tIn('group of people', 'Tables')} className={moderator ? 'table-bar moderated' : 'table-bar'}>
       <button type="button" className="table-fold touch" aria-expanded={open} onClick={() => unfold(!open)}>
-        <strong>{label}</strong> · {table === null ? t('Choose') : t('Change')} <Icon of={ChevronDown} />
+        <strong>{label}</strong> · {table === null ? t('Choose') : tIn('move to another table', 'Change')}{' '}
+        <Icon of={ChevronDown} />
       </button>
       {moderator && waiting > 0 ? (
         <span className="table-waits fact">
-          {waiting === 1 ? '1 table needs' : `${waiting} tables need`} a decision
+          {t('{count, plural, one {# table needs} other {# tables need}} a decision', { count: waiting })}
         </span>
       ) : null}
       {discussing && !moderator ? <TableControlsToggle /> : null}
@@ -69,8 +70,10 @@ function PeopleWithoutTable(): ReactNode {
   if (count === 0) return null
   return (
     <p className="without-table fact">
-      {count === 1 ? '1 person has no table yet, so they' : `${count} people have no table yet, so they`} can’t join a
-      thumb vote.
+      {t(
+        '{count, plural, one {# person has no table yet, so they} other {# people have no table yet, so they}} can’t join a thumb vote.',
+        { count },
+      )}
     </p>
   )
 }
@@ -95,6 +98,7 @@ function TableControlsToggle(): ReactNode {
 function useTableControlsStorageKey(): string {
   const { boardId } = useBoardLive()
   const meId = useBoard(({ me }) => me?.id ?? '')
+  // Not translated: a key.
   return draftKey(meId, `runs ${boardId}`)
 }
 
@@ -137,7 +141,7 @@ export function OtherTablesTopics(): ReactNode {
   if (ids.length === 0) return null
   return (
     <details className="fold other-topics">
-      <summary>{formatCount(ids.length, 'topic')} of other tables</summary>
+      <summary>{t('{count, plural, one {# topic} other {# topics}} of other tables', { count: ids.length })}</summary>
       <ul className="topics">
         {ids.map((id) => (
           <TopicCard key={id} topicId={id} />

@@ -9,7 +9,6 @@ import { cx } from '#components/ui/cx.ts'
 import { MAX_TABLES } from '#lib/board/model/state'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 /** The suggested maximum of people per table, so that everyone gets to speak. */
 const suggestedTableSize = 8
@@ -31,8 +30,11 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
       </p>
       <fieldset className="table-counts">
         <legend className="fact text-muted">
-          Number of tables · {formatCount(people, 'person', 'people')}, about {Math.max(1, Math.round(people / count))}{' '}
-          at each
+          {t('Number of tables')} ·{' '}
+          {t('{count, plural, one {# person} other {# people}}, about {each} at each', {
+            count: people,
+            each: Math.max(1, Math.round(people / count)),
+          })}
         </legend>
         {numbersTo(MAX_TABLES).map((number) => (
           <button
@@ -52,13 +54,15 @@ export function SplitTablesForm({ slug, address }: { slug: string; address: stri
           aria-disabled={count === tables || undefined}
           command={{ type: 'set-tables', count }}
         >
-          {count === 1 ? t('Go back to one table') : `Split into ${count} tables`}
+          {count === 1 ? t('Go back to one table') : t('Split into {count} tables', { count })}
         </CommandButton>
       </div>
       <RefusalMessage place="split" />
       {tables > 1 ? (
         <p role="status">
-          There are {tables} tables. People tap theirs on their phones{address ? ', or scan its card' : ''}.
+          {address
+            ? t('There are {count} tables. People tap theirs on their phones, or scan its card.', { count: tables })
+            : t('There are {count} tables. People tap theirs on their phones.', { count: tables })}
         </p>
       ) : null}
       {tables > 1 ? (
@@ -87,7 +91,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
   const saved = useBoard(({ view }) => view.tableNames?.[table - 1] ?? '')
   const [typed, setTyped] = useState<string | null>(null)
   const id = useId()
-  const place = `name of table ${table}`
+  const place = `table-name-${table}`
 
   async function save(event: SyntheticEvent): Promise<void> {
     event.preventDefault()
@@ -100,7 +104,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
 
   return (
     <form onSubmit={(event) => void save(event)}>
-      <label htmlFor={id}>Table {table}</label>
+      <label htmlFor={id}>{t('Table {table}', { table })}</label>
       <input
         id={id}
         dir="auto"
@@ -113,7 +117,7 @@ function TableNameForm({ table, wallPath }: { table: number; wallPath: string | 
         onBlur={(event) => void save(event)}
       />
       {wallPath ? (
-        <a href={wallPath} target="_blank" rel="noreferrer" aria-label={`Screen of table ${table}`}>
+        <a href={wallPath} target="_blank" rel="noreferrer" aria-label={t('Screen of table {table}', { table })}>
           {t('Screen')}
         </a>
       ) : null}

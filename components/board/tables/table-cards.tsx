@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { formatAdmissionCode, linkWithCode, withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 type Props = {
@@ -21,21 +23,26 @@ export function TableCards({ eventTitle, names, address, code }: Props): ReactNo
         <li key={at}>
           <p dir={directionOf(eventTitle)}>{eventTitle}</p>
           <h2 className="heading-tight">
-            Table {at + 1}
+            {t('Table {table}', { table: at + 1 })}
             {name ? <bdi>{name}</bdi> : null}
           </h2>
-          <QrCode text={linkWithCode(`${address}?table=${at + 1}`, code)} label={`QR code of table ${at + 1}`} />
-          <p>
-            Scan to join this table, or go to <strong>{withoutUrlScheme(address)}</strong>
-            {code ? (
-              <>
-                {' '}
-                and enter <strong>{formatAdmissionCode(code)}</strong>
-              </>
-            ) : null}
-          </p>
+          <QrCode
+            text={linkWithCode(`${address}?table=${at + 1}`, code)}
+            label={t('QR code of table {table}', { table: at + 1 })}
+          />
+          <p>{howToJoinText(address, code)}</p>
         </li>
       ))}
     </ul>
   )
+}
+
+function howToJoinText(url: string, code: string | undefined): ReactNode {
+  const address = <strong>{withoutUrlScheme(url)}</strong>
+  return code
+    ? tRich('Scan to join this table, or go to {address} and enter {code}', {
+        address,
+        code: <strong>{formatAdmissionCode(code)}</strong>,
+      })
+    : tRich('Scan to join this table, or go to {address}', { address })
 }

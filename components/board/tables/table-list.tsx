@@ -10,7 +10,6 @@ import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 /** Lists each table with its number of people, topic and time left. Clicking a table moves the viewer to it. */
 export function TableList({ folded = false, onChosen }: { folded?: boolean; onChosen?: () => void }): ReactNode {
@@ -41,12 +40,13 @@ function TableButton({ table, onChosen }: { table: TableView; onChosen: (() => v
   return (
     <button type="button" className={cx('table-button', waits && 'waits')} aria-pressed={own} onClick={choose}>
       <span className="table-facts">
-        <strong dir="auto">{label}</strong> <span className="fact">{formatCount(people, 'person', 'people')}</span>{' '}
+        <strong dir="auto">{label}</strong>{' '}
+        <span className="fact">{t('{count, plural, one {# person} other {# people}}', { count: people })}</span>{' '}
         {current && !waits ? <TableTimeLeft current={current} /> : null}
       </span>{' '}
       {discussing ? (
         <span dir="auto" className="table-topic fact">
-          {waits ? <strong>{t('Needs a decision ·')} </strong> : null}
+          {waits ? <strong>{t('Needs a decision')} · </strong> : null}
           {title ?? t('Between topics')}
         </span>
       ) : null}

@@ -7,7 +7,7 @@ import { ownerAndDueText } from '#components/board/live/labels-and-formatting.ts
 import { Icon } from '#components/ui/icon.tsx'
 import type { Id } from '#lib/board/model/state'
 import type { LineView } from '#lib/board/view/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 export function OwnerAndDueDateFields({
   ownerId,
@@ -23,7 +23,12 @@ export function OwnerAndDueDateFields({
     <div className="line-assign">
       {isChathamHouse ? null : (
         <span className="select">
-          <select name="ownerId" aria-label={t('Owner')} className="input" defaultValue={isOwnerOnBoard ? ownerId : ''}>
+          <select
+            name="ownerId"
+            aria-label={tIn('of an action', 'Owner')}
+            className="input"
+            defaultValue={isOwnerOnBoard ? ownerId : ''}
+          >
             <option value="">{t('No owner yet')}</option>
             {[...people.values()].map(({ id, name }) => (
               <option key={id} value={id}>
@@ -35,7 +40,7 @@ export function OwnerAndDueDateFields({
         </span>
       )}
       <label className="line-due">
-        due
+        {tIn('before a date field', 'due')}
         <input type="date" name="due" aria-label={t('Due date')} className="input" defaultValue={due} />
       </label>
     </div>

@@ -4,6 +4,7 @@ import { ChevronDown, TriangleAlert } from 'lucide'
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { normalizeNoteInput, noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
+import { linePlace } from '#components/board/live/places.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { Icon } from '#components/ui/icon.tsx'
@@ -14,9 +15,7 @@ import { t } from '#lib/translation/t'
 import { OwnerAndDueDateFields } from './action-owner-and-due.tsx'
 import { NoteVisibilityHint } from './note-visibility-hint.tsx'
 import { readActionOwnerAndDueDate } from './read-action-owner-and-due.ts'
-import { type LineDraft, useNoteDraft } from './use-note-draft.ts'
-
-const kinds = Object.keys(noteKindLabels()) as LineKind[]
+import { type LineDraft, noteDraftName, useNoteDraft } from './use-note-draft.ts'
 
 type Props = { topicId: Id; title: string; line?: LineView; onDone?: () => void }
 
@@ -34,10 +33,11 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
     setKind(kind)
     assign(({ round }) => ({ ownerId, due, round: round + 1 }))
   }, [])
-  const saveLineDraft = useNoteDraft(line ? null : `line ${topicId}`, restoreDraft)
+  const saveLineDraft = useNoteDraft(line ? null : noteDraftName(topicId), restoreDraft)
   const errorId = useId()
   const editing = line !== undefined
-  const place = line ? `line ${line.id}` : `lines ${topicId}`
+  // Not translated: a key.
+  const place = line ? linePlace(line.id) : `lines ${topicId}`
   const busy = useIsCommandPending(place) && editing
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
@@ -100,7 +100,7 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
         enterKeyHint="send"
         data-key={line ? undefined : 'line'}
         placeholder={line ? undefined : t('Add a note')}
-        aria-label={line ? t('Note') : `Add a note to ${title}`}
+        aria-label={line ? t('Note') : t('Add a note to {title}', { title })}
         aria-invalid={error ? true : undefined}
         aria-describedby={error ? errorId : line ? undefined : `${errorId}-readers`}
         defaultValue={line?.text}
@@ -116,9 +116,9 @@ export function BoardNoteForm({ topicId, title, line, onDone }: Props): ReactNod
           value={kind}
           onChange={(event) => setKind(event.target.value as LineKind)}
         >
-          {kinds.map((one) => (
+          {Object.entries(noteKindLabels()).map(([one, label]) => (
             <option key={one} value={one}>
-              {noteKindLabels()[one]}
+              {label}
             </option>
           ))}
         </select>

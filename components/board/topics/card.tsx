@@ -8,6 +8,7 @@ import {
   detailsExcerptOf,
   formatMinutesSeconds,
 } from '#components/board/live/labels-and-formatting.ts'
+import { topicPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
@@ -20,7 +21,6 @@ import { type Id, type Phase, votingHasEnded } from '#lib/board/model/state'
 import type { TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 import { CarriedOverTopicOrigin } from './carried-over-topic-origin.tsx'
 import { CollapsibleTopicNotes } from './collapsible-topic-notes.tsx'
 import { MergedTopics } from './merged-topics.tsx'
@@ -32,11 +32,14 @@ import { TopicVoters, TopicVotes } from './votes.tsx'
 /** A topic's byline: "by Ana", "by you" or "anonymous". Empty if this viewer may not see the author. */
 export function bylineOf({ index, me }: BoardState, topicId: Id): string {
   const topic = index.topics.get(topicId)
-  const how = topic?.carried?.own === false ? 'brought up by' : 'by'
-  if (me?.topics.includes(topicId)) return topic?.anonymous ? 'by you, anonymously' : `${how} you`
-  if (topic?.anonymous) return 'anonymous'
+  const isBroughtUp = topic?.carried?.own === false
+  const mine = me?.topics.includes(topicId)
+  if (topic?.anonymous) return mine ? t('by you, anonymously') : t('anonymous')
+  if (mine) return isBroughtUp ? t('brought up by you') : t('by you')
   const author = index.people.get(topic?.authorId ?? '')
-  return author ? `${how} ${bidiIsolate(author.name)}` : ''
+  if (!author) return ''
+  const name = bidiIsolate(author.name)
+  return isBroughtUp ? t('brought up by {name}', { name }) : t('by {name}', { name })
 }
 
 export function AuthorAvatar({ topic }: { topic: TopicView }): ReactNode {
@@ -87,7 +90,7 @@ export const TopicCard = memo(function TopicCard({ topicId }: { topicId: Id }): 
           <CollapsibleTopicNotes topicId={topicId} title={title} open={status === 'open'} />
         ) : null}
       </div>
-      <RefusalMessage place={`topic ${topicId}`} />
+      <RefusalMessage place={topicPlace(topicId)} />
     </>
   )
   return status === 'open' ? (
@@ -110,15 +113,17 @@ function topicCardMetadataText(
   const { status, spentMs, continued, interest, paperVotes, dropped, pending } = topic
   const table = topic.table ?? topic.elsewhere
   const facts = [
-    table && `table ${table}`,
+    table && t('table {table}', { table }),
     status === 'discussed' && formatMinutesSeconds(spentMs),
-    status === 'discussed' && continued > 0 && `extended ${formatNumberOfTimes(continued)}`,
+    status === 'discussed' && continued > 0 && extendedText(continued),
     author,
     intro,
-    dropped && 'dropped',
-    !votingHasEnded(phase) && interest && formatCount(interest, 'earlier vote'),
-    paperVotes && `${paperVotes} on paper`,
-    pending && 'saving',
+    dropped && t('dropped'),
+    !votingHasEnded(phase) &&
+      interest &&
+      t('{count, plural, one {# earlier vote} other {# earlier votes}}', { count: interest }),
+    paperVotes && t('{count} on paper', { count: paperVotes }),
+    pending && t('saving'),
   ]
   const shown = facts
     .map((fact) => fact && (fact === author || fact === intro ? fact : withNonBreakingSpaces(fact)))
@@ -130,8 +135,10 @@ const titleClass = ({ hidden }: TopicView) => (hidden ? 'topic-title hidden-word
 
 const withNonBreakingSpaces = (fact: string) => fact.replaceAll(' ', '\u00a0')
 
-function formatNumberOfTimes(count: number): string {
-  return count === 1 ? 'once' : count === 2 ? 'twice' : formatCount(count, 'time')
+function extendedText(count: number): string {
+  return count === 2
+    ? t('extended twice')
+    : t('{count, plural, one {extended once} other {extended # times}}', { count })
 }
 
 /** Shows a topic's details in full if they are short, else as an expandable excerpt. `brief` limits it to one line. */

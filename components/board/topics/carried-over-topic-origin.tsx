@@ -2,7 +2,8 @@
 
 import { Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { bidiIsolate, voteCountText } from '#components/board/live/labels-and-formatting.ts'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import { disambiguateGuestName } from '#lib/board/view/duplicate-names'
@@ -11,7 +12,6 @@ import type { TopicView } from '#lib/board/view/view'
 import { formatMonthAndDay } from '#lib/date-format'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
 
 type Props = { topic: Pick<TopicView, 'title' | 'hidden'>; carried: NonNullable<TopicView['carried']> }
@@ -35,23 +35,40 @@ export function CarriedOverTopicOrigin({ topic: { title, hidden }, carried }: Pr
 export function TopicHistoryText({ origin, title }: { origin: Origin; title: string }): ReactNode {
   const { by, guest, anonymous, meetings, title: first = title } = origin
   const name = useBoard(({ view }) => by && disambiguateGuestName({ name: by, guest }, view.people))
-  const who = anonymous ? ' anonymously' : name ? ` by ${bidiIsolate(name)}` : ''
-  const as = first === title ? '' : ` as “${bidiIsolate(first)}”`
+  const earlierTitle = first === title ? null : bidiIsolate(first)
   return meetings.map(({ slug, title: meeting, date, votes, notes }, at) => {
     const day = formatMonthAndDay(new Date(date), 'UTC')
+    const when = notes ? (
+      <TextLink href={paths.notes(slug)}>
+        {day}
+        <span className="sr-only">, {t('notes of {title}', { title: meeting })}</span>
+      </TextLink>
+    ) : (
+      day
+    )
     return (
       <Fragment key={slug}>
-        {at === 0 ? `Proposed${who}${as} on ` : ' · carried over from '}
-        {notes ? (
-          <TextLink href={paths.notes(slug)}>
-            {day}
-            <span className="sr-only">, notes of {meeting}</span>
-          </TextLink>
+        {at === 0 ? (
+          proposedText({ date: when, title: earlierTitle, anonymous, name: name && bidiIsolate(name) })
         ) : (
-          day
+          <> · {tRich('carried over from {date}', { date: when })}</>
         )}
-        {votes > 0 ? `, ${formatCount(votes, 'vote')}` : null}
+        {votes > 0 ? `, ${voteCountText(votes)}` : null}
       </Fragment>
     )
   })
+}
+
+type Proposal = { date: ReactNode; title: string | null; anonymous: Origin['anonymous']; name: Origin['by'] }
+
+function proposedText({ date, title, anonymous, name }: Proposal): ReactNode {
+  if (anonymous)
+    return title
+      ? tRich('Proposed anonymously as “{title}” on {date}', { title, date })
+      : tRich('Proposed anonymously on {date}', { date })
+  if (name)
+    return title
+      ? tRich('Proposed by {name} as “{title}” on {date}', { name, title, date })
+      : tRich('Proposed by {name} on {date}', { name, date })
+  return title ? tRich('Proposed as “{title}” on {date}', { title, date }) : tRich('Proposed on {date}', { date })
 }

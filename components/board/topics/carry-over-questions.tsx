@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react'
 import { Card } from '#components/ui/card.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { CarryQuestions } from '#lib/board/queries-carry-over'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 
 /**
  * Asks someone whether to bring back their undiscussed topics from earlier events. Works without JavaScript. `ids` are
@@ -31,15 +31,20 @@ export function CarryOverQuestions({
       </h2>
       {count === 0 ? null : waiting.length > 0 ? (
         <p>
-          You proposed {waiting.length === 1 ? 'this' : 'these'} before, and we didn’t get to{' '}
-          {waiting.length === 1 ? 'it. Bring it back or drop it.' : 'them. Bring them back or drop them.'} If you do
-          neither, someone else may bring {waiting.length === 1 ? 'it' : 'them'} up.
+          {waiting.length === 1
+            ? t(
+                'You proposed this before, and we didn’t get to it. Bring it back or drop it. If you do neither, someone else may bring it up.',
+              )
+            : t(
+                'You proposed these before, and we didn’t get to them. Bring them back or drop them. If you do neither, someone else may bring them up.',
+              )}
         </p>
       ) : (
         <p>
-          You have {formatCount(count, 'topic')} from earlier events.{' '}
-          <TextLink href={paths.signIn(paths.board(slug))}>{t('Sign in')}</TextLink> to bring{' '}
-          {count === 1 ? 'it' : 'them'} back.
+          {tRich(
+            'You have {count, plural, one {# topic} other {# topics}} from earlier events. <link>Sign in</link> to bring {count, plural, one {it} other {them}} back.',
+            { count, link: <TextLink href={paths.signIn(paths.board(slug))}>{null}</TextLink> },
+          )}
         </p>
       )}
       {waiting.map(({ boardId, topicId, title, details, anonymous, revealsAuthor }, at) => (
@@ -54,13 +59,12 @@ export function CarryOverQuestions({
           ) : null}
           {anonymous ? (
             <p className="text-muted">
-              You proposed this anonymously.
-              {revealsAuthor ? (
-                <>
-                  {' '}
-                  To keep it that way, bring it back on <TextLink href={paths.board(slug)}>the board</TextLink>.
-                </>
-              ) : null}
+              {revealsAuthor
+                ? tRich(
+                    'You proposed this anonymously. To keep it that way, bring it back on <link>the board</link>.',
+                    { link: <TextLink href={paths.board(slug)}>{null}</TextLink> },
+                  )
+                : t('You proposed this anonymously.')}
             </p>
           ) : null}
           <div className="flex flex-wrap gap-3">
@@ -79,18 +83,7 @@ export function CarryOverQuestions({
       ))}
       {brought.map(({ id, title, own, by }) => (
         <p key={id} className="wrap-anywhere">
-          <bdi dir={directionOf(title)}>{title}</bdi>{' '}
-          <span className="text-muted">
-            is on the board.
-            {own ? (
-              ' You brought it back.'
-            ) : by ? (
-              <>
-                {' '}
-                <bdi>{by}</bdi> brought it up.
-              </>
-            ) : null}
-          </span>
+          {broughtText({ title, own, by })}
         </p>
       ))}
     </Card>
@@ -116,4 +109,15 @@ function CarryOverAnswerForm({ token, children, action, ...values }: CarryOverAn
       <SubmitButton variant={action === 'bring' ? 'secondary' : 'quiet'}>{children}</SubmitButton>
     </form>
   )
+}
+
+function broughtText({ title, own, by }: Pick<CarryQuestions['brought'][number], 'title' | 'own' | 'by'>): ReactNode {
+  const values = {
+    title: <bdi dir={directionOf(title)}>{title}</bdi>,
+    name: <bdi>{by}</bdi>,
+    muted: <span className="text-muted" />,
+  }
+  if (own) return tRich('{title} <muted>is on the board. You brought it back.</muted>', values)
+  if (by) return tRich('{title} <muted>is on the board. {name} brought it up.</muted>', values)
+  return tRich('{title} <muted>is on the board.</muted>', values)
 }

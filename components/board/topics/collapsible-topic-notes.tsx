@@ -29,7 +29,7 @@ export function CollapsibleTopicNotes({
       className={count === 0 ? 'fold needs-script' : 'fold'}
       onToggle={(event) => unfold(event.currentTarget.open)}
     >
-      <summary>{count === 0 ? t('Add a note') : `Notes · ${count}`}</summary>
+      <summary>{count === 0 ? t('Add a note') : `${t('Notes')} · ${count}`}</summary>
       <TopicNoteList topicId={topicId} title={title} bare={!unfolded} />
     </details>
   )

@@ -10,7 +10,7 @@ import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { earlierTopicKey } from '#lib/board/rules/carry-over'
 import type { EarlierTopic } from '#lib/board/view/topic-origin'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { TopicHistoryText } from './carried-over-topic-origin.tsx'
 import { useEarlierTopics } from './earlier-topics-context.tsx'
@@ -49,7 +49,9 @@ export function EarlierTopics(): ReactNode {
           if (event.currentTarget.open && left.some(({ mine, anonymous }) => mine && anonymous)) joinEarly()
         }}
       >
-        <summary id={headId}>From earlier events · {left.length}</summary>
+        <summary id={headId}>
+          {t('From earlier events')} · {left.length}
+        </summary>
         <p className="text-muted">{t('Topics we never got to. Bring yours back, or bring up someone else’s.')}</p>
         <ul className="earlier-list">
           {shown.map((topic) => (
@@ -58,7 +60,7 @@ export function EarlierTopics(): ReactNode {
         </ul>
         {shown.length < left.length ? (
           <Button size="small" variant="quiet" onClick={() => showAll(true)}>
-            Show {left.length - shown.length} more
+            {t('Show {count} more', { count: left.length - shown.length })}
           </Button>
         ) : null}
       </details>
@@ -86,14 +88,14 @@ function EarlierTopicItem({ topic }: { topic: EarlierTopic }): ReactNode {
       </p>
       <p className="fact text-muted wrap-anywhere">
         <TopicHistoryText origin={topic} title={title} />
-        {mine && topic.anonymous ? ' · yours' : null}
+        {mine && topic.anonymous ? ` · ${tIn('a topic', 'yours')}` : null}
       </p>
       <TopicDetailsText details={details} />
       <Button
         size="small"
         variant="secondary"
         aria-busy={busy}
-        aria-label={mine ? `Bring back ${title}` : `Bring up ${title}`}
+        aria-label={mine ? t('Bring back {title}', { title }) : t('Bring up {title}', { title })}
         onClick={(event) => {
           if (!isSecondClick(event)) void carryIn()
         }}

@@ -36,17 +36,20 @@ export function TopicForm({ scope, topicId, idea = '', onDone, onCancel }: Props
   const similar = found.components
   const element = useRef<HTMLFormElement>(null)
   const [refusal, setRefusal] = useState<Refusal | null>(null)
+  // Not translated: a key.
   const place = topicId ? `edit ${topicId}` : `propose ${scope}`
   const busy = useIsCommandPending(place)
   // The store clears a refusal once it no longer applies, and the form's error then disappears too.
   const refusalStillApplies = useBoard((state) => state.refusals[place] !== undefined)
   const shown = refusal && (refusal.code === missingTitleCode || refusalStillApplies) ? refusal : null
   const [titleField, detailsField] = [useRef<HTMLTextAreaElement>(null), useRef<HTMLTextAreaElement>(null)]
-  const saveTitle = useDraft(topicId ? null : `topic ${boardId} title`, titleField, type)
-  const saveDetails = useDraft(topicId ? null : `topic ${boardId} details`, detailsField)
+  // Not translated: a storage key.
+  const draftNameOf = (field: string) => (topicId ? null : `topic ${boardId} ${field}`)
+  const saveTitle = useDraft(draftNameOf('title'), titleField, type)
+  const saveDetails = useDraft(draftNameOf('details'), detailsField)
   const isChathamHouse = useBoard(({ view }) => view.settings.chathamHouse)
   const anonymousBox = useRef<HTMLInputElement>(null)
-  const saveCheckbox = useDraft(topicId ? null : `topic ${boardId} anonymous`, anonymousBox)
+  const saveCheckbox = useDraft(draftNameOf('anonymous'), anonymousBox)
   const saveAnonymous = (anonymous: boolean): void => saveCheckbox(anonymous ? checkedDraftValue : '')
 
   function saveFormDraft({ title, details, anonymous }: TopicFormValues): void {

@@ -11,7 +11,6 @@ import { EmptyState } from '#components/ui/empty-state.tsx'
 import { isHiddenUntilVoting, type TopicStatus } from '#lib/board/model/state'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { TopicCard } from './card.tsx'
 import { useMyTopicsFilter } from './my-topics-filter.tsx'
 import { useReorderAnimation } from './use-reorder-animation.ts'
@@ -76,7 +75,7 @@ export function TopicList({ status, title, aside, empty, grid = false, line, chi
           <noscript id={`below-${status}`}>
             <p className="fact mt-4">
               <a href={`${allTopicsQuery}#${headingId}`} className="text-link">
-                See all {ids.length} topics
+                {t('See all {count, plural, one {# topic} other {# topics}}', { count: ids.length })}
               </a>
             </p>
           </noscript>
@@ -102,7 +101,12 @@ function HiddenTopicsHint(): ReactNode {
     <p className="column-word text-muted">
       {moderator
         ? t('Only moderators can see all topics until voting starts.')
-        : `${others > 0 ? `${formatCount(others, 'topic')} from other people. ` : ''}You’ll see each other’s topics when voting starts.`}
+        : others > 0
+          ? t(
+              '{count, plural, one {# topic} other {# topics}} from other people. You’ll see each other’s topics when voting starts.',
+              { count: others },
+            )
+          : t('You’ll see each other’s topics when voting starts.')}
     </p>
   )
 }

@@ -3,14 +3,13 @@
 import { type FormEvent, type ReactNode, useState } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
-import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { bidiIsolate, voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { Field } from '#components/ui/field.tsx'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf, fold } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 
 const maxTopicsWithoutSearch = 7
 
@@ -61,8 +60,9 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
   return (
     <form className="grid gap-4" onSubmit={(event) => void merge(event)}>
       <p>
-        “{bidiIsolate(topic.title)}” moves into the topic you choose, with its votes and notes.{' '}
-        {stacking ? '' : 'People who voted for both get one vote back. '}You can unmerge them later.
+        {t('“{title}” moves into the topic you choose, with its votes and notes.', { title: bidiIsolate(topic.title) })}{' '}
+        {stacking ? '' : `${t('People who voted for both get one vote back.')} `}
+        {t('You can unmerge them later.')}
       </p>
       {others.length > maxTopicsWithoutSearch ? (
         <Field scope="merge" name="search" label={t('Search topics')}>
@@ -87,7 +87,7 @@ export function MergeTopicsDialogContent({ topicId, close }: { topicId: Id; clos
             <span dir={directionOf(title)} className="min-w-0 flex-1 wrap-anywhere">
               {title}
             </span>
-            {votes === undefined ? null : <span className="fact text-muted">{formatCount(votes, 'vote')}</span>}
+            {votes === undefined ? null : <span className="fact text-muted">{voteCountText(votes)}</span>}
           </label>
         ))}
         {found.length === 0 ? <p className="text-muted">{t('No matching topics.')}</p> : null}

@@ -3,13 +3,14 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { topicPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { TopicDetailsText } from '#components/board/parts/topic-details-text.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import type { Id } from '#lib/board/model/state'
 import type { Me, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 type Props = {
   intoId: Id
@@ -29,17 +30,19 @@ export function MergedTopics({ intoId, merged, whole = false }: Props): ReactNod
         return (
           <li key={id}>
             <span className="min-w-0 wrap-anywhere">
-              <span className="fact text-muted">{t('Includes')} </span>
-              {bidiIsolate(title)}
+              {tRich('<muted>Includes </muted>{title}', {
+                title: bidiIsolate(title),
+                muted: <span className="fact text-muted" />,
+              })}
             </span>
             {moderator ? (
               <CommandButton
                 size="small"
                 variant="quiet"
                 className="needs-script"
-                place={`topic ${intoId}`}
+                place={topicPlace(intoId)}
                 command={{ type: 'unmerge-topic', topicId: id }}
-                aria-label={`Unmerge ${title}`}
+                aria-label={t('Unmerge {title}', { title })}
               >
                 {t('Unmerge')}
               </CommandButton>
@@ -84,8 +87,11 @@ export function returnedVotesText(
 ): string {
   const into = view.topics.find(({ id }) => id === intoId)
   const own = !view.settings.selfVotes && into?.anonymous !== true && me?.topics.includes(intoId) === true
-  const why = own ? t('You can’t vote for your own topic here') : t('You voted for both')
-  return `${why}, so you got ${formatCount(votes, 'vote')} back.`
+  return own
+    ? t('You can’t vote for your own topic here, so you got {votes, plural, one {# vote} other {# votes}} back.', {
+        votes,
+      })
+    : t('You voted for both, so you got {votes, plural, one {# vote} other {# votes}} back.', { votes })
 }
 
 export function useReturnedVotesAnnouncement(): void {
@@ -96,7 +102,7 @@ export function useReturnedVotesAnnouncement(): void {
     const known = last.current?.map(({ topicId }) => topicId)
     const fresh = known ? (released ?? []).filter(({ topicId }) => !known.includes(topicId)) : []
     const words = fresh.map((item) => returnedVotesText(store.get(), item))
-    if (words.length > 0) store.announce(`Two topics were merged. ${words.join(' ')}`)
+    if (words.length > 0) store.announce([t('Two topics were merged.'), ...words].join(' '))
     last.current = released
   }, [released, store])
 }

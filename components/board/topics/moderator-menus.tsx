@@ -4,6 +4,7 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { linePlace, topicPlace } from '#components/board/live/places.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { HideButton } from '#components/board/parts/hide-button.tsx'
@@ -11,17 +12,16 @@ import { MoreMenu } from '#components/board/parts/more-menu.tsx'
 import { Button } from '#components/ui/button.tsx'
 import type { LineView, TopicView } from '#lib/board/view/view'
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 import { OwnTopicButtons, RemoveTopicButton } from './own-topic-buttons.tsx'
 import type { Move } from './reorder-topics.ts'
 import { TopicDragHandle } from './topic-drag-handle.tsx'
 import { useMoveTopic } from './use-move-topic.ts'
 
 const moves = perLanguage((): { move: Move; words: string; name: (title: string) => string }[] => [
-  { move: 'top', words: t('Move to top'), name: (title) => `Move ${title} to top` },
-  { move: 'up', words: t('Move up'), name: (title) => `Move ${title} up` },
-  { move: 'down', words: t('Move down'), name: (title) => `Move ${title} down` },
+  { move: 'top', words: t('Move to top'), name: (title) => t('Move {title} to top', { title }) },
+  { move: 'up', words: t('Move up'), name: (title) => t('Move {title} up', { title }) },
+  { move: 'down', words: t('Move down'), name: (title) => t('Move {title} down', { title }) },
 ])
 
 /** A moderator's drag handle and menu on a topic's card. The menu also has Edit and Withdraw for their own topics. */
@@ -29,7 +29,7 @@ export function TopicMenu({ topic }: { topic: TopicView }): ReactNode {
   return (
     <>
       {topic.status === 'open' ? <TopicDragHandle topicId={topic.id} title={topic.title} /> : null}
-      <MoreMenu name={topic.title}>
+      <MoreMenu label={t('More for {title}', { title: topic.title })}>
         <TopicMenuItems topic={topic} />
       </MoreMenu>
     </>
@@ -41,12 +41,12 @@ function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
   const waits = status === 'open' || status === 'parked'
   const withdraws = useBoard(({ me }) => waits && me?.topics.includes(id) === true)
   const closed = useBoard((state) => state.view.stage === 'closed')
-  const place = `topic ${id}`
+  const place = topicPlace(id)
   return (
     <>
       {guestVotes ? (
         <p className="fact text-muted px-3.5 py-1">
-          {formatCount(guestVotes, 'vote')} by {guestVotes === 1 ? 'a guest' : 'guests'}
+          {t('{count, plural, one {# vote by a guest} other {# votes by guests}}', { count: guestVotes })}
         </p>
       ) : null}
       {closed ? null : <OwnTopicButtons topic={topic} />}
@@ -59,7 +59,7 @@ function TopicMenuItems({ topic }: { topic: TopicView }): ReactNode {
 
 export function CurrentTopicMenu({ topic: { id, title, hidden } }: { topic: TopicView }): ReactNode {
   return (
-    <MoreMenu name={title}>
+    <MoreMenu label={t('More for {title}', { title })}>
       <HideButton what="topic" targetId={id} hidden={hidden === true} name={title} place="board" />
     </MoreMenu>
   )
@@ -67,8 +67,8 @@ export function CurrentTopicMenu({ topic: { id, title, hidden } }: { topic: Topi
 
 export function NoteMenu({ line: { id, text, hidden }, children }: { line: LineView; children: ReactNode }): ReactNode {
   return (
-    <MoreMenu name={text}>
-      <HideButton what="line" targetId={id} hidden={hidden === true} name={text} place={`line ${id}`} />
+    <MoreMenu label={t('More for {title}', { title: text })}>
+      <HideButton what="line" targetId={id} hidden={hidden === true} name={text} place={linePlace(id)} />
       {children}
     </MoreMenu>
   )
@@ -90,17 +90,17 @@ function OpenTopicMenuItems({ topic: { id: topicId, title } }: { topic: TopicVie
       <CommandButton
         size="small"
         variant="secondary"
-        place={`topic ${topicId}`}
+        place={topicPlace(topicId)}
         command={{ type: 'park-topic', topicId }}
-        aria-label={`Park ${title}`}
+        aria-label={t('Park {title}', { title })}
       >
-        {t('Park')}
+        {tIn('verb', 'Park')}
       </CommandButton>
       {several ? (
         <Button
           size="small"
           variant="secondary"
-          aria-label={`Merge ${title} with another topic`}
+          aria-label={t('Merge {title} with another topic', { title })}
           onClick={() => openDialog({ kind: 'merge', topicId })}
         >
           {t('Merge…')}
@@ -116,9 +116,9 @@ export function UnparkButton({ topic: { id: topicId, title } }: { topic: TopicVi
       size="small"
       variant="secondary"
       className="needs-script"
-      place={`topic ${topicId}`}
+      place={topicPlace(topicId)}
       command={{ type: 'unpark-topic', topicId }}
-      aria-label={`Put ${title} back among the topics`}
+      aria-label={t('Put {title} back among the topics', { title })}
     >
       {t('Back to the list')}
     </CommandButton>

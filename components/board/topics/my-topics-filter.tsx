@@ -25,11 +25,15 @@ export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readon
   // Drop the filter when the viewer proposes a topic, so that the new topic is visible.
   const chosen = choice && topics.length <= choice.proposed ? choice : null
   const among = (some: readonly Id[]) => ids.filter((id) => some.includes(id))
-  const filters = { All: ids, 'My votes': among(votes), 'My topics': among(topics) }
+  const filters = [
+    { name: 'all', label: t('All'), found: ids },
+    { name: 'votes', label: t('My votes'), found: among(votes) },
+    { name: 'topics', label: t('My topics'), found: among(topics) },
+  ]
   const chips = (
     <fieldset aria-label={t('Topics to show')} className="own-filter needs-script">
-      {Object.entries(filters).map(([name, found]) => {
-        const pressed = name === (chosen?.name ?? t('All'))
+      {filters.map(({ name, label, found }) => {
+        const pressed = name === (chosen?.name ?? 'all')
         return (
           <button
             key={name}
@@ -41,7 +45,7 @@ export function useMyTopicsFilter(ids: readonly Id[], offered: boolean): [readon
               if (found.length > 0) choose(found === ids ? null : { name, ids: found, proposed: topics.length })
             }}
           >
-            {name} <span className="chip-count">{found.length}</span>
+            {label} <span className="chip-count">{found.length}</span>
           </button>
         )
       })}

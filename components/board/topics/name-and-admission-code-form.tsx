@@ -6,7 +6,8 @@ import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
 import { SendButton } from '#components/board/parts/send-button.tsx'
 import { TextInput } from '#components/ui/field.tsx'
 import { Notice } from '#components/ui/notice.tsx'
-import { t } from '#lib/translation/t'
+import { tRich } from '#components/ui/t-rich.ts'
+import { t, tIn } from '#lib/translation/t'
 
 const noSubscription = () => () => undefined
 
@@ -69,7 +70,7 @@ export function NameAndAdmissionCodeForm({
       return showError(asksCode && (joinCodeRefusals.has(reason) || !asksName) ? 'code' : 'name', message)
     }
     setError(null)
-    store.announce(name ? `You joined as ${bidiIsolate(name)}.` : t('You joined.'))
+    store.announce(name ? t('You joined as {name}.', { name: bidiIsolate(name) }) : t('You joined.'))
   }
 
   if (blocked)
@@ -83,13 +84,9 @@ export function NameAndAdmissionCodeForm({
     <form ref={form} className="board-join needs-script" noValidate onSubmit={(event) => void send(event)}>
       <p className="board-join-lead">{lead}</p>
       <p className="board-join-word">
-        {asksName ? (
-          <>
-            Join as a guest, or <a href={signIn}>sign in</a>.
-          </>
-        ) : (
-          t('To join, you need the board code or an RSVP.')
-        )}
+        {asksName
+          ? tRich('Join as a guest, or <link>sign in</link>.', { link: <a href={signIn} /> })
+          : t('To join, you need the board code or an RSVP.')}
       </p>
       {asksName ? (
         <TextInput
@@ -114,7 +111,7 @@ export function NameAndAdmissionCodeForm({
           errors={errors('code')}
         />
       ) : null}
-      <SendButton busy={busy}>{t('Join')}</SendButton>
+      <SendButton busy={busy}>{tIn('a board', 'Join')}</SendButton>
     </form>
   )
 }

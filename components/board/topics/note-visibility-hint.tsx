@@ -16,10 +16,14 @@ export function NoteVisibilityHint({ id }: { id: string }): ReactNode {
 }
 
 function noteVisibilityText({ notesHidden, chathamHouse, admission }: Settings, locked: boolean): string {
-  const open = admission === 'guests' && !locked ? ' Anyone can join with just a name.' : ''
-  const readers = notesHidden
-    ? `Only people who take part can read notes, until an organizer publishes them.${open}`
-    : t('Anyone on the web can read these notes.')
-  if (chathamHouse) return `${readers} Chatham House Rule: leave out names.`
-  return notesHidden ? readers : `${readers} Only this board sees who wrote them.`
+  return [
+    notesHidden
+      ? t('Only people who take part can read notes, until an organizer publishes them.')
+      : t('Anyone on the web can read these notes.'),
+    notesHidden && admission === 'guests' && !locked && t('Anyone can join with just a name.'),
+    chathamHouse && t('Chatham House Rule: leave out names.'),
+    !chathamHouse && !notesHidden && t('Only this board sees who wrote them.'),
+  ]
+    .filter(Boolean)
+    .join(' ')
 }

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { topicPlace } from '#components/board/live/places.ts'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { Button } from '#components/ui/button.tsx'
 import type { TopicView } from '#lib/board/view/view'
@@ -21,7 +22,7 @@ export function OwnTopicButtons({ topic }: { topic: TopicView }): ReactNode {
           size="small"
           variant="quiet"
           className="needs-script"
-          aria-label={`Edit ${title}`}
+          aria-label={t('Edit {title}', { title })}
           onClick={() => openDialog({ kind: 'edit', topicId })}
         >
           {t('Edit')}
@@ -42,14 +43,16 @@ export function RemoveTopicButton({ topic: { id: topicId, title }, mine }: Props
       size="small"
       variant={mine ? 'quiet' : 'danger'}
       className="needs-script"
-      aria-label={`${word} ${title}`}
+      aria-label={mine ? t('Withdraw {title}', { title }) : t('Remove {title}', { title })}
       onClick={() =>
         openDialog({
           kind: 'confirm',
           title: mine ? t('Withdraw your topic?') : t('Remove this topic?'),
-          text: `“${bidiIsolate(title)}” comes off the board. Everyone who voted for it gets their vote back.`,
+          text: t('“{title}” comes off the board. Everyone who voted for it gets their vote back.', {
+            title: bidiIsolate(title),
+          }),
           choices: [{ yes: word, command: { type: mine ? 'withdraw-topic' : 'remove-topic', topicId } }],
-          place: `topic ${topicId}`,
+          place: topicPlace(topicId),
         })
       }
     >

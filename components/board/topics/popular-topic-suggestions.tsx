@@ -30,7 +30,7 @@ export function PopularTopicSuggestions({ onPropose }: { onPropose: (title: stri
               type="button"
               dir={directionOf(title)}
               className="frequent-topic"
-              aria-label={`Propose ${title}`}
+              aria-label={t('Propose {title}', { title })}
               // Ignore the second click of a double click: by then, the next suggestion has moved under the pointer.
               onClick={(event) => {
                 if (!isSecondClick(event)) onPropose(title)

@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { linePlace } from '#components/board/live/places.ts'
 import { useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { useDialog } from '#components/board/parts/dialog-context.ts'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
@@ -20,7 +21,7 @@ export function RemoveNoteButton({ line, mine, author }: { line: LineView; mine:
   const openDialog = useDialog()
   const [armed, arm] = useState(false)
   const armedAt = useRef(0)
-  const place = `line ${line.id}`
+  const place = linePlace(line.id)
   const busy = useIsCommandPending(place)
   const command = { type: 'remove-line' as const, lineId: line.id }
 
@@ -32,7 +33,7 @@ export function RemoveNoteButton({ line, mine, author }: { line: LineView; mine:
 
   function handleClick(): void {
     if (!mine) {
-      const text = `“${bidiIsolate(line.text)}”${author ? ` by ${bidiIsolate(author)}` : ''} comes off the board and won’t be in the published notes.`
+      const text = removalText(bidiIsolate(line.text), author)
       openDialog({
         kind: 'confirm',
         title: t('Remove this note?'),
@@ -67,4 +68,13 @@ export function RemoveNoteButton({ line, mine, author }: { line: LineView; mine:
       <BusyDots on={busy} />
     </Button>
   )
+}
+
+function removalText(note: string, author: string): string {
+  return author
+    ? t('“{note}” by {name} comes off the board and won’t be in the published notes.', {
+        note,
+        name: bidiIsolate(author),
+      })
+    : t('“{note}” comes off the board and won’t be in the published notes.', { note })
 }

@@ -51,7 +51,7 @@ export function SimilarTopics({ id, found: { here, earlier }, ...callbacks }: Si
               {/* Opens in a new tab, so that the user's draft stays open. */}
               <a dir={directionOf(title)} href={href} target="_blank" rel="noopener" className="wrap-anywhere">
                 {title}
-                <span className="sr-only">, opens in a new tab</span>
+                <span className="sr-only">, {t('opens in a new tab')}</span>
               </a>
             </li>
           ))}
@@ -67,13 +67,15 @@ export function SimilarTopicsJumpButton({ id, found: { here, earlier } }: { id: 
   if (count === 0) return null
   return (
     <button type="button" className="similar-cue fact" onClick={() => document.getElementById(id)?.focus()}>
-      {count} similar below
+      {t('{count} similar below', { count })}
     </button>
   )
 }
 
 function whenDiscussedText(day: string | null): string {
-  return `We talked about this${day === null ? '' : ` in ${formatMonth(new Date(day), 'UTC')}`}`
+  return day === null
+    ? t('We talked about this')
+    : t('We talked about this in {month}', { month: formatMonth(new Date(day), 'UTC') })
 }
 
 type SimilarTopicItemProps = { topic: SimilarOnBoard } & Callbacks
@@ -87,7 +89,7 @@ function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: Simil
   const word = voted ? t('You voted for this') : t('Go to topic')
   const vote = (): void => {
     void castVote(live, topicId)
-    live.store.announce(`You voted for ${bidiIsolate(shown)}. Your own topic wasn’t added.`)
+    live.store.announce(t('You voted for {title}. Your own topic wasn’t added.', { title: bidiIsolate(shown) }))
     onVoted()
   }
   const show = ({ currentTarget }: MouseEvent): void => {
@@ -104,7 +106,12 @@ function SimilarTopicItem({ topic: { topicId, title }, onVoted, onLeave }: Simil
         {shown}
       </span>
       {mayVote ? (
-        <Button size="small" variant="secondary" aria-label={`Vote for this instead: ${shown}`} onClick={vote}>
+        <Button
+          size="small"
+          variant="secondary"
+          aria-label={t('Vote for this instead: {title}', { title: shown })}
+          onClick={vote}
+        >
           {t('Vote for this instead')}
         </Button>
       ) : (

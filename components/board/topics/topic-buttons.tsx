@@ -3,10 +3,11 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { mayRunDiscussion } from '#components/board/live/may-run-discussion.ts'
+import { topicPlace } from '#components/board/live/places.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { VoteButton } from '#components/board/voting/vote-button.tsx'
 import type { TopicView } from '#lib/board/view/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /** The buttons beside a topic's title: Vote, and also Start while no topic is being discussed. */
 export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
@@ -24,11 +25,11 @@ export function TopicButtons({ topic }: { topic: TopicView }): ReactNode {
           size="small"
           variant="secondary"
           data-home="stage"
-          place={`topic ${topicId}`}
+          place={topicPlace(topicId)}
           command={{ type: 'start-topic', topicId }}
-          aria-label={`Start discussing ${title}`}
+          aria-label={t('Start discussing {title}', { title })}
         >
-          {t('Start')}
+          {tIn('verb', 'Start')}
         </CommandButton>
       ) : null}
       <VoteButton hidden={isUnavailable} topicId={topicId} title={title} />

@@ -3,6 +3,7 @@
 import { type KeyboardEvent, type PointerEvent, type ReactNode, useRef } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import type { Id } from '#lib/board/model/state'
+import { t } from '#lib/translation/t'
 import { type Drag, startDraggingTopicCard } from './drag-topic-card.ts'
 import type { Move } from './reorder-topics.ts'
 import { useMoveTopic } from './use-move-topic.ts'
@@ -54,7 +55,7 @@ export function TopicDragHandle({ topicId, title }: { topicId: Id; title: string
       className="move-handle needs-script"
       data-key="move"
       data-topic={topicId}
-      aria-label={`Move ${title}: arrow keys, or drag`}
+      aria-label={t('Move {title}: arrow keys, or drag', { title })}
       onClick={({ currentTarget }) => currentTarget.focus()}
       onKeyDown={handleKeyDown}
       onPointerDown={startDrag}

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { bidiIsolate } from '#components/board/live/labels-and-formatting.ts'
+import { topicPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { CommandButton } from '#components/board/parts/command-button.tsx'
 import { type Id, isHiddenUntilVoting } from '#lib/board/model/state'
@@ -16,8 +17,9 @@ export function introducerTextOf({ index, me }: BoardState, topicId: Id): string
   if (!topic || !person) return ''
   const mine = person.id === me?.id
   const waits = topic.status === 'open' || topic.status === 'parked'
-  if (waits) return mine ? 'you’ll introduce it' : `${bidiIsolate(person.name)} will introduce it`
-  return `introduced by ${mine ? 'you' : bidiIsolate(person.name)}`
+  const name = bidiIsolate(person.name)
+  if (waits) return mine ? t('you’ll introduce it') : t('{name} will introduce it', { name })
+  return mine ? t('introduced by you') : t('introduced by {name}', { name })
 }
 
 /**
@@ -41,10 +43,10 @@ export function IntroduceTopicButton({ topic }: { topic: TopicView }): ReactNode
       size="small"
       variant="quiet"
       className="needs-script"
-      place={`topic ${topicId}`}
+      place={topicPlace(topicId)}
       command={{ type: mine ? 'withdraw-intro' : 'offer-intro', topicId }}
       title={mine ? undefined : t('Say a few words to open this topic')}
-      aria-label={mine ? `Don’t introduce ${title}` : `Introduce ${title}`}
+      aria-label={mine ? t('Don’t introduce {title}', { title }) : t('Introduce {title}', { title })}
     >
       {mine ? t('Don’t introduce') : t('Introduce')}
     </CommandButton>

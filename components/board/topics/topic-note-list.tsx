@@ -3,6 +3,7 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { noteKindLabels } from '#components/board/live/labels-and-formatting.ts'
+import { linePlace } from '#components/board/live/places.ts'
 import { HiddenByModeratorNotice } from '#components/board/parts/hidden-by-moderator-notice.tsx'
 import { useModeratorControls } from '#components/board/parts/on-demand-controls.ts'
 import { PersonAvatar } from '#components/board/parts/person-name.tsx'
@@ -51,7 +52,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
   const author = useBoard((state) => (mine ? '' : (state.index.people.get(line.authorId ?? '')?.name ?? '')))
   const closed = useBoard((state) => state.view.stage === 'closed')
   const moderation = useModeratorControls()
-  const place = `line ${line.id}`
+  const place = linePlace(line.id)
   useEffect(() => {
     if (edited.current && !editing) editButton.current?.focus()
     edited.current = editing
@@ -87,7 +88,7 @@ const Line = memo(function Line({ line }: { line: LineView }): ReactNode {
               ref={editButton}
               size="small"
               variant="quiet"
-              aria-label={`Edit: ${line.text}`}
+              aria-label={t('Edit: {text}', { text: line.text })}
               onClick={() => edit(true)}
             >
               {t('Edit')}

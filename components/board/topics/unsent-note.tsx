@@ -9,7 +9,7 @@ import { draftKey, readTabDraft, storeTabDraft } from '#components/ui/form-draft
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { BoardNoteForm } from './board-note-form.tsx'
-import { parseNoteDraft } from './use-note-draft.ts'
+import { noteDraftName, parseNoteDraft } from './use-note-draft.ts'
 
 /** Shows a note that was still being typed when its topic ended and its form disappeared, so that it can be sent. */
 export function UnsentNote(): ReactNode {
@@ -32,7 +32,7 @@ export function UnsentNote(): ReactNode {
 
   useEffect(() => {
     const { view, me, viewer } = store.get()
-    const draftKeyOf = (id: Id) => draftKey(viewerIdsOf(me, viewer)[0] ?? '', `line ${id}`)
+    const draftKeyOf = (id: Id) => draftKey(viewerIdsOf(me, viewer)[0] ?? '', noteDraftName(id))
     const ended = last.current
     last.current = current
     // After a reload there is no record of which topic just ended, so look for a draft on any discussed topic.
@@ -65,7 +65,9 @@ export function UnsentNote(): ReactNode {
   return (
     <section ref={form} aria-labelledby="unsent-note" className="board-notice unsent-note">
       <h2 id="unsent-note" dir="auto" className="text-lead">
-        Your note on “{bidiIsolate(title)}” {mayWrite ? 'isn’t posted yet' : 'wasn’t posted'}
+        {mayWrite
+          ? t('Your note on “{title}” isn’t posted yet', { title: bidiIsolate(title) })
+          : t('Your note on “{title}” wasn’t posted', { title: bidiIsolate(title) })}
       </h2>
       {mayWrite ? (
         <BoardNoteForm topicId={unsent.topicId} title={title} onDone={() => setUnsent(null)} />

@@ -27,3 +27,6 @@ export function parseNoteDraft(stored: string): LineDraft {
   } catch {}
   return { kind: 'note', text: stored }
 }
+
+// Not translated: a key.
+export const noteDraftName = (topicId: string): string => `line ${topicId}`

@@ -5,7 +5,7 @@ import { useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { SimilarTopics } from '#lib/notes/schema-similar-topics'
 import { paths } from '#lib/paths'
 import { similarityKeywordsOf } from '#lib/search/rules-title-similarity'
-import { formatCount } from '#lib/wording'
+import { t } from '#lib/translation/t'
 
 const debounceMs = 350
 
@@ -41,7 +41,7 @@ export function useSimilarTopics(typed: string): Found {
     const known = lastAnnounced.current
     lastAnnounced.current = all.join(' ')
     if (all.length > 0 && lastAnnounced.current !== known)
-      store.announce(`${formatCount(all.length, 'similar topic')}.`)
+      store.announce(t('{count, plural, one {# similar topic} other {# similar topics}}.', { count: all.length }))
   }, [found, store])
   return words === null ? noResults : found
 }

@@ -2,11 +2,11 @@
 
 import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 
 /** The viewer's votes per topic, in the board's order. Null while voting is open, or if they cast none. */
 export function ownVotesByTopicOf({
@@ -28,11 +28,11 @@ export function OwnVotesSummary(): ReactNode {
   const all = receipt.reduce((sum, { votes }) => sum + votes, 0)
   return (
     <details className="fold receipt">
-      <summary>Your votes: {all}</summary>
+      <summary>{t('Your votes: {count}', { count: all })}</summary>
       <ul>
         {receipt.map(({ id, title, votes }) => (
           <li key={id} dir={directionOf(title)} className="wrap-anywhere">
-            {title} <span className="fact text-muted">{formatCount(votes, 'vote')}</span>
+            {title} <span className="fact text-muted">{voteCountText(votes)}</span>
           </li>
         ))}
       </ul>

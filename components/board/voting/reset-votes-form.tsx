@@ -4,7 +4,6 @@ import type { ReactNode } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import { Button } from '#components/ui/button.tsx'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 
 export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
   const { run } = useBoardLive()
@@ -13,11 +12,11 @@ export function ResetVotesForm({ close }: { close: () => void }): ReactNode {
   return (
     <>
       <p>
-        Everyone gets {formatCount(each, 'new vote')}.{' '}
+        {t('Everyone gets {count, plural, one {# new vote} other {# new votes}}.', { count: each })}{' '}
         {hidden
           ? t('Earlier votes stop counting, and stay hidden until voting ends.')
           : t('Earlier votes stay on the cards but stop counting.')}{' '}
-        Any order you set by hand is cleared.
+        {t('Any order you set by hand is cleared.')}
       </p>
       <div className="flex flex-wrap gap-3">
         <Button

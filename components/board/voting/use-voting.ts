@@ -3,6 +3,7 @@
 import { useEffect } from 'react'
 import { useBoard, useBoardLive } from '#components/board/live/board-provider.tsx'
 import type { BoardLive } from '#components/board/live/live-board.ts'
+import { topicPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import type { Id } from '#lib/board/model/state'
 
@@ -27,14 +28,14 @@ export function useMarkEarlyVoterDone(): void {
 
 /** Votes for a topic. If that was the viewer's last vote, it also marks them as done voting. */
 export async function castVote(live: Pick<BoardLive, 'run' | 'store'>, topicId: Id): Promise<void> {
-  const { ok } = await live.run({ type: 'vote', topicId }, `topic ${topicId}`)
+  const { ok } = await live.run({ type: 'vote', topicId }, topicPlace(topicId))
   if (ok) markDoneIfNoVotesLeft(live)
 }
 
 /** Takes a vote back. Also clears the voter's "done" state, since they now have a vote to use. */
 export function takeVoteBack({ run, store }: Pick<BoardLive, 'run' | 'store'>, topicId: Id): void {
   const had = store.get().me?.votes.includes(topicId) === true
-  void run({ type: 'unvote', topicId }, `topic ${topicId}`)
+  void run({ type: 'unvote', topicId }, topicPlace(topicId))
   if (had && store.get().me?.done) void run({ type: 'set-done', done: false }, 'done')
 }
 

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useId, useRef } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { topicPlace } from '#components/board/live/places.ts'
 import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
@@ -9,7 +10,7 @@ import { Button } from '#components/ui/button.tsx'
 import { REFUSALS } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { useVoting } from './use-voting.ts'
 
 export function ownVoteCount({ me }: BoardState, topicId: Id): number {
@@ -42,7 +43,7 @@ export function VoteButton(props: Props): ReactNode {
 
 function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
-  const busy = useIsCommandPending(`topic ${topicId}`, isVote)
+  const busy = useIsCommandPending(topicPlace(topicId), isVote)
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const hintId = useId()
   if (hidden && own === 0) return null
@@ -55,7 +56,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
         className={own > 0 ? 'vote voted needs-script' : 'vote needs-script'}
         data-key={own > 0 ? 'unvote' : 'vote'}
         aria-busy={busy}
-        aria-label={own > 0 ? `Take back your vote for ${title}` : `Vote for ${title}`}
+        aria-label={own > 0 ? t('Take back your vote for {title}', { title }) : t('Vote for {title}', { title })}
         aria-disabled={refused || undefined}
         aria-describedby={refused ? hintId : undefined}
         onClick={(event) => {
@@ -65,7 +66,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
         }}
       >
         <i aria-hidden="true" />
-        {own > 0 ? t('Take back') : t('Vote')}
+        {own > 0 ? t('Take back') : tIn('verb', 'Vote')}
         <BusyDots on={busy} />
       </Button>
       {refused ? <ScreenReaderHint id={hintId} text={hint} /> : null}
@@ -76,7 +77,7 @@ function ToggleVoteButton({ topicId, title, hidden, own }: Props & { own: number
 /** The separate Vote and Take back buttons, for boards that allow several votes on one topic. */
 function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number }): ReactNode {
   const { vote, takeBack } = useVoting(topicId)
-  const busy = useIsCommandPending(`topic ${topicId}`, isVote)
+  const busy = useIsCommandPending(topicPlace(topicId), isVote)
   const hint = useBoard((state) => cannotVoteReason(state, topicId))
   const hintId = useId()
   const first = useRef<HTMLButtonElement>(null)
@@ -92,13 +93,13 @@ function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number
           className={own > 0 ? 'vote voted needs-script' : 'vote needs-script'}
           data-key="vote"
           aria-busy={busy}
-          aria-label={own > 0 ? `Vote again for ${title}` : `Vote for ${title}`}
+          aria-label={own > 0 ? t('Vote again for {title}', { title }) : t('Vote for {title}', { title })}
           aria-disabled={refused || undefined}
           aria-describedby={refused ? hintId : undefined}
           onClick={vote}
         >
           <i aria-hidden="true" />
-          {own > 0 ? t('Vote again') : t('Vote')}
+          {own > 0 ? t('Vote again') : tIn('verb', 'Vote')}
           <BusyDots on={busy} />
         </Button>
       )}
@@ -109,7 +110,9 @@ function MultiVoteButtons({ topicId, title, hidden, own }: Props & { own: number
           className="needs-script"
           data-key="unvote"
           aria-label={
-            own === 1 ? `Take back your vote for ${title}` : `Take back one of your ${own} votes for ${title}`
+            own === 1
+              ? t('Take back your vote for {title}', { title })
+              : t('Take back one of your {count} votes for {title}', { count: own, title })
           }
           onClick={({ currentTarget }) => {
             // This button disappears when the last vote is taken back, so move the focus to the Vote button.

@@ -7,6 +7,7 @@ import { isSecondClick, useIsCommandPending } from '#components/board/parts/comm
 import { RefusalMessage } from '#components/board/parts/refusal-message.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
+import { t } from '#lib/translation/t'
 
 /** How many people are done voting, of those who are here. People who were done and have left still count. */
 export function votingProgressOf({ view, present }: Pick<BoardState, 'view' | 'present'>): {
@@ -37,7 +38,7 @@ export function DoneVotingButton(): ReactNode {
         }}
       >
         <i aria-hidden="true" />
-        I’m done
+        {t('I’m done')}
         <BusyDots on={busy} />
       </Button>
       <RefusalMessage place="done" />

@@ -2,6 +2,7 @@
 
 import { type CSSProperties, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { cx } from '#components/ui/cx.ts'
+import { t } from '#lib/translation/t'
 import { findBestTextSize } from './find-best-text-size.ts'
 import { type Paging, usePaging } from './use-paging.ts'
 
@@ -26,7 +27,7 @@ export function FittedPages({ heading, className, children, paging }: Props & { 
         <div className="wall-pages-head">
           {heading}
           <p aria-hidden="true" className="wall-page-number">
-            {pages > 1 ? `Page ${page + 1} of ${pages}` : null}
+            {pages > 1 ? t('Page {page} of {total}', { page: page + 1, total: pages }) : null}
           </p>
         </div>
       ) : null}

@@ -7,10 +7,10 @@ import { useCurrentMinute } from '#components/board/stage/use-countdown.ts'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { isClosingRoundOpen, takeawaysOf } from '#lib/board/view/takeaways'
 import type { BoardView } from '#lib/board/view/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { FittedPages } from './auto-fit-pages.tsx'
-import { useWhereToTakePart } from './how-to-join.tsx'
+import { useIsOnline } from './how-to-join.tsx'
 import { KeysHint } from './keys-hint.tsx'
 import { PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { discussedTopicsOf } from './topic-columns.tsx'
@@ -57,14 +57,18 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
   const { slide: table } = paging
   const cards = table ? reportOutCardsOf(view, table) : takeawayCardsOf(view)
   const asks = isClosingRoundOpen(publicView, useCurrentMinute()) && wasHeld
-  const where = useWhereToTakePart()
+  const online = useIsOnline()
   const closedText = publicView.cancelled ? t('This event is canceled.') : t('This board is closed.')
   const heading = table ? (
     <h2 className="heading-tight wall-title">{tableLabelOf(view, table)}</h2>
   ) : (
     <div>
       <h2 className="heading-tight wall-title">{wasHeld ? t('Thank you for coming.') : closedText}</h2>
-      {asks ? <p className="wall-request">{`Add your takeaway ${where}.`}</p> : null}
+      {asks ? (
+        <p className="wall-request">
+          {online ? t('Add your takeaway on the board.') : t('Add your takeaway on your phone.')}
+        </p>
+      ) : null}
     </div>
   )
   return (
@@ -79,7 +83,7 @@ export function ClosedBoardWall({ event, wasHeld, join }: Props): ReactNode {
       <div className="wall-side">
         {event.next && wasHeld ? (
           <section className="wall-next">
-            <h2>{t('We meet again on')}</h2>
+            <h2>{tIn('heading above a date', 'We meet again on')}</h2>
             <p className="heading">{event.next.when}</p>
           </section>
         ) : null}

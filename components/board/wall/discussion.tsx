@@ -8,7 +8,6 @@ import type { MeetingEnd } from '#components/board/stage/use-event-end.ts'
 import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
 import { LatestTakeaways, latestTakeaways, PrivateNotesHint, useBoardViewWithNotes } from './takeaways.tsx'
 import { ThumbVote } from './thumb-vote.tsx'
 import { WallTitle } from './title.tsx'
@@ -39,7 +38,9 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
             <div className="wall-cup">
               <TopicTimer current={current} />
             </div>
-            <p className="wall-word">{hands > 0 ? `${formatCount(hands, 'hand')} raised.` : null}</p>
+            <p className="wall-word">
+              {hands > 0 ? t('{count, plural, one {# hand} other {# hands}} raised.', { count: hands }) : null}
+            </p>
           </>
         ) : (
           <NextTopicOnWall />
@@ -57,7 +58,9 @@ export function DiscussionWall({ event, join, table }: Props): ReactNode {
 /** Shows the same next topic as the participants' boards. If a table's queue is empty, the topic is another table's. */
 function NextTopicOnWall(): ReactNode {
   const next = useBoard(({ view }) => topicsLeftToDiscussOf(view)[0])
-  const from = useBoard(({ view }) => (next?.elsewhere ? `From ${tableLabelOf(view, next.elsewhere)}` : null))
+  const from = useBoard(({ view }) =>
+    next?.elsewhere ? t('From {tableName}', { tableName: tableLabelOf(view, next.elsewhere) }) : null,
+  )
   const othersTalk = useBoard(({ view }) => view.topics.some(({ status }) => status === 'discussing'))
   return (
     <>

@@ -4,7 +4,7 @@ import { type CSSProperties, Fragment, type ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { withoutUrlScheme } from '#components/board/live/labels-and-formatting.ts'
 import { QrCode } from '#components/ui/qr-code.tsx'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /** A host or path with more characters than this may wrap. */
 const maxUnbrokenLength = 22
@@ -18,9 +18,6 @@ export function splitUrlForWrapping(address: string): string[] {
 /** Whether everyone follows the wall on a shared screen, where a link is of more use than a QR code. */
 export const useIsOnline = (): boolean => useBoard(({ meeting }) => meeting?.mode === 'online')
 
-/** The words that tell people where to act, such as "on your phone" in "Vote on your phone". */
-export const useWhereToTakePart = (): string => (useIsOnline() ? 'on the board' : 'on your phone')
-
 /**
  * Shows the board's URL and, unless the event is online, its QR code. Both open the board at `table`. Once the board is
  * closed, they lead to the notes.
@@ -33,10 +30,20 @@ export function HowToJoin({ address, table }: { address: string; table?: number 
   const target = table ? `${address}?table=${table}` : address
   const parts = splitUrlForWrapping(online ? target : address)
   const style = { '--characters': Math.max(...parts.map(({ length }) => length)) } as CSSProperties
-  const invitation = online ? t('Join at') : table ? t('Scan to join this table') : t('Join on your phone')
+  const invitation = online
+    ? tIn('above a web address', 'Join at')
+    : table
+      ? t('Scan to join this table')
+      : t('Join on your phone')
   return (
     <div className={online ? 'wall-link' : 'wall-join'}>
-      {online ? null : <QrCode text={target} label={`QR code of ${withoutUrlScheme(target)}`} className="wall-qr" />}
+      {online ? null : (
+        <QrCode
+          text={target}
+          label={t('QR code of {address}', { address: withoutUrlScheme(target) })}
+          className="wall-qr"
+        />
+      )}
       <p>{closed ? t('Get the notes and invitations by email') : invitation}</p>
       <strong className="wall-address" style={style}>
         {parts.map((part, at) => (

@@ -12,9 +12,8 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { isHiddenUntilVoting } from '#lib/board/model/state'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 import { FittedPages } from './auto-fit-pages.tsx'
-import { useWhereToTakePart } from './how-to-join.tsx'
+import { useIsOnline } from './how-to-join.tsx'
 import { KeysHint } from './keys-hint.tsx'
 import { TopicNote } from './topic-columns.tsx'
 import { usePaging } from './use-paging.ts'
@@ -32,12 +31,16 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
   const positions = topics.map(({ position }) => position).sort((a, b) => a - b)
   const paging = usePaging(positions)
   const pitched = topics.find(({ position }) => position === paging.slide)
-  const where = useWhereToTakePart()
+  const online = useIsOnline()
   const heading = (
     <div>
       <h2 className="heading-tight wall-title">{voting ? t('Time to vote.') : t('What should we talk about?')}</h2>
       {secret ? <p className="wall-word">{t('You’ll see each other’s topics when voting starts.')}</p> : null}
-      {split && !table ? <p className="wall-request">{`Choose your table ${where}.`}</p> : null}
+      {split && !table ? (
+        <p className="wall-request">
+          {online ? t('Choose your table on the board.') : t('Choose your table on your phone.')}
+        </p>
+      ) : null}
     </div>
   )
   return (
@@ -47,7 +50,12 @@ export function ProposeAndVoteWall({ join, table }: { join: ReactNode; table: nu
           key={pitched.id}
           paging={paging}
           heading={
-            <h2 className="wall-request">{`Topic ${positions.indexOf(pitched.position) + 1} of ${topics.length}`}</h2>
+            <h2 className="wall-request">
+              {t('Topic {position} of {total}', {
+                position: positions.indexOf(pitched.position) + 1,
+                total: topics.length,
+              })}
+            </h2>
           }
           className="wall-pitch"
         >
@@ -103,10 +111,14 @@ function WallProgress({ voting }: { voting: boolean }): ReactNode {
       ) : null}
       <p>
         {voting
-          ? `${done} of ${people} done voting. Everyone has ${formatCount(votesEach, 'vote')}.`
+          ? t('{count} of {total} done voting. Everyone has {votes, plural, one {# vote} other {# votes}}.', {
+              count: done,
+              total: people,
+              votes: votesEach,
+            })
           : topics === 0
             ? t('No topics yet. Propose the first one.')
-            : `${formatCount(topics, 'topic')} so far. Propose yours.`}
+            : t('{count, plural, one {# topic} other {# topics}} so far. Propose yours.', { count: topics })}
       </p>
     </div>
   )

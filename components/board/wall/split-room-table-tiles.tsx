@@ -2,7 +2,7 @@
 
 import type { CSSProperties, ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
-import { formatMinutesSeconds, spokenDurationText, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
+import { formatMinutesSeconds, thumbChoices, timeLeftText } from '#components/board/live/labels-and-formatting.ts'
 import { thumbVoteOutcomeText } from '#components/board/live/thumb-vote-texts.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { useSecondsLeft, useSecondsUntil } from '#components/board/stage/use-countdown.ts'
@@ -13,7 +13,7 @@ import type { Current } from '#lib/board/model/state'
 import { tableLabelOf } from '#lib/board/view/single-table-view'
 import type { TableView } from '#lib/board/view/tables'
 import type { RoundView } from '#lib/board/view/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 import { ColumnHeading, discussedTopicsOf } from './topic-columns.tsx'
@@ -32,7 +32,7 @@ export default function TableTiles({ join }: { join: ReactNode }): ReactNode {
   const style = { '--across': roomy ? tables.length : Math.ceil(Math.sqrt(tables.length)) } as CSSProperties
   return (
     <div className="wall-body wall-split">
-      <ul aria-label={t('Tables')} className={cx('wall-tiles', roomy && 'roomy')} style={style}>
+      <ul aria-label={tIn('group of people', 'Tables')} className={cx('wall-tiles', roomy && 'roomy')} style={style}>
         {tables.map((table) => (
           <TableTile key={table.number} table={table} roomy={roomy} />
         ))}
@@ -58,7 +58,7 @@ function TableTile({ table, roomy }: { table: TableView; roomy: boolean }): Reac
     <li className={cx('wall-tile', round && 'voting', !current && 'idle')}>
       <div className="wall-tile-head">
         <h2 className={cx(label.length > maxShortLabel && 'long')}>{label}</h2>
-        <p>{people === 1 ? '1 person' : `${people} people`}</p>
+        <p>{t('{count, plural, one {# person} other {# people}}', { count: people })}</p>
       </div>
       <AutoFitPages className="wall-tile-topic">
         <p dir={directionOf(title ?? '')} className="heading text-wrap">
@@ -86,7 +86,7 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
   if (!roomy)
     return (
       <p className="wall-tile-time" style={{ '--left': fraction } as CSSProperties}>
-        <span className="timer-label">{formatMinutesSeconds(ms)}</span> {paused ? 'paused' : null}
+        <span className="timer-label">{formatMinutesSeconds(ms)}</span> {paused ? t('paused') : null}
       </p>
     )
   return (
@@ -94,10 +94,10 @@ function TileTimer({ current, people, roomy }: { current: Current; people: numbe
       <TimerCup
         fraction={fraction}
         label={formatMinutesSeconds(ms)}
-        text={ms > 0 ? `${spokenDurationText(ms)} left${paused ? ', paused' : ''}.` : t('Time’s up.')}
+        text={ms > 0 ? timeLeftText(ms, paused) : t('Time’s up.')}
         total={people}
         filled={people}
-        {...(paused && { note: 'paused' })}
+        {...(paused && { note: t('paused') })}
       />
     </div>
   )
@@ -130,7 +130,7 @@ function TableTileThumbVote({ current, round }: { current: Current; round: Round
                 {sign} {tally[value]}
               </span>
             ))
-          : `${round.thumbs} of ${Math.max(headCount, round.thumbs)} voted`}
+          : t('{count} of {total} voted', { count: round.thumbs, total: Math.max(headCount, round.thumbs) })}
       </p>
     </div>
   )

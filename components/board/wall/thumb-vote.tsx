@@ -5,7 +5,6 @@ import type { ReactNode } from 'react'
 import { useBoard } from '#components/board/live/board-provider.tsx'
 import { spokenDurationText, thumbChoices } from '#components/board/live/labels-and-formatting.ts'
 import {
-  inSeconds,
   thumbVotePrompt,
   thumbVoteResultText,
   thumbVoteRuleText,
@@ -19,7 +18,7 @@ import type { RoundView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { AutoFitPages } from './auto-fit-pages.tsx'
-import { useWhereToTakePart } from './how-to-join.tsx'
+import { useIsOnline } from './how-to-join.tsx'
 
 export function ThumbVote({ round, title }: { round: RoundView; title: string }): ReactNode {
   const realThumbs = useBoard(({ view }) => view.settings.realThumbs)
@@ -64,7 +63,7 @@ export function ThumbVote({ round, title }: { round: RoundView; title: string })
 function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
   const length = useBoard(({ view }) => view.settings.romanVoteSeconds)
   const seconds = useSecondsUntil(round.endsAt)
-  const where = useWhereToTakePart()
+  const online = useIsOnline()
   const timed = round.endsAt !== null
   return (
     <div className="wall-vote-foot">
@@ -75,14 +74,14 @@ function ThumbVoteCountdown({ round }: { round: RoundView }): ReactNode {
           !timed
             ? t('No time limit.')
             : seconds > 0
-              ? `${spokenDurationText(seconds * 1000)} left to vote.`
+              ? t('{duration} left to vote.', { duration: spokenDurationText(seconds * 1000) })
               : t('Time’s up.')
         }
         total={Math.max(round.headCount, round.thumbs)}
         filled={round.thumbs}
       />
       <div>
-        <p className="heading">{`Vote ${where}`}</p>
+        <p className="heading">{online ? t('Vote on the board') : t('Vote on your phone')}</p>
         <p>{thumbVoteTurnoutText(round)}</p>
         {timed ? null : <p className="text-muted">{t('No time limit. The moderator decides.')}</p>}
       </div>
@@ -96,7 +95,13 @@ function ClosedVoteFooter({ round }: { round: RoundView }): ReactNode {
     <div className="wall-vote-foot">
       <div className="text-center">
         <p className="heading">{thumbVoteTurnoutText(round)}</p>
-        {round.actsAt === null ? null : <p>{actsIn > 0 ? `Happens ${inSeconds(actsIn)}` : t('One moment…')}</p>}
+        {round.actsAt === null ? null : (
+          <p>
+            {actsIn > 0
+              ? t('Happens in {seconds, plural, one {# second} other {# seconds}}', { seconds: actsIn })
+              : t('One moment…')}
+          </p>
+        )}
       </div>
     </div>
   )

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { haveSameItems } from '#components/board/live/board-lookup-maps.ts'
 import { useBoard } from '#components/board/live/board-provider.tsx'
+import { voteCountText } from '#components/board/live/labels-and-formatting.ts'
 import { topicsLeftToDiscussOf } from '#components/board/live/topics-left-to-discuss.ts'
 import { type MeetingEnd, useEventEnd, useTopicsThatFitBeforeEnd } from '#components/board/stage/use-event-end.ts'
 import { CountDots } from '#components/ui/count-dots-and-bar.tsx'
@@ -10,7 +11,6 @@ import { StickyNote } from '#components/ui/sticky-note.tsx'
 import type { BoardView, TopicView } from '#lib/board/view/view'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
 import { AutoFitPages } from './auto-fit-pages.tsx'
 
 /** How many topics are listed beside the timer, at a size that is readable from the back of the room. */
@@ -27,7 +27,7 @@ export function TopicNote({ topic: { id, title, votes, status } }: { topic: Topi
       <p dir={directionOf(title)} className="heading text-wrap">
         {title}
       </p>
-      {votes && status === 'open' ? <CountDots filled={votes} label={formatCount(votes, 'vote')} /> : null}
+      {votes && status === 'open' ? <CountDots filled={votes} label={voteCountText(votes)} /> : null}
     </StickyNote>
   )
 }
@@ -46,7 +46,8 @@ export function ToDiscussColumn({ event, compact }: { event: MeetingEnd; compact
   const fits = useTopicsThatFitBeforeEnd(useEventEnd(event))?.fits.length ?? waiting.length
   const remarks = [
     waiting.some(({ placed }) => placed) && t('In the moderator’s order.'),
-    fits < waiting.length && (fits > 0 ? `Probably time for ${fits} more.` : t('Probably no time for more.')),
+    fits < waiting.length &&
+      (fits > 0 ? t('Probably time for {count} more.', { count: fits }) : t('Probably no time for more.')),
   ].filter(Boolean)
   return (
     <AutoFitPages heading={<ColumnHeading title={t('To discuss')} count={waiting.length} />} className="wall-list">

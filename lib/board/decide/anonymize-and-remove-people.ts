@@ -1,9 +1,9 @@
 import type { BoardEvent } from '#lib/board/model/board-events'
 import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/state'
 import { topicsMergedInto } from '#lib/board/model/topic-order'
-import { t } from '#lib/translation/t'
 
-export const deletedTopicTitle = () => t('Taken back by its author')
+// Not translated: this is stored, and views translate it by `takenBack`.
+export const deletedTopicTitle = () => 'Taken back by its author'
 
 /**
  * Anonymizes participants. With `deleteTexts`, also deletes their lines (notes, links and so on) and the texts of their

@@ -6,6 +6,7 @@ import { serverNow } from '#lib/board/server-time'
 import type { StreamPosition } from '#lib/board/view/stream-position'
 import type { Presence } from '#lib/board/write/presence-tracker'
 import { endActingModeratorRole, hideEarlyVotesIfDue, scheduleNextTimer } from '#lib/board/write/timers'
+import { siteLanguage } from '#lib/language'
 import { log } from '#lib/log'
 import { countOpenStreams } from '#lib/realtime/open-stream-registry'
 import { CachedBoard } from './cached-board.ts'
@@ -37,6 +38,7 @@ export class Room {
   readonly readers = new Map<Reader, { depart: () => void }>()
   readonly #presence: Presence
   readonly #channels = new Map<ViewKind, Channel>()
+  #language = siteLanguage()
   readonly #timers = new Map<Timer, NodeJS.Timeout>()
   #nextFlushAt = 0
   #flushedVersion = 0
@@ -63,6 +65,7 @@ export class Room {
   enter(viewer: Viewer, sink: Sink, position: StreamPosition | null): Reader {
     const { board } = this.live
     if (!board) throw new Error('The board must be read before a reader can enter.')
+    this.#followLanguage()
     const reader = new Reader(viewer, viewerAccessOf(board, viewer, this.#hasEnded()), sink)
     const sentVersion = this.#channels.get(reader.access.kind)?.version ?? board.version
     // If the client saw a newer version on another server, flush pending changes first, or it would get an older view.
@@ -310,6 +313,14 @@ export class Room {
     const me = sent ? reader.privateViewFrame(this.live.boardId, board) : null
     if (!sent || (me && !reader.send(me))) this.leave(reader)
     else this.#handleModeratorReturn(reader, board)
+  }
+
+  /** Replaces the channels after the site's language changed, since views hold texts such as "Someone". */
+  #followLanguage(): void {
+    if (this.#language === siteLanguage()) return
+    this.#language = siteLanguage()
+    if (this.#timers.has('flush')) this.#flush()
+    this.#onStatus(this.live.status)
   }
 
   /** The channel for this kind of view, updated to `board` unless a scheduled flush will do that for its readers. */

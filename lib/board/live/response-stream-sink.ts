@@ -1,5 +1,4 @@
 import type { StreamConnection } from '#lib/http/direct-socket-stream'
-import { t } from '#lib/translation/t'
 import type { Sink } from './connected-client.ts'
 
 /** How many bytes a stream buffers before it applies backpressure. */
@@ -42,7 +41,8 @@ export function createStreamSink(
     // Discards the stream's buffer. Also closes the socket, since a client that isn't reading wouldn't see the stream
     // end.
     drop: () => {
-      once(() => controller.error(new DOMException(t('The reader is too slow.'), 'AbortError')))
+      // Not translated: no one reads it.
+      once(() => controller.error(new DOMException('The reader is too slow.', 'AbortError')))
       finish()
       connection?.destroy()
     },

@@ -59,5 +59,6 @@ export function encodeResumableFrame<N extends 'snapshot' | 'patch'>(
 }
 
 function encodeServerSentEvent(name: string, json: string, id: string | null): Uint8Array {
+  // Not translated: the wire format.
   return encoder.encode(`event: ${name}\n${id === null ? '' : `id: ${id}\n`}data: ${json}\n\n`)
 }

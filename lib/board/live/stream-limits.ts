@@ -22,6 +22,7 @@ export class StreamLimits {
     if (person !== null) counts.push([person, maxStreams.person])
     if (addressKey !== null)
       counts.push(
+        // Not translated: a key.
         person === null ? [`address ${addressKey}`, maxStreams.address] : [`guests ${addressKey}`, maxStreams.guests],
       )
     if (counts.some(([key, limit]) => (this.#taken.get(key) ?? 0) >= limit))

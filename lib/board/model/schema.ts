@@ -1,10 +1,9 @@
 import { z } from 'zod'
-import { perLanguage } from '#lib/language'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { findUrls, missingUrlMessage, withCleanUrls } from '#lib/markdown/urls'
 import { boardDurationSchema, boardRuleChanges } from '#lib/site/schema-board-defaults'
 import { hasVisibleText, id, label, prose } from '#lib/text'
-import { t, tField, tLater } from '#lib/translation/t'
+import { type LazyText, t, tField, tLater } from '#lib/translation/t'
 import { MAX_TABLES } from './state.ts'
 
 const title = label(tField('The title'), 140)
@@ -13,9 +12,11 @@ const details = prose(tField('The details'), 2000)
     error: tLater('The details have too many brackets or marks inside each other. Remove some.'),
   })
   .default('')
-const oneLine = (name: string) =>
-  prose(name, 500, 'one').refine(hasVisibleText, `${name} is missing.`).overwrite(withCleanUrls)
-const lineText = oneLine('The note')
+const oneLine = (name: LazyText) =>
+  prose(name, 500, 'one')
+    .refine(hasVisibleText, { error: () => t('{field} is missing.', { field: name() }) })
+    .overwrite(withCleanUrls)
+const lineText = oneLine(tField('The note'))
 const lineKind = z.enum(['note', 'takeaway', 'decision', 'action', 'link'], { error: tLater('Choose a kind of note.') })
 
 function linkHasUrl(line: { kind: string; text: string }): boolean {
@@ -24,11 +25,8 @@ function linkHasUrl(line: { kind: string; text: string }): boolean {
 function onlyActionsAreAssigned(line: { kind: string; ownerId?: string | null; due?: string | null }): boolean {
   return line.kind === 'action' || (!line.ownerId && !line.due)
 }
-const NOT_AN_ACTION = perLanguage(() => ({
-  path: ['kind'],
-  error: t('Only actions can have an owner and a due date.'),
-}))
-const MISSING_URL = perLanguage(() => ({ path: ['text'], error: missingUrlMessage }))
+const NOT_AN_ACTION = { path: ['kind'], error: tLater('Only actions can have an owner and a due date.') }
+const MISSING_URL = { path: ['text'], error: missingUrlMessage }
 
 export const dueDate = z.iso.date({ error: tLater('Write the date like 2026-11-30.') })
 
@@ -92,8 +90,8 @@ const paperCount = z
   .int({ error: tLater('Enter a whole number.') })
   .min(0, { error: tLater('Enter 0 or more.') })
   .max(500, { error: tLater('Enter 500 or less.') })
-const oneToTwelve = (error: string) => z.int(error).min(1, error).max(MAX_TABLES, error)
-const table = oneToTwelve(`Choose a table from 1 to ${MAX_TABLES}.`)
+const oneToTwelve = (error: LazyText) => z.int({ error }).min(1, { error }).max(MAX_TABLES, { error })
+const table = oneToTwelve(tLater('Choose a table from 1 to {max}.', { max: MAX_TABLES }))
 const hideable = {
   id,
   targetId: id,
@@ -129,7 +127,7 @@ export const boardCommand = z.discriminatedUnion(
         .min(1)
         .max(5),
     }),
-    z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine('The takeaway') }),
+    z.strictObject({ id, type: z.literal('set-takeaway'), text: oneLine(tField('The takeaway')) }),
     plainCommand('remove-takeaway'),
     z.strictObject({ id, type: z.literal('change-name'), name: participantName }),
 
@@ -149,7 +147,7 @@ export const boardCommand = z.discriminatedUnion(
         .describe('The phase that the sender saw. The command is refused if the board is in another phase by now.'),
     }),
     plainCommand('reopen'),
-    z.strictObject({ id, type: z.literal('start-clock'), seconds: boardDurationSchema('The time', 10) }),
+    z.strictObject({ id, type: z.literal('start-clock'), seconds: boardDurationSchema(tField('The time'), 10) }),
     z.strictObject({ id, type: z.literal('stop-clock'), clockId: expectedId }),
     z.strictObject({ id, type: z.literal('change-settings'), settings: boardRuleChanges }),
     plainCommand('lock-board'),
@@ -158,7 +156,11 @@ export const boardCommand = z.discriminatedUnion(
     plainCommand('renew-code'),
     z.strictObject({ id, type: z.literal('undo'), actId: id }),
 
-    z.strictObject({ id, type: z.literal('set-tables'), count: oneToTwelve(`Choose 1 to ${MAX_TABLES} tables.`) }),
+    z.strictObject({
+      id,
+      type: z.literal('set-tables'),
+      count: oneToTwelve(tLater('Choose 1 to {max} tables.', { max: MAX_TABLES })),
+    }),
     z.strictObject({
       id,
       type: z.literal('name-table'),
@@ -197,12 +199,12 @@ export const boardCommand = z.discriminatedUnion(
 
     z
       .strictObject({ ...topicRef, type: z.literal('add-line'), kind: lineKind, text: lineText, ...assigned })
-      .refine(linkHasUrl, { error: MISSING_URL })
-      .refine(onlyActionsAreAssigned, { error: NOT_AN_ACTION }),
+      .refine(linkHasUrl, MISSING_URL)
+      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z
       .strictObject({ id, lineId: id, type: z.literal('edit-line'), kind: lineKind, text: lineText, ...assigned })
-      .refine(linkHasUrl, { error: MISSING_URL })
-      .refine(onlyActionsAreAssigned, { error: NOT_AN_ACTION }),
+      .refine(linkHasUrl, MISSING_URL)
+      .refine(onlyActionsAreAssigned, NOT_AN_ACTION),
     z.strictObject({ id, lineId: id, type: z.literal('remove-line') }),
 
     z.strictObject({
@@ -216,7 +218,7 @@ export const boardCommand = z.discriminatedUnion(
     z.strictObject({ ...hideable, type: z.literal('hide') }),
     z.strictObject({ ...hideable, type: z.literal('restore') }),
   ],
-  'There’s no such command.',
+  { error: tLater('There’s no such command.') },
 )
 
 export type BoardCommand = z.infer<typeof boardCommand>

@@ -121,6 +121,13 @@ export type Line = {
 /** The title shown instead of a topic's for a takeaway of the closing round. */
 export const closingRoundTitle = () => t('Closing round')
 
+export const takenBackTitle = () => t('Taken back by its author')
+
+/** A topic's title in the site's language: the placeholder of a topic that was taken back is stored in English. */
+export function shownTitleOf({ title, takenBack }: Pick<Topic, 'title' | 'takenBack'>): string {
+  return takenBack ? takenBackTitle() : title
+}
+
 export type Participant = {
   id: Id
   /** The member's id, or null if the participant is a guest. */

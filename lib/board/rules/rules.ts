@@ -2,6 +2,7 @@ import { type RefusalCode, refuse } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Hideable, Id, Instant } from '#lib/board/model/state'
 import { fail, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import {
   checkChangeOwnTakeaway,
   checkDropOrCarryOverTopic,
@@ -137,7 +138,9 @@ export function refusalOfCommand(situation: Situation, command: BoardCommand, no
     return fail(
       'conflict',
       code,
-      `Table ${findTableDiscussingTopic(situation, command.topicId)} is already discussing the topic you chose.`,
+      t('Table {table} is already discussing the topic you chose.', {
+        table: findTableDiscussingTopic(situation, command.topicId),
+      }),
     )
   return code === null ? null : refuse(code)
 }

@@ -1,4 +1,4 @@
-import type { Id } from '#lib/board/model/state'
+import { type Id, takenBackTitle } from '#lib/board/model/state'
 import { CARRY_OVER_LIMITS, earlierTopicKey, type Sources } from '#lib/board/rules/carry-over'
 import type { TopicHistoryStep } from '#lib/board/view/topic-origin'
 import type { Tx } from '#lib/db/client'
@@ -93,7 +93,8 @@ export type CarriedTopicRow = { id: Id; title: string; own: boolean; by: string 
 /** A person's topics from earlier boards that are on this one. */
 export async function readCarriedOverTopicsOfPerson(tx: Tx, boardId: Id, personId: Id): Promise<CarriedTopicRow[]> {
   return tx.$queryRaw<CarriedTopicRow[]>`
-    SELECT c."id", c."title", c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
+    SELECT c."id", CASE WHEN c."takenBack" THEN ${takenBackTitle()}::text ELSE c."title" END AS "title",
+      c."carriedOwn" AS "own", w."hidden" AS "nameHidden",
       CASE WHEN w."removedAt" IS NULL AND NOT ${authorsAreHidden} AND NOT e."chathamHouse" THEN nullif(w."name", '') END AS "by"
     FROM "Topic" c JOIN "Topic" t ON t."boardId" = c."carriedBoardId" AND t."id" = c."carriedTopicId"
       JOIN "Participant" p ON p."boardId" = t."boardId" AND p."id" = t."authorId"
@@ -130,7 +131,8 @@ export async function readTopicHistory(
       WHERE t."carriedTopicId" IS NOT NULL AND c."step" < ${MAX_HISTORY_STEPS}
     )
     SELECT c."fromBoardId", c."fromTopicId", c."step", ${anonymous},
-      CASE WHEN NOT t."hidden" AND t."status" <> 'removed' THEN t."title" END AS "title",
+      CASE WHEN t."hidden" OR t."status" = 'removed' THEN NULL
+        WHEN t."takenBack" THEN ${takenBackTitle()}::text ELSE t."title" END AS "title",
       p."name", p."hidden" AS "nameHidden",
       p."personId" IS NULL AS "guest", p."removedAt" IS NOT NULL AS "gone", e."title" AS "event", e."slug", e."date",
       CASE WHEN ${votesAreHidden} THEN 0

@@ -1,4 +1,4 @@
-import { closingRoundTitle } from '#lib/board/model/state'
+import { closingRoundTitle, shownTitleOf } from '#lib/board/model/state'
 import type { Tx } from '#lib/db/client'
 import { urlMarkers } from '#lib/markdown/urls'
 
@@ -16,7 +16,7 @@ export async function readLinesWithUrls(tx: Tx, limit: number): Promise<LineWith
     select: {
       kind: true,
       text: true,
-      topic: { select: { title: true } },
+      topic: { select: { title: true, takenBack: true } },
       board: { select: { event: { select: { slug: true, title: true } } } },
     },
     orderBy: [{ board: { event: { startsAt: 'desc' } } }, { boardId: 'asc' }, { position: 'desc' }],
@@ -25,7 +25,7 @@ export async function readLinesWithUrls(tx: Tx, limit: number): Promise<LineWith
   return lines.map(({ kind, text, topic, board }) => ({
     kind,
     text,
-    topic: topic?.title ?? closingRoundTitle(),
+    topic: topic ? shownTitleOf(topic) : closingRoundTitle(),
     event: board.event,
   }))
 }

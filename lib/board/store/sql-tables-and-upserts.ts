@@ -17,6 +17,8 @@ import { Prisma } from '#lib/db/generated/client'
 import { prepared } from '#lib/db/prepared-statements'
 import { type FlattenedColumns, flattenedColumnsOf, type OwnFields } from './board-row-mapping.ts'
 
+// Not translated in this file: names of database tables.
+
 type SqlTypes = Readonly<Record<string, string>>
 /** Maps each field of `V` to its column's SQL type. `Elsewhere` lists the fields that have no column of that name. */
 type Columns<V, Column extends string, Elsewhere extends keyof V = never> = {

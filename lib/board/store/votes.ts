@@ -26,6 +26,7 @@ function diffNestedMaps<V>(before: Nested<V>, after: Nested<V>): { put: [Id, Id,
 export async function saveVotes(tx: Tx, boardId: Id, before: Board, after: Board): Promise<Prisma.Sql | null> {
   const { put, gone } = diffNestedMaps(before.ballots, after.ballots)
   const taken = gone.map(([participantId, topicId]) => ({ participantId, topicId }))
+  // Not translated: a database table.
   await deleteVoteRows(tx, 'Vote', boardId, taken)
   const given = put.map(([participantId, topicId, votes]) => ({ participantId, topicId, votes }))
   return given.length > 0 ? upsertSql(voteTable, boardId, withSortKeys(given)) : null

@@ -86,6 +86,7 @@ export async function saveBoard(
   await saveThumbs(tx, boardId, before, rounds.put)
   const lines = diffMaps(before.lines, after.lines)
   await upsertRows(tx, lineTable, boardId, lines.put)
+  // Not translated: a database table.
   await deleteBoardRows(tx, 'Line', boardId, lines.gone)
   const acts = diffMaps(before.acts, after.acts)
   await deleteBoardRows(tx, 'BoardAct', boardId, acts.gone)

@@ -1,3 +1,5 @@
+import { t } from '#lib/translation/t'
+
 type Named = { name: string; guest?: boolean | undefined; hidden?: true }
 
 // The members' normalized names, cached per list of people, since every topic card looks them up.
@@ -19,5 +21,5 @@ export function disambiguateGuestName({ name, guest, hidden }: Named, people: re
     memberNamesCache.get(people) ??
     new Set(people.filter((one) => !one.guest && !one.hidden).map((one) => normalizeName(one.name)))
   memberNamesCache.set(people, members)
-  return members.has(normalizeName(name)) ? `${name} (guest)` : name
+  return members.has(normalizeName(name)) ? t('{name} (guest)', { name }) : name
 }

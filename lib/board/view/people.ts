@@ -1,6 +1,7 @@
 import { type Board, type Id, isRemovedByModerator, type Participant } from '#lib/board/model/state'
 import { tableNumberOf } from '#lib/board/model/tables'
 import type { ViewKind } from '#lib/board/rules/policy'
+import { siteLanguage } from '#lib/language'
 import { byName } from '#lib/unicode'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { PersonView } from './schemas.ts'
@@ -14,13 +15,13 @@ type People = {
 
 // Caches the lists of people for each set of participants, which most commands don't change. Two successive views then
 // share the same list object, and `diffViews` can skip it.
-const cache = new WeakMap<Board['participants'], Partial<Record<`${ViewKind} ${boolean} ${boolean}`, People>>>()
+const cache = new WeakMap<Board['participants'], Partial<Record<string, People>>>()
 
 /** The participants as one kind of viewer sees them. If `seated` is true, includes the table that each one chose. */
 export function viewPeople({ participants, settings }: Board, kind: ViewKind, seated: boolean): People {
   const views = cache.get(participants) ?? {}
   cache.set(participants, views)
-  const key = `${kind} ${seated} ${settings.chathamHouse}` as const
+  const key = `${kind} ${seated} ${settings.chathamHouse} ${siteLanguage()}`
   views[key] ??= (settings.chathamHouse ? peopleUnderChathamHouse : buildParticipantViews)(
     [...participants.values()],
     kind,

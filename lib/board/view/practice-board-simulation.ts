@@ -22,23 +22,11 @@ export type SimulatedCommand = WithoutId<BoardCommand>
 
 export const practiceModeratorId: Id = practiceIdOf(0)
 
-const names = perLanguage(() => [
-  t('Ada'),
-  t('Ben'),
-  t('Chidi'),
-  t('Dora'),
-  t('Emre'),
-  t('Fatima'),
-  t('Goran'),
-  t('Hanna'),
-  t('Iris'),
-  t('Jun'),
-  t('Kofi'),
-  t('Lena'),
-])
+// Not translated: people's names.
+const names = ['Ada', 'Ben', 'Chidi', 'Dora', 'Emre', 'Fatima', 'Goran', 'Hanna', 'Iris', 'Jun', 'Kofi', 'Lena']
 
 /** The simulated participants, in the order in which they joined. */
-export const simulatedIds: readonly Id[] = names().map((_, at) => practiceIdOf(at + 1))
+export const simulatedIds: readonly Id[] = names.map((_, at) => practiceIdOf(at + 1))
 
 /** The timeboxes in seconds. The first is short, so that a visitor sees a thumb vote within half a minute. */
 const ladder = [20, 60, 60]
@@ -134,7 +122,7 @@ export function newPracticeBoard(name: string, settings: Settings, now: Instant)
   const board = newBoard({ ...settings, ladder, admission: 'guests' }, now)
   const everybody = [
     [practiceModeratorId, name] as const,
-    ...simulatedIds.map((id, at) => [id, names()[at] ?? ''] as const),
+    ...simulatedIds.map((id, at) => [id, names[at] ?? ''] as const),
   ]
   const joined = everybody.map(([id, given]) => {
     const personId = isGuest(id) ? null : id

@@ -1,3 +1,4 @@
+import { t } from '#lib/translation/t'
 import type { BoardView, TopicView } from './view.ts'
 
 // The board's components assume a single table. These functions turn the view of a split room into that of one table.
@@ -45,5 +46,5 @@ function spareTopicFor({ topics, tables = [] }: BoardView, number: number): Topi
 /** “Table 4”, or “Table 4: Online” if it has a name. */
 export function tableLabelOf({ tableNames }: Pick<BoardView, 'tableNames'>, number: number): string {
   const name = tableNames?.[number - 1]
-  return name ? `Table ${number}: ${name}` : `Table ${number}`
+  return name ? t('Table {table}: {name}', { table: number, name }) : t('Table {table}', { table: number })
 }

@@ -3,6 +3,7 @@ import {
   type Board,
   type Id,
   isHiddenUntilVoting,
+  shownTitleOf,
   type Topic,
   votesAreHidden,
 } from '#lib/board/model/state'
@@ -80,8 +81,8 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged,
   return shown
 }
 
-function visibleTitleAndDetailsOf({ title, details }: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
-  return secret ? { title: SECRET_TEXT(), details: '' } : { title, details }
+function visibleTitleAndDetailsOf(topic: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
+  return secret ? { title: SECRET_TEXT(), details: '' } : { title: shownTitleOf(topic), details: topic.details }
 }
 
 /** How many votes the topic had before the votes were reset. Hidden votes count only if `votesShown` is true. */

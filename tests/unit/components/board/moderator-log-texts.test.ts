@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { buildBoardLookupMaps } from '#components/board/live/board-lookup-maps.ts'
-import { hasLogTemplate, logEntryText } from '#components/board/live/moderator-log-texts.ts'
+import { logEntryText } from '#components/board/live/moderator-log-texts.ts'
 import type { BoardView } from '#lib/board/view/view'
 import { viewBoard } from '#lib/board/view/view'
 import { act, by, discussingTea } from '#tests/unit/board/boards'
@@ -13,7 +13,10 @@ const spoken = (shown: BoardView, meId?: string) =>
 it('has a sentence for every act of random histories', () => {
   fc.assert(
     fc.property(aHistory, (history) => {
-      for (const { kind } of play(history).board.acts.values()) expect(kind).toSatisfy(hasLogTemplate)
+      for (const { kind } of play(history).board.acts.values())
+        expect(logEntryText({ kind, by: null, target: null }, { topics: new Map(), people: new Map() })).not.toBe(
+          'A moderator did something',
+        )
     }),
     { numRuns: 60 },
   )

@@ -41,7 +41,10 @@ const readEvent = cache(async (slug: string) => getEvent(await currentActor(), s
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const event = await readEvent((await params).slug)
-  return { title: event ? `Board: ${escapeTitle(event.title)}` : t('Not found'), robots: { index: false } }
+  return {
+    title: event ? t('Board: {title}', { title: escapeTitle(event.title) }) : t('Not found'),
+    robots: { index: false },
+  }
 }
 
 export default async function BoardPage({ params, searchParams }: Props): Promise<ReactNode> {
