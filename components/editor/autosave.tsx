@@ -61,7 +61,7 @@ export function Autosave({ text }: { text: TextRef }): ReactNode {
     <div ref={statusRef} className="min-h-5 noscript:hidden">
       {state.is === 'failed' ? (
         <p role="alert" className="field-error">
-          Autosave isn’t working. {state.message}
+          {t('Autosave isn’t working.')} {state.message}
         </p>
       ) : (
         <p className="field-hint">{statusTexts()[state.is]}</p>

@@ -2,9 +2,10 @@ import { autocompletion, type Completion, type CompletionSource } from '@codemir
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands'
 import { markdownKeymap, markdownLanguage, pasteURLAsLink } from '@codemirror/lang-markdown'
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language'
-import { Compartment, Transaction } from '@codemirror/state'
+import { Compartment, EditorState, Transaction } from '@codemirror/state'
 import { Decoration, EditorView, keymap, placeholder } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import type { LinkCompletion } from './editor-actions.tsx'
 import { highlightNames } from './highlight-names.ts'
@@ -47,6 +48,10 @@ const theme = EditorView.theme({
   '.cm-completionLabel': { flex: '1', overflow: 'hidden', textOverflow: 'ellipsis' },
   '.cm-completionDetail': { fontSize: '0.8125rem', fontStyle: 'normal' },
 })
+
+/** What CodeMirror says to screen readers. */
+const phrases = () =>
+  EditorState.phrases.of({ Completions: t('Completions'), 'Selection deleted': t('Selection deleted') })
 
 const rightToLeftLine = Decoration.line({ attributes: { dir: 'rtl' } })
 
@@ -106,6 +111,7 @@ export function mountCodeMirror(
     selection: { anchor: field.selectionStart, head: field.selectionEnd },
     extensions: [
       history(),
+      phrases(),
       // Don't use CodeMirror's `markdown()` here: it would add parsers for HTML, CSS and JavaScript to the bundle.
       markdownLanguage,
       pasteURLAsLink,

@@ -13,6 +13,9 @@ import { useCodeMirror } from './use-code-mirror.ts'
 import { pictureTypes, usePictureUpload } from './use-picture-upload.ts'
 import { useTextTypedBeforeHydration } from './use-text-typed-before-hydration.ts'
 
+// Not translated: the browser’s name for it.
+const draggedFilesType = 'Files'
+
 type Props = Omit<FieldProps, 'label'> & {
   label: string
   text: TextRef
@@ -101,7 +104,7 @@ export function MarkdownEditor({ text, defaultValue, placeholder, long = false, 
       onClickCapture={({ target }) => target instanceof Element && target.closest('label') && editor?.focus()}
       onPasteCapture={(event) => isTextPaste(event.clipboardData) || handleFiles(event, event.clipboardData)}
       onDropCapture={(event) => handleFiles(event, event.dataTransfer, { x: event.clientX, y: event.clientY })}
-      onDragOver={(event) => event.dataTransfer.types.includes(t('Files')) && event.preventDefault()}
+      onDragOver={(event) => event.dataTransfer.types.includes(draggedFilesType) && event.preventDefault()}
     >
       <div className="absolute end-0 top-0.5 flex gap-5 noscript:hidden">
         <button type="button" className={toolButtonClass} onClick={() => chooser.current?.click()}>

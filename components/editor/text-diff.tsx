@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react'
 import { cx } from '#components/ui/cx.ts'
 import type { DiffBlock } from '#lib/site/rules-text-versions'
+import { tLater } from '#lib/translation/t'
 
 const blockStyles = {
-  same: { Tag: 'span', sign: '', spokenPrefix: '', className: 'text-muted' },
-  removed: { Tag: 'del', sign: '−', spokenPrefix: 'Removed: ', className: 'bg-no-soft' },
-  added: { Tag: 'ins', sign: '+', spokenPrefix: 'Added: ', className: 'bg-yes-soft' },
-  gap: { Tag: 'span', sign: '⋮', spokenPrefix: '', className: 'text-muted' },
+  same: { Tag: 'span', sign: '', spokenPrefix: null, className: 'text-muted' },
+  removed: { Tag: 'del', sign: '−', spokenPrefix: tLater('Removed:'), className: 'bg-no-soft' },
+  added: { Tag: 'ins', sign: '+', spokenPrefix: tLater('Added:'), className: 'bg-yes-soft' },
+  gap: { Tag: 'span', sign: '⋮', spokenPrefix: null, className: 'text-muted' },
 } as const
 
 export function TextDiff({ changes }: { changes: readonly DiffBlock[] }): ReactNode {
@@ -21,7 +22,7 @@ export function TextDiff({ changes }: { changes: readonly DiffBlock[] }): ReactN
               {sign}
             </span>
             <Tag dir="auto" className="whitespace-pre-wrap no-underline wrap-anywhere">
-              <span className="sr-only select-none">{spokenPrefix}</span>
+              <span className="sr-only select-none">{spokenPrefix ? `${spokenPrefix()} ` : ''}</span>
               {pieces.map(({ text, marked }, index) =>
                 marked ? (
                   // biome-ignore lint/suspicious/noArrayIndexKey: the list is replaced as a whole

@@ -46,5 +46,6 @@ export function usePictureUpload(text: TextRef, field: RefObject<HTMLTextAreaEle
       setLeft((count) => count - 1)
     }
   }
-  return { upload, errors, progress: isBusy ? `Uploading ${left === 1 ? 'a picture' : `${left} pictures`}…` : '' }
+  const progress = t('{count, plural, one {Uploading a picture…} other {Uploading # pictures…}}', { count: left })
+  return { upload, errors, progress: isBusy ? progress : '' }
 }

@@ -43,7 +43,7 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
       ) : null}
       {previousValueInput('chathamHouse')}
       <Checkbox
-        key={`rule ${initial.chathamHouse}`}
+        key={`rule-${initial.chathamHouse}`}
         scope={scope}
         {...chathamHouseCheckbox()}
         defaultChecked={initial.chathamHouse}
@@ -55,6 +55,7 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
 
 function notesHiddenHint(isHidden: boolean, willBeHidden: boolean, isPublished: boolean): string {
   if (!willBeHidden) return t('Anyone can read the board’s notes, including what you edit out here.')
-  const until = isHidden ? '' : ` This applies once you ${isPublished ? 'save' : 'publish'}.`
-  return `${notesHiddenCheckbox().hint} Topics stay public.${until}`
+  const hint = `${notesHiddenCheckbox().hint} ${t('Topics stay public.')}`
+  if (isHidden) return hint
+  return `${hint} ${isPublished ? t('This applies once you save.') : t('This applies once you publish.')}`
 }

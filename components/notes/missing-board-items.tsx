@@ -17,7 +17,7 @@ import {
 } from '#lib/notes/rules-missing-board-items'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
-import { formatCount, joinWithAnd } from '#lib/wording'
+import { joinWithAnd } from '#lib/wording'
 import { useFormData } from './use-form-data.ts'
 
 const kindLabels = perLanguage(() => ({
@@ -29,14 +29,24 @@ const kindLabels = perLanguage(() => ({
   link: t('Link'),
 }))
 
+const countTexts: Record<string, (count: number) => string> = {
+  topic: (count) => t('{count, plural, one {# topic} other {# topics}}', { count }),
+  note: (count) => t('{count, plural, one {# note} other {# notes}}', { count }),
+  takeaway: (count) => t('{count, plural, one {# takeaway} other {# takeaways}}', { count }),
+  decision: (count) => t('{count, plural, one {# decision} other {# decisions}}', { count }),
+  action: (count) => t('{count, plural, one {# action} other {# actions}}', { count }),
+  link: (count) => t('{count, plural, one {# link} other {# links}}', { count }),
+}
+
 const kindOf = ({ line }: MissingItem) => line?.kind ?? 'topic'
 
 /** Counts the items by kind, such as "2 topics and 1 decision". */
 function itemCountsText(items: readonly MissingItem[]): string {
-  const counts = Object.keys(kindLabels()).map(
-    (kind) => [items.filter((item) => kindOf(item) === kind).length, kind] as const,
-  )
-  return joinWithAnd(counts.filter(([count]) => count > 0).map(([count, kind]) => formatCount(count, kind)))
+  const counts = Object.entries(countTexts).flatMap(([kind, textOf]) => {
+    const count = items.filter((item) => kindOf(item) === kind).length
+    return count > 0 ? textOf(count) : []
+  })
+  return joinWithAnd(counts)
 }
 
 /** With more items than this, the list starts collapsed, since editors may have left them out on purpose. */
@@ -67,7 +77,7 @@ export function MissingBoardItems({ items, typed }: { items: readonly MissingIte
           </h2>
           <p role="status" className="text-muted">
             {missing.size > 0
-              ? `Not in these notes: ${itemCountsText([...missing])}.`
+              ? t('Not in these notes: {counts}.', { counts: itemCountsText([...missing]) })
               : t('It’s all in your text. Save to keep it.')}
           </p>
         </div>

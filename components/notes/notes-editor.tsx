@@ -59,7 +59,8 @@ function PublishedNotice({ unsaved }: { unsaved: string | undefined }): ReactNod
   return (
     <div className="grid gap-6">
       <Notice title={t('These notes are published.')}>
-        Only an organizer can change them now.{unsaved ? ' Copy your unsaved text to send it to one.' : ''}
+        {t('Only an organizer can change them now.')}
+        {unsaved ? ` ${t('Copy your unsaved text to send it to one.')}` : ''}
       </Notice>
       {unsaved ? (
         <TextArea
@@ -83,19 +84,16 @@ function NotesRecipientsHint({
   isDraft,
   isOver,
 }: PendingThanks & { eventId: string; isDraft: boolean; isOver: boolean }): ReactNode {
-  const groups = [
-    guests > 0 && `the ${guests === 1 ? 'guest' : `${guests} guests`} who had a seat or came`,
-    asked > 0 && `the ${asked === 1 ? 'person' : `${asked} people`} who asked for them`,
-  ].filter(Boolean)
+  const after = isDraft ? 'publishing' : isQueued ? 'nothing' : 'saving'
   const isGoingOut = !isDraft && isQueued && isOver
-  if (groups.length === 0 || isGoingOut) return null
+  if (guests + asked === 0 || isGoingOut) return null
   return (
     <p className="text-muted">
-      {isDraft ? t('When you publish, we’ll') : isQueued ? t('We’ll') : t('When you save, we’ll')} email the notes to{' '}
-      {groups.join(', and to ')}
-      {isOver ? '' : ', once the event is over'}.{' '}
+      {recipientsText(guests, asked, after, isOver)}{' '}
       {guests > 0 ? (
-        <TextLink href={paths.organizeMessages(eventId)}>Turn that off{asked > 0 ? ' for guests' : ''}</TextLink>
+        <TextLink href={paths.organizeMessages(eventId)}>
+          {asked > 0 ? t('Turn that off for guests') : t('Turn that off')}
+        </TextLink>
       ) : null}
     </p>
   )
@@ -118,5 +116,27 @@ function NotesNotStarted({ loaded, begin }: { loaded: NotesForEditor; begin: For
     >
       {words}
     </EmptyState>
+  )
+}
+
+function recipientsText(
+  guests: number,
+  asked: number,
+  after: 'publishing' | 'saving' | 'nothing',
+  isOver: boolean,
+): string {
+  if (asked === 0)
+    return t(
+      '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {guests, plural, one {the guest who had a seat or came} other {the # guests who had a seat or came}}{isOver, select, true {.} other {, once the event is over.}}',
+      { after, isOver, guests },
+    )
+  if (guests === 0)
+    return t(
+      '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {asked, plural, one {the person who asked for them} other {the # people who asked for them}}{isOver, select, true {.} other {, once the event is over.}}',
+      { after, isOver, asked },
+    )
+  return t(
+    '{after, select, publishing {When you publish, we’ll} saving {When you save, we’ll} other {We’ll}} email the notes to {guests, plural, one {the guest who had a seat or came} other {the # guests who had a seat or came}}, and to {asked, plural, one {the person who asked for them} other {the # people who asked for them}}{isOver, select, true {.} other {, once the event is over.}}',
+    { after, isOver, guests, asked },
   )
 }

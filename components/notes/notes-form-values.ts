@@ -3,6 +3,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { perLanguage } from '#lib/language'
 import { pictureMarkdown } from '#lib/markdown/links'
 import type { NotesForEditor } from '#lib/notes/view'
+import { t } from '#lib/translation/t'
 
 /** The form’s values for notes. Photos are Markdown, one per line. */
 export function notesToFormValues({ markdown, revision, extras }: NonNullable<NotesForEditor['notes']>): FormValues {
@@ -17,9 +18,9 @@ export function notesToFormValues({ markdown, revision, extras }: NonNullable<No
 }
 
 const fieldLabels = perLanguage(() => ({
-  recordingUrl: 'link to the recording',
-  slidesUrl: 'link to the slides',
-  came: 'number who came',
+  recordingUrl: t('link to the recording'),
+  slidesUrl: t('link to the slides'),
+  came: t('number who came'),
 }))
 
 /** Merges the submitted notes form with what another editor saved in the meantime. */

@@ -25,7 +25,9 @@ import { PhotosField } from './photos-field.tsx'
 const scope = 'notes'
 
 function attendanceHint({ extras }: NonNullable<NotesForEditor['notes']>, came: number | null): string | undefined {
-  return came !== null && extras.came === null ? `If it’s empty, we use our own count: ${came}.` : undefined
+  return came !== null && extras.came === null
+    ? t('If it’s empty, we use our own count: {count}.', { count: came })
+    : undefined
 }
 
 /**
@@ -68,6 +70,8 @@ export function NotesForm({
   const isPublished = notes.status === 'published'
   const [marksNames, setMarksNames] = useState(false)
   const link = { optional: true, inputMode: 'url', placeholder: 'https://', autoComplete: 'off' } as const
+  // Not translated: a key in the browser’s storage.
+  const draftName = `notes ${eventId}`
   return (
     <form
       action={submit}
@@ -77,7 +81,7 @@ export function NotesForm({
         <input type="hidden" name="eventId" value={eventId} readOnly />
         <EditorNotices
           {...{ scope, state, typed, history }}
-          draft={{ who, name: `notes ${eventId}` }}
+          draft={{ who, name: draftName }}
           saveIntent={saveIntentOf(isPublished)}
         />
         {board === 'running' && !isPublished ? (

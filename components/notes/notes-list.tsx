@@ -6,6 +6,7 @@ import { LinkProgress } from '#components/ui/nav-link.tsx'
 import { formatDay } from '#lib/date-format'
 import type { NotesListItem } from '#lib/notes/view'
 import { paths } from '#lib/paths'
+import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 const maxShownTopics = 4
@@ -51,10 +52,12 @@ function Topics({ topics }: { topics: readonly string[] }): ReactNode {
       {shown.map((topic, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: topics can have the same title, and their order does not change
         <li key={at}>
-          <bdi>{topic}</bdi>
+          <bdi dir={directionOf(topic)}>{topic}</bdi>
         </li>
       ))}
-      {shown.length < topics.length ? <li className="list-none">and {topics.length - shown.length} more</li> : null}
+      {shown.length < topics.length ? (
+        <li className="list-none">{t('and {count} more', { count: topics.length - shown.length })}</li>
+      ) : null}
     </ul>
   )
 }

@@ -18,7 +18,7 @@ export function NotesPhotos({ photos, event }: { photos: readonly PictureView[];
         src={photo.url}
         srcSet={srcsetOf(photo)}
         sizes={at === 0 ? '(min-width: 64rem) 20rem, 100vw' : '7rem'}
-        alt={photo.alt || `Photo ${at + 1} of the event`}
+        alt={photo.alt || t('Photo {number} of the event', { number: at + 1 })}
         width={photo.width}
         height={photo.height}
         loading={at === 0 ? 'eager' : 'lazy'}

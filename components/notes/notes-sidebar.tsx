@@ -8,7 +8,6 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { TopicTimeRing } from '#components/ui/topic-time-ring.tsx'
 import type { Privacy } from '#lib/board/model/state'
 import { formatUpcomingDay } from '#lib/date-format'
-import { peopleCountText } from '#lib/events/seats/view'
 import { placeLabel } from '#lib/events/view'
 import type { NotesEvent, NotesExtras } from '#lib/notes/view'
 import { paths } from '#lib/paths'
@@ -64,7 +63,14 @@ export function NotesSidebar({ event, extras, when, discussedTopics: hour, priva
         items={[
           { label: t('When'), value: when },
           { label: t('Where'), value: <span dir="auto">{placeLabel(event, true)}</span> },
-          ...(came ? [{ label: t('Who'), value: `${peopleCountText(came)} came` }] : []),
+          ...(came
+            ? [
+                {
+                  label: t('Who'),
+                  value: t('{count, plural, one {# person came} other {# people came}}', { count: came }),
+                },
+              ]
+            : []),
           ...privacySummaryRowsOf(privacy),
           {
             label: t('Event'),

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { t } from '#lib/translation/t'
 
 type PublishState = { isPublished: boolean; mayPublish: boolean; eventIsDraft: boolean }
 
@@ -7,8 +8,12 @@ export function NotesVisibilityHint(publishState: PublishState): ReactNode {
 }
 
 function whoCanReadNotesText({ isPublished, mayPublish, eventIsDraft }: PublishState): string {
-  const readers = 'everyone on the web can read these notes and see their photos.'
-  if (eventIsDraft) return `Once these notes and their event are published, ${readers}`
-  if (isPublished) return `Right now, ${readers}`
-  return `Once ${mayPublish ? 'you publish' : 'an organizer publishes'}, ${readers}`
+  if (eventIsDraft)
+    return t(
+      'Once these notes and their event are published, everyone on the web can read these notes and see their photos.',
+    )
+  if (isPublished) return t('Right now, everyone on the web can read these notes and see their photos.')
+  return mayPublish
+    ? t('Once you publish, everyone on the web can read these notes and see their photos.')
+    : t('Once an organizer publishes, everyone on the web can read these notes and see their photos.')
 }

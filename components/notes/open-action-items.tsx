@@ -9,7 +9,7 @@ import { TextLink } from '#components/ui/text-link.tsx'
 import { formatMonthAndDay } from '#lib/date-format'
 import type { OpenAction } from '#lib/notes/rules-action-items'
 import { paths } from '#lib/paths'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 const maxExpandedActions = 3
@@ -29,7 +29,9 @@ export function OpenActionItems({
   if (actions.length === 0) return null
   return (
     <details className={`fold min-w-0 ${className ?? ''}`} open={!folded} suppressHydrationWarning>
-      <summary>Open actions · {actions.length}</summary>
+      <summary>
+        {t('Open actions')} · {actions.length}
+      </summary>
       <ul className="grid max-w-3xl gap-3 pt-2 pb-2">
         {actions.map((action) => (
           <li key={`${action.event.id} ${action.text}`}>
@@ -50,7 +52,7 @@ function ActionItemDoneForm({ action, checkOff }: { action: OpenAction; checkOff
   // Without JavaScript, React may give this row the result of another row's form after the list re-renders. Comparing
   // the action item's text makes sure that the result belongs to this row.
   const done = typed.done === 'true' && typed.text === action.text
-  const label = done ? t('Undo') : t('Done')
+  const label = done ? t('Undo') : tIn('action item', 'Done')
   return (
     <form action={submit} className="grid gap-2">
       <FormErrors failure={failure} />

@@ -3,6 +3,7 @@
 import { type ReactNode, useDeferredValue, useState } from 'react'
 import type { FormValues } from '#components/organize/form-state.ts'
 import { Notice } from '#components/ui/notice.tsx'
+import { isolateBidi } from '#lib/mail/render-html-and-text'
 import type { BoardPrivacyInfo } from '#lib/notes/board-privacy'
 import { namesIn } from '#lib/notes/rules-find-person-names'
 import { t } from '#lib/translation/t'
@@ -32,7 +33,7 @@ export function ParticipantNamesWarning({ record, typed, onChathamHouseChange: o
       {names.length > 0 ? (
         <Notice silent tone="warning" title={t('These notes may name people who took part.')}>
           <p>
-            Look for <bdi>{joinWithAnd(names)}</bdi>. {caveat()}
+            {t('Look for {names}.', { names: joinWithAnd(names.map((name) => isolateBidi(name))) })} {caveat()}
           </p>
         </Notice>
       ) : text ? (

@@ -55,7 +55,7 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
             <div className="grid justify-items-start">
               <input
                 dir="auto"
-                aria-label={`What photo ${at + 1} shows`}
+                aria-label={t('What photo {number} shows', { number: at + 1 })}
                 placeholder={t('What it shows')}
                 maxLength={300}
                 value={alt}
@@ -65,7 +65,7 @@ export function PhotosField({ text, scope, errors = [], defaultValue = '' }: Pro
               <Button
                 variant="quiet"
                 size="small"
-                aria-label={`Remove photo ${at + 1}`}
+                aria-label={t('Remove photo {number}', { number: at + 1 })}
                 onClick={() => change((all) => all.toSpliced(at, 1))}
               >
                 {t('Remove')}

@@ -40,7 +40,7 @@ export function RenderedEventNotes({ tree, known, next }: Text & { next: NextBoa
     <>
       <Takeaways {...summary} />
       {chapters.map(({ topic, parts }, at) => {
-        const key = `chapter ${at}`
+        const key = `chapter-${at}`
         const text = <NotesSections parts={parts} shift={shift} />
         if (!topic)
           return (
@@ -131,7 +131,7 @@ const icons = { takeaways: Lightbulb, decisions: Gavel, actions: ListChecks }
 
 function NotesSections({ parts, shift }: { parts: readonly ShownPart[]; shift: number }): ReactNode {
   return parts.map((part, at) => {
-    const key = `part ${at}`
+    const key = `part-${at}`
     if (part.kind === 'entries') return <LinkedLibraryItems key={key} entries={part.entries} />
     const { kind, blocks, isTitled } = part
     const text = { tree: rootOf(blocks), shift }

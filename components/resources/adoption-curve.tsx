@@ -4,7 +4,7 @@ import { Table } from '#components/ui/table.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type CurveStage, curveStages, stageOrder, type TagItem } from '#lib/resources/view-tags'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { TagLinks } from './tag-links.tsx'
 
 /**
@@ -61,7 +61,11 @@ export function AdoptionCurve({ tags }: { tags: readonly TagItem[] }): ReactNode
         <summary>{t('Show as a table')}</summary>
         <Table
           caption={t('Adoption curve')}
-          columns={[{ label: t('Tag') }, { label: t('Place') }, { label: t('In the library'), end: true }]}
+          columns={[
+            { label: t('Tag') },
+            { label: tIn('on the adoption curve', 'Place') },
+            { label: t('In the library'), end: true },
+          ]}
           rows={placed.flatMap(({ stage, here }) =>
             here.map(({ key, name, uses }) => ({
               key,

@@ -80,7 +80,7 @@ function ActiveFilters({ listQuery, choices, href }: Props): ReactNode {
   const { kind, q, tag, year, discussed } = listQuery
   const labels = {
     kind: kind && libraryKinds()[kind].many,
-    q: q && `“${q}”`,
+    q: q && t('“{text}”', { text: q }),
     tag: tag && (choices.tags.find(({ key }) => key === tagSlug(tag))?.name ?? tag),
     year,
     discussed: discussed && discussedLabel(),
@@ -120,20 +120,22 @@ function MoreFilters({
     </Chip>
   )
   const groups = {
-    'Sort by': Object.entries(librarySorts()).map(([each, label]) => toggle('sort', each, each === sort, label)),
-    Show: [toggle('discussed', true, Boolean(listQuery.discussed), discussedLabel())],
-    Tag: choices.tags.map(({ key, name, uses }) =>
+    [t('Sort by')]: Object.entries(librarySorts()).map(([each, label]) => toggle('sort', each, each === sort, label)),
+    [t('Show')]: [toggle('discussed', true, Boolean(listQuery.discussed), discussedLabel())],
+    [t('Tag')]: choices.tags.map(({ key, name, uses }) =>
       toggle('tag', key, key === tag, name, showsCounts ? uses : undefined),
     ),
   }
   const foldedGroups = {
-    'Other types': foldedKinds.map(({ kind, count }) => toggle('kind', kind, false, libraryKinds()[kind].many, count)),
-    'Year published': choices.years.map((year) => toggle('year', year, year === listQuery.year, String(year))),
+    [t('Other types')]: foldedKinds.map(({ kind, count }) =>
+      toggle('kind', kind, false, libraryKinds()[kind].many, count),
+    ),
+    [t('Year published')]: choices.years.map((year) => toggle('year', year, year === listQuery.year, String(year))),
   }
   return (
     <details className="fold fold-row library-more">
       <summary>
-        Filter and sort <span>{librarySorts()[sort]}</span>
+        {t('Filter and sort')} <span>{librarySorts()[sort]}</span>
       </summary>
       <div className="grid gap-6 pt-1 pb-6">
         {Object.entries(groups).map(([label, chips]) =>

@@ -3,6 +3,7 @@ import type { FormValues } from '#components/organize/form-state.ts'
 import { perLanguage } from '#lib/language'
 import type { SavedResource } from '#lib/resources/view'
 import type { EntryForEditor } from '#lib/resources/view-library-page'
+import { t } from '#lib/translation/t'
 
 /** The form’s values for a library page. Sources and questions are one per line. */
 export function entryFormValuesOf(entry: EntryForEditor): FormValues {
@@ -34,18 +35,18 @@ export function resourceFormValuesOf(resource: SavedResource): FormValues {
 }
 
 const fieldLabels = perLanguage(() => ({
-  title: 'title',
-  otherNames: 'list of other names',
-  url: 'web address',
-  description: 'description',
-  kind: 'type',
-  author: 'author',
-  year: 'year',
-  day: 'date',
-  line: 'answer to “Why is it worth it?”',
-  tags: 'list of tags',
-  ideas: 'list of questions',
-  sources: 'list of sources',
+  title: t('title'),
+  otherNames: t('list of other names'),
+  url: t('web address'),
+  description: t('description'),
+  kind: t('type'),
+  author: t('author'),
+  year: t('year'),
+  day: t('date'),
+  line: t('answer to “Why is it worth it?”'),
+  tags: t('list of tags'),
+  ideas: t('list of questions'),
+  sources: t('list of sources'),
 }))
 
 /** Merges the submitted form of a resource or library page with what another editor saved in the meantime. */

@@ -29,7 +29,7 @@ export function LibraryItemList({ items }: { items: readonly LibraryItem[] }): R
 
 /** An item's metadata line: type, author, year and so on. `url` overrides the item's URL, to link to a part of it. */
 export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryItem; url?: string | null }): ReactNode {
-  const length = item.page && `${minutesToRead(item.page.words)} min`
+  const length = item.page && t('{minutes} min', { minutes: minutesToRead(item.page.words) })
   // Unicode isolates keep a right-to-left name from reordering the text around it.
   const author = item.author && `\u2068${item.author}\u2069`
   return (
@@ -49,6 +49,7 @@ export function LibraryItemMetadata({ item, url = item.url }: { item: LibraryIte
 }
 
 function mentionCountText({ mentionCount, lastMentionDay }: LibraryItem): string | null {
-  if (mentionCount > 1) return `Mentioned ${mentionCount === 2 ? 'twice' : `${mentionCount} times`}`
-  return lastMentionDay && `Mentioned in ${formatMonth(new Date(lastMentionDay), 'UTC')}`
+  if (mentionCount > 1)
+    return mentionCount === 2 ? t('Mentioned twice') : t('Mentioned {count} times', { count: mentionCount })
+  return lastMentionDay && t('Mentioned in {months}', { months: formatMonth(new Date(lastMentionDay), 'UTC') })
 }

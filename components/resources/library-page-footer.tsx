@@ -1,28 +1,29 @@
 import type { ReactNode } from 'react'
 import { Section } from '#components/layout/page.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { EntrySource, EntryView } from '#lib/resources/view-library-page'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 export function LibraryPageSources({ sources }: { sources: readonly EntrySource[] }): ReactNode {
   if (sources.length === 0) return null
+  const list = sources.map(({ label, url }, at) => (
+    <span key={`${label} ${url}`} dir="auto" className="wrap-anywhere">
+      {at === 0 ? '' : at === sources.length - 1 ? ` ${tIn('before the last item of a list', 'and')} ` : ', '}
+      {url ? (
+        <a href={url} rel="noopener nofollow">
+          {label}
+        </a>
+      ) : (
+        label
+      )}
+    </span>
+  ))
   return (
     <p className="mt-10 max-w-[40rem] border-line border-t pt-5 text-muted">
-      Based on{' '}
-      {sources.map(({ label, url }, at) => (
-        <span key={`${label} ${url}`} dir="auto" className="wrap-anywhere">
-          {at === 0 ? '' : at === sources.length - 1 ? ' and ' : ', '}
-          {url ? (
-            <a href={url} rel="noopener nofollow">
-              {label}
-            </a>
-          ) : (
-            label
-          )}
-        </span>
-      ))}
+      {tRich('Based on {sources}', { sources: list })}
     </p>
   )
 }
@@ -31,7 +32,7 @@ export function LibraryPageSources({ sources }: { sources: readonly EntrySource[
 export function DiscussionQuestions({ ideas, board }: { ideas: readonly string[]; board: string | null }): ReactNode {
   if (ideas.length === 0) return null
   return (
-    <Section title={t('Bring one to the table')} aside={board ? null : 'for the next event'}>
+    <Section title={t('Bring one to the table')} aside={board ? null : t('for the next event')}>
       <ul className="max-w-[40rem] border-line border-t">
         {ideas.map((idea) => (
           <li

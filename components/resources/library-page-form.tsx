@@ -35,12 +35,14 @@ export function LibraryPageForm({ who, action, values, history, status }: Props)
   })
   const text = textRefOfLibraryPage(values.id ?? 'new')
   const isPublished = status === 'published'
+  // Not translated: a key in the browser’s storage.
+  const draftName = `entry ${values.id}`
   return (
     <form action={submit} className="grid max-w-[46rem] grid-cols-[minmax(0,1fr)] gap-6">
       <input type="hidden" name="id" value={typed.id} readOnly />
       <EditorNotices
         {...{ scope, state, typed, history }}
-        draft={{ who, name: `entry ${values.id}` }}
+        draft={{ who, name: draftName }}
         saveIntent={saveIntentOf(isPublished)}
       />
       <TextInput {...field('title')} label={t('Title')} required />

@@ -3,7 +3,7 @@ import { Notice } from '#components/ui/notice.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { LinkReport } from '#lib/resources/view-link-check'
-import { formatCount } from '#lib/wording'
+import { t } from '#lib/translation/t'
 
 type Props = { checks: Pick<LinkReport, 'dead' | 'unknown'>; broken: { links: readonly unknown[]; hasMore: boolean } }
 
@@ -16,13 +16,20 @@ export function LinkProblemsNotice({ checks: { dead, unknown }, broken: { links,
         {dead + unknown > 0 ? (
           <TextLink href={paths.organizeDeadLinks()}>
             {dead > 0
-              ? `Fix ${formatCount(dead, 'dead link')}`
-              : `Review ${formatCount(unknown, 'link')} that we couldn’t check`}
+              ? t('{count, plural, one {Fix # dead link} other {Fix # dead links}}', { count: dead })
+              : t(
+                  '{count, plural, one {Review # link that we couldn’t check} other {Review # links that we couldn’t check}}',
+                  { count: unknown },
+                )}
           </TextLink>
         ) : null}
         {links.length > 0 ? (
           <TextLink href={paths.organizeBrokenLinks()}>
-            {`Fix ${hasMore ? 'over ' : ''}${formatCount(links.length, 'broken [[link]]', 'broken [[links]]')}`}
+            {hasMore
+              ? t('Fix over {count, plural, one {# broken [[link]]} other {# broken [[links]]}}', {
+                  count: links.length,
+                })
+              : t('Fix {count, plural, one {# broken [[link]]} other {# broken [[links]]}}', { count: links.length })}
           </TextLink>
         ) : null}
       </p>

@@ -13,7 +13,7 @@ export function ProposeTopicLink({ title, next, variant = 'primary', children }:
   if (!next)
     return (
       <p className="text-muted">
-        You can propose this once there’s an upcoming event.{' '}
+        {t('You can propose this once there’s an upcoming event.')}{' '}
         <TextLink href={paths.subscribe()}>{t('Get an email')}</TextLink>
       </p>
     )
@@ -22,7 +22,9 @@ export function ProposeTopicLink({ title, next, variant = 'primary', children }:
       <ButtonLink href={paths.proposeIdea(next.slug, toTopicTitle(title))} variant={variant}>
         {children}
       </ButtonLink>
-      <span className="fact text-muted">for {formatUpcomingDay(next.startsAt, next.timeZone)}</span>
+      <span className="fact text-muted">
+        {t('for {date}', { date: formatUpcomingDay(next.startsAt, next.timeZone) })}
+      </span>
     </p>
   )
 }

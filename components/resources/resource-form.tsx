@@ -35,9 +35,11 @@ export function ResourceForm({ who, action, values, button, isSuggestion = false
   })
   // A new resource has no id yet, so its draft is stored under its URL. That keeps drafts of different links apart.
   const subject = (values.id === 'new' && values.url) || values.id
+  // Not translated: a key in the browser’s storage.
+  const draftName = `resource ${subject}`
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
-      <UnsavedDraft who={who} name={`resource ${subject}`} answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       {state.values.existing ? (
         <p>

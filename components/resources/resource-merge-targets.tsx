@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import type { FormAction } from '#components/organize/form-state.ts'
 import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { ConfirmButton } from '#components/ui/confirm-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { type ManagedResource, resourceKinds } from '#lib/resources/view'
@@ -28,13 +29,16 @@ export function ResourceMergeTargets({ id, others, merge }: Props): ReactNode {
             <ConfirmButton
               variant="secondary"
               size="small"
-              question={`Merge into “${other.title}”?`}
+              question={t('Merge into “{title}”?', { title: other.title })}
               text={t(
                 'That one stays. It gets this one’s tags and mentions, and old links lead to it. You can’t undo this.',
               )}
               yes={t('Merge')}
             >
-              Merge<span className="sr-only"> into {other.title}</span>
+              {tRich('Merge<hidden> into {title}</hidden>', {
+                hidden: <span className="sr-only" />,
+                title: other.title,
+              })}
             </ConfirmButton>
           </SingleButtonForm>
         </li>

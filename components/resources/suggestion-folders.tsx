@@ -5,27 +5,25 @@ import { ConfirmButton } from '#components/ui/confirm-button.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { SuggestionFolder } from '#lib/resources/rules-suggestions'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 
 type ButtonsProps = { folder?: string; count: number; decide: FormAction }
 
 /** The buttons that approve or dismiss the links of one folder, or without `folder`, of all. */
 export function FolderButtons({ folder, count, decide }: ButtonsProps): ReactNode {
   const fields = { ...(folder !== undefined && { folder }), count: String(count) }
-  const links = formatCount(count, 'link')
-  const which = <span className="sr-only">: {folder ?? 'all folders'}</span>
+  const which = <span className="sr-only">: {folder ?? t('all folders')}</span>
   return (
     <div className="flex flex-wrap items-start gap-2">
       <SingleButtonForm action={decide} fields={{ ...fields, decision: 'approve' }}>
         <ConfirmButton
           variant="secondary"
           size="small"
-          question={`Add ${links} to the library?`}
+          question={t('Add {count, plural, one {# link} other {# links}} to the library?', { count })}
           text={t('Everyone will see their addresses, titles, notes and tags.')}
           yes={t('Approve')}
         >
-          Approve {links}
+          {t('Approve {count, plural, one {# link} other {# links}}', { count })}
           {which}
         </ConfirmButton>
       </SingleButtonForm>
@@ -33,11 +31,12 @@ export function FolderButtons({ folder, count, decide }: ButtonsProps): ReactNod
         <ConfirmButton
           variant="quiet"
           size="small"
-          question={`Dismiss ${links}?`}
+          question={t('Dismiss {count, plural, one {# link} other {# links}}?', { count })}
           text={t('You can’t undo this.')}
-          yes={t('Dismiss')}
+          yes={tIn('reject a suggestion', 'Dismiss')}
         >
-          Dismiss{which}
+          {tIn('reject a suggestion', 'Dismiss')}
+          {which}
         </ConfirmButton>
       </SingleButtonForm>
     </div>
@@ -71,7 +70,9 @@ export function SuggestionFolders({ folders, total, decide }: Props): ReactNode 
           <FolderButtons folder={name} count={count} decide={decide} />
         </li>
       ))}
-      {folders.length > maxFolders ? <li className="text-muted">These are the first {maxFolders}.</li> : null}
+      {folders.length > maxFolders ? (
+        <li className="text-muted">{t('These are the first {count}.', { count: maxFolders })}</li>
+      ) : null}
       {total > inFolders ? (
         <li className="text-fine text-muted">
           {t('Links that may be private or lead to a call are in no folder. Decide on them one by one.')}

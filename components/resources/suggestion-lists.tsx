@@ -4,12 +4,13 @@ import { SingleButtonForm } from '#components/organize/single-button-form.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import type { LinkNotInLibrary } from '#lib/resources/mentions/view'
 import type { Suggestion } from '#lib/resources/rules-suggestions'
 import { resourceKinds } from '#lib/resources/view'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 
 const listClass = 'border-line border-t'
@@ -49,7 +50,7 @@ function DismissButton({
   return (
     <SingleButtonForm action={decline} fields={{ url, folder }}>
       <SubmitButton size="small" variant="quiet">
-        {t('Dismiss')}
+        {tIn('reject a suggestion', 'Dismiss')}
         <span className="sr-only">: {url}</span>
       </SubmitButton>
     </SingleButtonForm>
@@ -104,9 +105,7 @@ export function SuggestionList({ suggestions, folder = '', approve, decline }: S
           {line ? <p dir={directionOf(line)}>{line}</p> : null}
           {mayBePrivate ? <p className="text-fine font-semibold">{t('This link may be private.')}</p> : null}
           {by === null ? null : (
-            <p className="text-fine text-muted">
-              Suggested by <bdi>{by}</bdi>
-            </p>
+            <p className="text-fine text-muted">{tRich('Suggested by {name}', { name: <bdi>{by}</bdi> })}</p>
           )}
         </SuggestedLinkRow>
       ))}
@@ -156,7 +155,7 @@ export function PendingSuggestionsNotice({ count }: { count: number }): ReactNod
     <Notice silent className="mb-8">
       <p>
         <TextLink href={paths.organizeSuggestions()}>
-          {count === 1 ? t('Review 1 suggestion') : `Review ${count} suggestions`} for the library
+          {t('Review {count, plural, one {# suggestion} other {# suggestions}} for the library', { count })}
         </TextLink>
       </p>
     </Notice>

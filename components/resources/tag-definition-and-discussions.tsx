@@ -14,7 +14,7 @@ export function TagDefinition({ tag: { definition, source } }: { tag: TagView })
       </p>
       {source ? (
         <p className="fact text-muted">
-          Source:{' '}
+          {t('Source:')}{' '}
           <a href={source} rel="noopener">
             {displayHostOf(source)}
           </a>

@@ -19,9 +19,11 @@ export function TagForm({ who, action, values }: { who: string; action: FormActi
     scope,
     defaults: (result) => ({ ...values, ...result.values }),
   })
+  // Not translated: a key in the browser’s storage.
+  const draftName = `tag ${values.tag}`
   return (
     <form action={submit} className="grid max-w-[46rem] gap-6">
-      <UnsavedDraft who={who} name={`tag ${values.tag}`} answer={state} />
+      <UnsavedDraft who={who} name={draftName} answer={state} />
       <ErrorSummary failure={failure} scope={scope} />
       <input type="hidden" name="tag" value={typed.tag} readOnly />
       <input type="hidden" name="revision" value={typed.revision} readOnly />

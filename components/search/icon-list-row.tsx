@@ -10,10 +10,12 @@ type Props = {
   as?: 'p' | 'h2' | 'h3'
   facts: ReactNode
   children?: ReactNode
+  /** The direction of `children`, if they aren't a string. */
+  textDirection?: 'ltr' | 'rtl'
 }
 
 /** An item of a `ul.entry-rows` list: an icon, a title, one line of details and an optional short text. */
-export function IconListRow({ kind, title, href, as: Title = 'p', facts, children }: Props): ReactNode {
+export function IconListRow({ kind, title, href, as: Title = 'p', facts, children, textDirection }: Props): ReactNode {
   return (
     <li className="entry-row">
       <ItemKindIcon kind={kind} />
@@ -29,7 +31,10 @@ export function IconListRow({ kind, title, href, as: Title = 'p', facts, childre
         </Title>
         <p className="fact text-muted">{facts}</p>
         {children ? (
-          <p dir="auto" className="entry-line">
+          <p
+            dir={typeof children === 'string' ? directionOf(children) : (textDirection ?? 'auto')}
+            className="entry-line"
+          >
             {children}
           </p>
         ) : null}

@@ -51,7 +51,7 @@ export function ListSearchForm({
       </form>
       {filter?.similar ? (
         <Notice title={t('No exact match.')} className="mb-6">
-          These come closest. <Link href={all}>{t('Show everything')}</Link>
+          {t('These come closest.')} <Link href={all}>{t('Show everything')}</Link>
         </Notice>
       ) : null}
     </search>

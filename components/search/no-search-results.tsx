@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Chip, Chips } from '#components/ui/chip.tsx'
 import { EmptyState } from '#components/ui/empty-state.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { paths } from '#lib/paths'
 import { toTopicTitle } from '#lib/resources/mentions/view'
@@ -20,6 +21,9 @@ type Props = {
 export function NoSearchResults({ typed, wider, board, tags }: Props): ReactNode {
   const topic = withoutFilters(typed).replaceAll('"', '')
   const canPropose = board !== null && wider === null && topic !== ''
+  const advice = canPropose
+    ? t('Nothing found. Try different words, or bring it to the next event.')
+    : t('Nothing found. Try different words.')
   const action = canPropose && (
     <ButtonLink href={paths.proposeIdea(board, toTopicTitle(topic))} variant="secondary">
       {t('Propose it as a topic')}
@@ -29,14 +33,16 @@ export function NoSearchResults({ typed, wider, board, tags }: Props): ReactNode
     <>
       <EmptyState action={action}>
         {wider === null ? (
-          `Nothing found. Try different words${canPropose ? ', or bring it to the next event' : ''}.`
+          advice
         ) : (
           <span className="wrap-anywhere">
-            Nothing found with these filters. Try{' '}
-            <TextLink href={paths.search(wider)}>
-              <bdi>{wider}</bdi>
-            </TextLink>{' '}
-            without them.
+            {tRich('Nothing found with these filters. Try {words} without them.', {
+              words: (
+                <TextLink href={paths.search(wider)}>
+                  <bdi>{wider}</bdi>
+                </TextLink>
+              ),
+            })}
           </span>
         )}
       </EmptyState>

@@ -4,8 +4,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState 
 import { Button } from '#components/ui/button.tsx'
 import { paths } from '#lib/paths'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
-import { t } from '#lib/translation/t'
-import { formatCount } from '#lib/wording'
+import { t, tIn } from '#lib/translation/t'
 import { ItemKindIcon } from './item-kind-icon.tsx'
 import { iconKindOf, resultDetailsOf } from './search-results.tsx'
 import { type Suggestion, useSuggestions } from './use-suggestions.ts'
@@ -70,7 +69,7 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
           }}
           onKeyDown={onKeyDown}
         />
-        <Button type="submit">{t('Search')}</Button>
+        <Button type="submit">{tIn('verb', 'Search')}</Button>
       </form>
       {similar ? <p className="mt-3 text-fine text-muted">{t('No exact match. These come closest.')}</p> : null}
       <div id={`${id}-list`} role="listbox" aria-label={t('Suggestions')} className={count > 0 ? 'mt-4' : undefined}>
@@ -85,8 +84,11 @@ export function SearchDialog({ onClose }: { onClose: () => void }): ReactNode {
         ))}
       </div>
       <p role="status" className={count > 0 ? 'sr-only' : 'mt-3 text-fine text-muted empty:hidden'}>
-        {similar ? 'No exact match. ' : null}
-        {found && (count === 0 ? t('Nothing found.') : formatCount(count, 'suggestion.', 'suggestions.'))}
+        {similar ? `${t('No exact match.')} ` : null}
+        {found &&
+          (count === 0
+            ? t('Nothing found.')
+            : t('{count, plural, one {# suggestion.} other {# suggestions.}}', { count }))}
       </p>
     </dialog>
   )

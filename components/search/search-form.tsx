@@ -7,11 +7,11 @@ import { paths } from '#lib/paths'
 import { kinds } from '#lib/search/rules-searchable-kinds'
 import { maxQueryLength } from '#lib/search/rules-title-similarity'
 import { kindFilterValueOf, withKindFilter } from '#lib/search/view-kind-filter'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 const filters = perLanguage(() => [
   ['', t('Everything')] as const,
-  ...Object.entries(kinds()).flatMap(([kind, { filter }]) => (filter ? [[kind, filter] as const] : [])),
+  ...Object.entries(kinds).flatMap(([kind, { filter }]) => (filter ? [[kind, filter()] as const] : [])),
 ])
 
 /** The search field and its filters. A plain form and links, which work without JavaScript. */
@@ -32,14 +32,17 @@ export function SearchForm({ typed, error }: { typed: string; error: string | nu
               name="q"
               type="search"
               label={t('Search for')}
-              hint={t('Try paper from last spring, “at least once”, -word, tag:raft, after:2024.')}
+              hint={tIn(
+                'begin with a subject and a month instead; keep tag: and after:',
+                'Try paper from last spring, “at least once”, -word, tag:raft, after:2024.',
+              )}
               defaultValue={typed.slice(0, maxQueryLength)}
               maxLength={maxQueryLength}
               errors={error === null ? undefined : [error]}
             />
           </div>
           <Button type="submit" className="mt-7">
-            {t('Search')}
+            {tIn('verb', 'Search')}
           </Button>
         </form>
       </search>

@@ -2,16 +2,19 @@ import type { ReactNode } from 'react'
 import { Badge } from '#components/ui/badge.tsx'
 import { formatDay, formatMonth } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
-import { resourceKindOf } from '#lib/resources/view'
+import { resourceKindOf, resourceKinds } from '#lib/resources/view'
 import { kinds } from '#lib/search/rules-searchable-kinds'
 import type { Excerpt, SearchResult } from '#lib/search/schema'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
+import { directionOf } from '#lib/unicode'
 import { joinWithAnd } from '#lib/wording'
 import { IconListRow } from './icon-list-row.tsx'
 import type { IconKind } from './item-kind-icon.tsx'
 
 const labels = perLanguage(
   (): Readonly<Record<string, string>> => ({
+    ...Object.fromEntries(Object.entries(resourceKinds()).map(([kind, { one }]) => [kind, one])),
+    tag: t('Tag'),
     cancelled: t('Canceled'),
     organizer: t('Organizer'),
     'study-notes': t('Study notes'),
@@ -29,10 +32,13 @@ export function SearchResults({ results }: { results: readonly SearchResult[] })
           kind={iconKindOf(result)}
           title={result.title}
           href={result.href}
+          textDirection={directionOf(result.excerpt.map(({ text }) => text).join(''))}
           facts={
             <>
               {resultDetailsOf(result)}
-              {result.missing.length > 0 ? ` · Doesn’t match: ${result.missing.join(', ')}` : null}{' '}
+              {result.missing.length > 0
+                ? ` · ${t('Doesn’t match: {words}', { words: result.missing.join(', ') })}`
+                : null}{' '}
               {result.draft ? <Badge>{t('Draft')}</Badge> : null}
             </>
           }
@@ -50,7 +56,7 @@ export function iconKindOf({ kind, label }: SearchResult): IconKind {
 }
 
 export function resultDetailsOf({ kind, label, event, date, mentioned }: SearchResult): string {
-  const what = label === null || label === 'member' ? kinds()[kind].name : (labels()[label] ?? capitalize(label))
+  const what = labels()[label ?? ''] ?? kinds[kind].name()
   const day = date && (kind === 'resource' ? date.slice(0, 4) : formatDay(startOf(date), 'UTC'))
   return [what, event, day, mentionMonthsText(mentioned)].filter(Boolean).join(' · ')
 }
@@ -60,10 +66,12 @@ const startOf = (day: string) => new Date(`${day}T00:00:00Z`)
 function mentionMonthsText(days: readonly string[]): string {
   const months = [...new Set(days.map((day) => formatMonth(startOf(day), 'UTC')))]
   if (months.length === 0) return ''
-  return `Mentioned in ${joinWithAnd(months.length > 3 ? [...months.slice(0, 2), 'earlier'] : months)}`
+  return t('Mentioned in {months}', {
+    months: joinWithAnd(
+      months.length > 3 ? [...months.slice(0, 2), tIn('last in a list of months', 'earlier')] : months,
+    ),
+  })
 }
-
-const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1)
 
 function HighlightedExcerpt({ parts }: { parts: Excerpt }): ReactNode {
   return parts.map(({ text, match }, at) => {

@@ -4,33 +4,28 @@ import remarkRehype from 'remark-rehype'
 import { unified } from 'unified'
 import { perLanguage } from '#lib/language'
 import type { Result } from '#lib/result'
-import { t } from '#lib/translation/t'
 import { addHeadingIds, demoteHeadings, limitHighlighting } from './article-transforms.ts'
-import { prefixFootnoteLabel } from './footnotes.ts'
+import { footnoteWords, prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
 import { linkify } from './wiki.ts'
 
-const footnotes = perLanguage(() => ({
-  footnoteLabel: t('Footnotes'),
-  footnoteLabelTagName: 'h2',
-  footnoteLabelProperties: {},
-}))
-
 // Sanitize first. That is safe because the later plugins add only our own classes, ids and spans, no user input.
-const processor = unified()
-  .use(remarkRehype, footnotes())
-  .use(rehypeSanitize, sanitizeSchema)
-  .use(() => prefixFootnoteLabel)
-  .use(() => demoteHeadings)
-  .use(() => addHeadingIds)
-  .use(() => limitHighlighting)
-  .use(rehypeHighlight, { detect: false })
-  .use(linkify, { strict: false })
-  .freeze()
+const processor = perLanguage(() =>
+  unified()
+    .use(remarkRehype, { ...footnoteWords(), footnoteLabelTagName: 'h2', footnoteLabelProperties: {} })
+    .use(rehypeSanitize, sanitizeSchema)
+    .use(() => prefixFootnoteLabel)
+    .use(() => demoteHeadings)
+    .use(() => addHeadingIds)
+    .use(() => limitHighlighting)
+    .use(rehypeHighlight, { detect: false })
+    .use(linkify, { strict: false })
+    .freeze(),
+)
 
 /** Like `renderMarkdown`, but headings start at h2 and get ids, code is highlighted, and footnotes get a heading. */
 export function renderArticle(markdown: string): Result<Rendered> {
-  return renderWithProcessor(processor, markdown, 'article')
+  return renderWithProcessor(processor(), markdown, 'article')
 }
 
 /** Like `renderArticle`, for the site's built-in texts. Throws if the text is rejected, which would be a bug. */

@@ -6,11 +6,12 @@ import remarkGfm from 'remark-gfm'
 import remarkParse from 'remark-parse'
 import remarkRehype from 'remark-rehype'
 import { type Processor, unified } from 'unified'
+import { perLanguage } from '#lib/language'
 import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
-import { prefixFootnoteLabel } from './footnotes.ts'
+import { footnoteWords, prefixFootnoteLabel } from './footnotes.ts'
 import { hasTooManyNodes, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { urlEndMark, withUrlEndsMarked } from './urls.ts'
@@ -39,16 +40,18 @@ const parser = unified()
   .use(remarkCjkFriendly)
   .freeze()
 
-const processor = unified()
-  .use(remarkRehype)
-  .use(rehypeSanitize, sanitizeSchema)
-  .use(() => prefixFootnoteLabel)
-  .use(linkify, { strict: true })
-  .freeze()
+const processor = perLanguage(() =>
+  unified()
+    .use(remarkRehype, footnoteWords())
+    .use(rehypeSanitize, sanitizeSchema)
+    .use(() => prefixFootnoteLabel)
+    .use(linkify, { strict: true })
+    .freeze(),
+)
 
 /** Parses and sanitizes a text when it is saved, within size limits. HTML stays text; outside pictures become links. */
 export function renderMarkdown(markdown: string, kind: TextKind = 'text'): Result<Rendered> {
-  return renderWithProcessor(processor, markdown, kind)
+  return renderWithProcessor(processor(), markdown, kind)
 }
 
 /** Parses a stored text into a syntax tree with positions. Skips the limits, which were checked when it was saved. */
@@ -67,7 +70,7 @@ export function renderWithProcessor(
     return fail(
       'invalid',
       'text-too-long',
-      `That’s longer than ${formatNumber(maxLength)} characters. Shorten it and try again.`,
+      t('That’s longer than {max} characters. Shorten it and try again.', { max: formatNumber(maxLength) }),
     )
   if (isTooSlowToParse(text)) return tooNestedFailure()
   const marked = withUrlEndsMarked(text)

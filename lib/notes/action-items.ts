@@ -10,6 +10,7 @@ import { t } from '#lib/translation/t'
 import { updateNotesWithHistory } from './commands.ts'
 import { mayEditNotes } from './policy.ts'
 import { type ActionChange, findActionItems, type OpenAction, withActionDone } from './rules-action-items.ts'
+import { actionWordsSqlPattern } from './rules-headings.ts'
 import { type EventWithNotes, lockNotes, readEventWithNotes } from './store.ts'
 
 const noSuchAction = () =>
@@ -91,7 +92,7 @@ async function readRecentNotes(
     SELECT e."id", e."slug", e."title", e."date", n."markdown", CASE WHEN n."markdown" ~ '<!--|]: ' THEN n."tree" END AS "tree"
     FROM "Event" e JOIN "Notes" n ON n."eventId" = e."id"
     WHERE e."status" = 'published' AND e."startsAt" < ${before} AND e."startsAt" > ${before}::timestamptz - interval '1 year'
-      AND (${withDrafts} OR n."status" = 'published') AND n."markdown" ~* '\\[ \\]|action|to.?do|next steps'
+      AND (${withDrafts} OR n."status" = 'published') AND (n."markdown" LIKE '%[ ]%' OR n."markdown" ~* ${actionWordsSqlPattern})
     ORDER BY e."startsAt" DESC, e."id" LIMIT ${maxNotes}`
 }
 

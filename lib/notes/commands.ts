@@ -99,7 +99,7 @@ async function emailNotesReviewRequest(
 
 // Formats for the draft, each simpler than the last. The next is tried if a draft exceeds the Markdown limits.
 const draftStyles = [defaultDraftStyle, ...[36_000, 12_000, 3_000].map((longest) => ({ longest, links: false }))]
-const fallbackDraft = () => '*We couldn’t write down what was said here. It’s on the board.*\n'
+const fallbackDraft = () => `*${t('We couldn’t write down what was said here. It’s on the board.')}*\n`
 
 /** If the draft notes exceed the Markdown limits, retries without links and with less text, so it never fails. */
 export function renderDraft(topics: readonly DraftTopic[], closing: readonly string[] = []): Rendered {

@@ -115,14 +115,20 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     const site = await getSite(visitor)
     const title = isolateBidi(request.event.title)
     const token = makeToken(request.id, subscriptionRequestExpiry(request.createdAt), notesRequestTokenScope(request))
-    const also = request.subscribe ? ', and invitations to future events' : ''
+    const question = request.subscribe
+      ? t('Would you like an email with the notes from {title}, and invitations to future events?', { title })
+      : t('Would you like an email with the notes from {title}?', { title })
     return renderMail(
-      `Confirm to get the notes: ${title}`,
+      t('Confirm to get the notes: {title}', { title }),
       site,
       [
-        { text: `Would you like an email with the notes from ${title}${also}?` },
+        { text: question },
         { link: { label: t('Review and confirm'), url: env().siteUrl + paths.notesRequest(token) } },
-        { small: `This link works for ${confirmationDays} days. Not you? Ignore this email, and nothing happens.` },
+        {
+          small: t('This link works for {days} days. Not you? Ignore this email, and nothing happens.', {
+            days: confirmationDays,
+          }),
+        },
       ],
       t('You got this email because someone entered your email address on our site.'),
     )
@@ -138,7 +144,7 @@ export const notesRequestMails: Pick<MailTemplates, 'notes-request' | 'notes-sen
     }
     const site = await getSite(visitor)
     return renderMail(
-      `Notes: ${isolateBidi(event.title)}`,
+      t('Notes: {title}', { title: isolateBidi(event.title) }),
       site,
       [
         { text: t('Here are the notes you asked for.') },

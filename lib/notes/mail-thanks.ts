@@ -45,7 +45,9 @@ export async function nextEventBlocks(
 ): Promise<MailBlock[]> {
   const next = await findNextPublishedEvent(db(), event.seriesId, event.id)
   if (!next) return []
-  const text = `We meet again on ${formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle)}.`
+  const text = t('We meet again on {date}.', {
+    date: formatEventTime({ ...next, hasTime: next.startTime !== null }, hourCycle),
+  })
   const button = guest && (await readRsvpButtonForGuest(db(), next, guest))
   return button
     ? [{ text }, button]
@@ -65,7 +67,8 @@ export async function notesMailBlocks(
   // Use the notes' link preview picture: it is their first photo, in a format that all email programs support.
   const photo = { url: siteUrl + paths.notesPicture(event.slug), alt: '', width: 1200, height: 630 }
   const takeaways = takeawaysWithTopicsOf(tree, 3).map(
-    ({ text, topic }) => cutAtWord(text, 300) + (topic ? `\nOn “${cutAtWord(topic, 100)}”` : ''),
+    ({ text, topic }) =>
+      cutAtWord(text, 300) + (topic ? `\n${t('On “{topic}”', { topic: cutAtWord(topic, 100) })}` : ''),
   )
   return [
     ...(takeaways.length > 0 ? [{ heading: t('Takeaways'), notes: takeaways }] : []),
@@ -118,11 +121,15 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
         links: [{ label: t('Rate the event'), url: feedback }],
       },
     ]
+    const title = isolateBidi(event.title)
+    const reason = seated
+      ? t('You got this email because you had a seat at this event.')
+      : t('You got this email because you came to this event.')
     return renderMail(
-      `${uncounted ? 'Notes' : 'Thanks for coming'}: ${isolateBidi(event.title)}`,
+      uncounted ? t('Notes: {title}', { title }) : t('Thanks for coming: {title}', { title }),
       site,
       [
-        { text: `${uncounted ? 'Thanks for your RSVP.' : 'Thank you for coming.'} ${aboutNotes}` },
+        { text: `${uncounted ? t('Thanks for your RSVP.') : t('Thank you for coming.')} ${aboutNotes}` },
         ...(alreadySent ? nextSteps : await notesMailBlocks(event, notes, site.hourCycle, nextSteps)),
         ...((await findActiveSubscriptionId(db(), to))
           ? []
@@ -133,9 +140,7 @@ export const thanksMails: Pick<MailTemplates, 'event-thanks'> = {
               },
             ]),
       ],
-      rsvp.importedFrom
-        ? importedListFooter(rsvp.importedFrom)
-        : `You got this email because you ${seated ? 'had a seat at' : 'came to'} this event.`,
+      rsvp.importedFrom ? importedListFooter(rsvp.importedFrom) : reason,
     )
   },
 }

@@ -39,17 +39,19 @@ export const notesMails: Pick<MailTemplates, 'notes-drafted'> = {
     if (!publishes && !moderates && !(await checkMayEditAsNoteTaker(db(), eventId, person.id)).ok) return null
     const { event } = meeting
     const site = await getSite(visitor)
+    const title = isolateBidi(event.title)
+    const reason = moderates
+      ? t('You got this email because you moderated this event.')
+      : t('You got this email because you took notes at this event.')
     return renderMail(
-      `${saved ? 'Add to the notes' : 'Draft of the notes'}: ${isolateBidi(event.title)}`,
+      saved ? t('Add to the notes: {title}', { title }) : t('Draft of the notes: {title}', { title }),
       site,
       [
         { text: (saved ? draftIncompleteTexts() : draftReadyTexts())[publishes ? 'organizer' : 'editor'] },
         await readEventCard(db(), eventId, site),
         { link: { label: t('Review the notes'), url: env().siteUrl + paths.organizeNotes(event.id) } },
       ],
-      publishes
-        ? organizerFooter()
-        : `You got this email because you ${moderates ? 'moderated' : 'took notes at'} this event.`,
+      publishes ? organizerFooter() : reason,
     )
   },
 }

@@ -4,6 +4,7 @@ import { getEventNewsFeedItems, getEventSitemapEntries } from '#lib/events/feeds
 import { paths } from '#lib/paths'
 import { getResourceSlugs, listEntries } from '#lib/resources/queries'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
+import { t } from '#lib/translation/t'
 import { listLatestNotes, listNotesForSitemap, listTopicsForSitemap } from './store-feed-and-sitemap.ts'
 import { excerptOf, topicTitlesOf } from './view.ts'
 import type { FeedItem, FeedView, SitemapPage } from './view-feed.ts'
@@ -23,7 +24,7 @@ export async function getFeed(actor: Actor): Promise<FeedView> {
     ...notes.map(({ eventId, tree, event, publishedAt, updatedAt }) => ({
       id: `urn:uuid:${eventId}#notes`,
       url: siteUrl + paths.notes(event.slug),
-      title: `Notes: ${event.title}`,
+      title: t('Notes: {title}', { title: event.title }),
       text: [topicTitlesOf(tree).join('\n'), excerptOf(tree, 400)].filter(Boolean).join('\n\n'),
       publishedAt,
       updatedAt,

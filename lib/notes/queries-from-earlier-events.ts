@@ -42,10 +42,13 @@ export async function teaserMailBlocks(
   const blocks: MailBlock[] = notes.length > 0 ? [{ heading, notes }] : []
   if (!lastTime) return blocks
   const [takeaway] = lastTime.takeaways
-  const about = takeaway?.topic ? `, on “${isolateBidi(takeaway.topic)}”` : ''
   const links = [{ label: t('Read the notes'), url: env().siteUrl + paths.notes(lastTime.slug) }]
-  return [
-    ...blocks,
-    { text: takeaway ? `From last time${about}: “${isolateBidi(takeaway.text)}”` : t('Missed last time?'), links },
-  ]
+  return [...blocks, { text: takeaway ? lastTakeawayText(takeaway) : t('Missed last time?'), links }]
+}
+
+function lastTakeawayText({ text, topic }: Highlights['takeaways'][number]): string {
+  const takeaway = isolateBidi(text)
+  return topic
+    ? t('From last time, on “{topic}”: “{takeaway}”', { topic: isolateBidi(topic), takeaway })
+    : t('From last time: “{takeaway}”', { takeaway })
 }

@@ -1,3 +1,5 @@
+// Not translated in this file: names of tables.
+
 import { isDeepStrictEqual } from 'node:util'
 import type { Root } from 'hast'
 import { db, type Tx, transaction } from '#lib/db/client'

@@ -2,17 +2,14 @@ import type { ListItem, Nodes } from 'mdast'
 import { z } from 'zod'
 import { parseStoredMarkdown } from '#lib/markdown/render'
 import { checkbox, id } from '#lib/text'
+import { actionsHeading, attendanceLabel } from './rules-headings.ts'
 
 // Action items have no SQL table. They are list items in the notes' Markdown, so the notes always show what is done.
 
 /** An action item. `at` is the offset of its text, and `box` that of the character inside its checkbox, if any. */
 type Action = { text: string; done: boolean; at: number; box: number | null }
 
-/** Matches a heading whose list items are action items. Such a heading is not a topic. */
-export const actionsHeading = /^(?:actions?|action items?|to[- ]?dos?|next steps?):?$/i
-
-/** Matches the label of a list in which an empty box means absent. */
-export const attendanceLabel = /^(?:attendees|attendance|participants|pr[eé]sents?) ?:?$/i
+export { actionsHeading }
 
 function rawTextOfNode(node: Nodes): string {
   if ('value' in node) return node.value

@@ -1,7 +1,15 @@
 import { z } from 'zod'
 import { id, optional, prose, revisionNumber } from '#lib/text'
 import { tField } from '#lib/translation/t'
-import { type BoardNotes, buildNotesDraftMarkdown, lineGroups, notReachedHeading } from './rules.ts'
+import { type BoardNotes, buildNotesDraftMarkdown } from './rules.ts'
+import {
+  dueSuffix,
+  factsLine,
+  groupedLineKinds,
+  togetherWithPrefix,
+  votesSuffix,
+  writtenHeadingsOf,
+} from './rules-headings.ts'
 import { filterTextsContainedIn } from './rules-text-matching.ts'
 
 /** Filters that remove withdrawn board text from older texts of the notes. Lines in the saved notes are kept. */
@@ -13,13 +21,16 @@ export type WithdrawnLineFilters = {
 }
 
 /** The draft's standard headings. They are never removed, because editors may have written below them. */
-const headings = [notReachedHeading, ...lineGroups.map(({ heading }) => heading)].flatMap((title) => [
-  `## ${title}`,
-  `### ${title}`,
-])
+const headings = (['notReached', ...groupedLineKinds] as const)
+  .flatMap(writtenHeadingsOf)
+  .flatMap((title) => [`## ${title}`, `### ${title}`])
 
-/** A draft line without its vote count and duration, which can change while its text stays the same. */
-const comparableLine = (line: string) => line.trim().replace(/ \([\d,]+ votes?\)$|^\*[\d,]+ votes?, .*\*$/, '')
+/** A draft line without the counts and the words of ours, which can change while its text stays the same. */
+function comparableLine(line: string): string {
+  const text = line.trim()
+  if (/^\*.+\*$/.test(text) && factsLine.test(text.slice(1, -1))) return ''
+  return text.replace(votesSuffix, '').replace(togetherWithPrefix, '+ ').replace(dueSuffix, '')
+}
 
 const comparableLines = (texts: readonly string[]) =>
   new Set(texts.flatMap((text) => text.split('\n').map(comparableLine)))

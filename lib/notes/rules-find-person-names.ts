@@ -1,3 +1,5 @@
+// Not translated in this file: word lists for finding names.
+
 import { isCommonWord } from '#lib/search/rules-title-similarity'
 import { charactersOf, fold, splitWords, unspacedScripts, withoutJoinedPrefixes } from '#lib/unicode'
 

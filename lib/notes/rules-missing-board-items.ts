@@ -1,13 +1,5 @@
-import { t } from '#lib/translation/t'
-import {
-  type BoardNotes,
-  buildNotesDraftMarkdown,
-  type DraftLine,
-  type DraftTopic,
-  lineGroups,
-  lineMarkdown,
-  notReachedHeading,
-} from './rules.ts'
+import { type BoardNotes, buildNotesDraftMarkdown, type DraftLine, type DraftTopic, lineMarkdown } from './rules.ts'
+import { draftHeadingOf, type HeadingKind, writtenHeadingsOf } from './rules-headings.ts'
 import { normalizeForMatching } from './rules-text-matching.ts'
 
 /** A board item that the notes lack: a topic, its note, link, takeaway or action, or a closing round's takeaway. */
@@ -83,14 +75,17 @@ function insertBlock(lines: readonly string[], at: number, block: string): strin
   return lines.toSpliced(end, 0, ...(joins ? [] : ['']), ...block.split('\n'), ...(isTight ? [''] : []))
 }
 
-const findTopLevelSection = (lines: readonly string[], title: string) =>
-  sectionsIn(lines).find((one) => one.level <= 2 && one.title === normalizeForMatching(title))
+const hasHeading = ({ title }: Section, kind: HeadingKind) =>
+  writtenHeadingsOf(kind).some((heading) => normalizeForMatching(heading) === title)
+
+const findTopLevelSection = (lines: readonly string[], kind: HeadingKind) =>
+  sectionsIn(lines).find((one) => one.level <= 2 && hasHeading(one, kind))
 
 const sectionOf = (lines: readonly string[], { title }: DraftTopic) =>
   sectionsIn(lines).find((one) => one.title === normalizeForMatching(title))
 
 function findUndiscussedTopicLine(lines: readonly string[], { title }: DraftTopic): number {
-  const { from = 0, to = 0 } = findTopLevelSection(lines, notReachedHeading) ?? {}
+  const { from = 0, to = 0 } = findTopLevelSection(lines, 'notReached') ?? {}
   const [plain, withVotes] = [normalizeForMatching(title), `${normalizeForMatching(title)}( `]
   const isItem = (line: string) =>
     line.startsWith('- ') && (withoutMarker(line) === plain || withoutMarker(line).startsWith(withVotes))
@@ -99,9 +94,9 @@ function findUndiscussedTopicLine(lines: readonly string[], { title }: DraftTopi
 
 function withMissingTopic(lines: string[], topic: DraftTopic): string[] {
   if (sectionOf(lines, topic) || findUndiscussedTopicLine(lines, topic) >= 0) return lines
-  const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, notReachedHeading)]
+  const [draft, left] = [buildNotesDraftMarkdown([topic]).trim(), findTopLevelSection(lines, 'notReached')]
   if (topic.discussedOrder !== null)
-    return insertBlock(lines, (findTopLevelSection(lines, t('Takeaways')) ?? left)?.from ?? lines.length, draft)
+    return insertBlock(lines, (findTopLevelSection(lines, 'takeaway') ?? left)?.from ?? lines.length, draft)
   return left ? insertBlock(lines, left.next, draft.replace(/^.*\n\n/, '')) : insertBlock(lines, lines.length, draft)
 }
 
@@ -111,22 +106,24 @@ function withBoardLineUnderTopic(lines: string[], topic: DraftTopic, line: Draft
     const end = lines.findIndex((text, at) => at > item && !text.startsWith('  '))
     return insertBlock(lines, item < 0 || end < 0 ? lines.length : end, lineMarkdown(line, item < 0 ? '' : '  '))
   }
-  const heading = lineGroups.find(({ kind }) => kind === line.kind)?.heading
-  if (!heading) return insertBlock(lines, own.next, lineMarkdown(line))
-  const group = sectionsIn(lines).find(
-    ({ title, from }) => title === normalizeForMatching(heading) && from > own.from && from < own.to,
-  )
+  const { kind } = line
+  if (kind === 'note') return insertBlock(lines, own.next, lineMarkdown(line))
+  const group = sectionsIn(lines).find((one) => hasHeading(one, kind) && one.from > own.from && one.from < own.to)
   if (group) return insertBlock(lines, group.next, lineMarkdown(line))
-  return insertBlock(lines, own.to, `${'#'.repeat(Math.min(own.level + 1, 6))} ${heading}\n\n${lineMarkdown(line)}`)
+  return insertBlock(
+    lines,
+    own.to,
+    `${'#'.repeat(Math.min(own.level + 1, 6))} ${draftHeadingOf(kind)}\n\n${lineMarkdown(line)}`,
+  )
 }
 
 function withTakeaway(lines: string[], line: DraftLine): string[] {
-  const takeaways = findTopLevelSection(lines, t('Takeaways'))
+  const takeaways = findTopLevelSection(lines, 'takeaway')
   if (takeaways) return insertBlock(lines, takeaways.next, lineMarkdown(line))
   return insertBlock(
     lines,
-    findTopLevelSection(lines, notReachedHeading)?.from ?? lines.length,
-    `## Takeaways\n\n${lineMarkdown(line)}`,
+    findTopLevelSection(lines, 'notReached')?.from ?? lines.length,
+    `## ${draftHeadingOf('takeaway')}\n\n${lineMarkdown(line)}`,
   )
 }
 

@@ -16,14 +16,18 @@ export function socialMediaRecapOf(
   next: { startsAt: Date; timeZone: string; url: string } | null = null,
 ): string {
   const { url, topics, excerpt, came } = notes
-  const guests = came !== null && came > 1 ? `the ${came} people` : 'everyone'
-  const list = topics.slice(0, maxTopics).map((title) => `• ${shortened(title)}`)
-  if (topics.length > maxTopics) list.push(`• and ${topics.length - maxTopics} more`)
+  const { title } = event
+  const date = formatDay(new Date(event.startsAt), event.timeZone)
+  const list = topics.slice(0, maxTopics).map((topic) => `• ${shortened(topic)}`)
+  if (topics.length > maxTopics) list.push(`• ${t('and {count} more', { count: topics.length - maxTopics })}`)
   return [
-    `Thank you to ${guests} who came to ${event.title} on ${formatDay(new Date(event.startsAt), event.timeZone)}.`,
+    came !== null && came > 1
+      ? t('Thank you to the {count} people who came to {title} on {date}.', { count: came, title, date })
+      : t('Thank you to everyone who came to {title} on {date}.', { title, date }),
     list.length > 0 ? [t('We talked about:'), ...list].join('\n') : excerpt,
-    `Read the notes: ${url}`,
-    next && `We meet again on ${formatUpcomingDay(next.startsAt, next.timeZone)}: ${next.url}`,
+    t('Read the notes: {url}', { url }),
+    next &&
+      t('We meet again on {date}: {url}', { date: formatUpcomingDay(next.startsAt, next.timeZone), url: next.url }),
   ]
     .filter(Boolean)
     .join('\n\n')

@@ -3,8 +3,9 @@ import { escapeAllMarkdown, escapeMarkdown } from '#lib/markdown/escape'
 import { isTooSlowToParse } from '#lib/markdown/limits'
 import { isWebUrl } from '#lib/markdown/urls'
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { leadingUrlOf } from '#lib/unicode'
-import { formatCount } from '#lib/wording'
+import { draftCountOf, draftHeadingOf, draftWords, groupedLineKinds } from './rules-headings.ts'
 
 /** An item under a topic. An action can have an owner and a due date (YYYY-MM-DD). */
 export type DraftLine = {
@@ -33,22 +34,11 @@ export type DraftTopic = {
 /** A board's content for the notes: its topics in the order proposed, and the takeaways of its closing round. */
 export type BoardNotes = { topics: readonly DraftTopic[]; closing: readonly string[] }
 
-/** The heading above topics that were not discussed. Never change it: published notes are parsed by this text. */
-export const notReachedHeading = 'Not reached'
-
-/** The kinds of board items that get their own subheading below a topic in the draft notes. */
-export const lineGroups = [
-  { kind: 'takeaway', heading: 'Takeaways' },
-  { kind: 'decision', heading: 'Decisions' },
-  { kind: 'action', heading: 'Actions' },
-  { kind: 'link', heading: 'Links' },
-] as const
-
-const truncationNotice = '*There was more than fits here. The rest is on the board.*'
+const truncationNotice = () => `*${t('There was more than fits here. The rest is on the board.')}*`
 
 function formatTimeSpent(ms: number): string {
   const minutes = Math.round(ms / 60_000)
-  return minutes < 1 ? 'less than a minute' : formatCount(minutes, 'minute')
+  return minutes < 1 ? draftWords().underAMinute : draftCountOf(minutes, 'minutes')
 }
 
 const urlPattern = /https?:\/\/[^\s<>\p{Cc}]+/giu
@@ -111,14 +101,17 @@ function boardLineToMarkdown({ kind, text }: DraftLine, escapeText: Escaper): st
 }
 
 function ownerAndDueSuffix({ owner, due }: DraftLine, escapeText: Escaper): string {
-  const parts = [owner && escapeText(owner), due && `by ${formatMonthAndDay(new Date(due), 'UTC')}`].filter(Boolean)
+  const parts = [
+    owner && escapeText(owner),
+    due && `${draftWords().due} ${formatMonthAndDay(new Date(due), 'UTC')}`,
+  ].filter(Boolean)
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 
 const mergedTopicsLine = (topic: DraftTopic, escapeText: Escaper) =>
-  topic.merged?.length ? `Together with: ${topic.merged.map(escapeText).join('; ')}` : ''
+  topic.merged?.length ? `${draftWords().togetherWith} ${topic.merged.map(escapeText).join('; ')}` : ''
 
-const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [formatCount(votes, 'vote')])
+const votesOf = ({ votes }: DraftTopic) => (votes === null ? [] : [draftCountOf(votes, 'votes')])
 
 /**
  * Formats a topic's details as a block quote, so that headings and checkboxes in them don't become topics or actions.
@@ -134,14 +127,14 @@ function discussedTopicBlocks(topic: DraftTopic, escapeText: Escaper): string[] 
   const of = (kind: DraftLine['kind']) => topic.lines.filter((line) => line.kind === kind)
   const blocks = [
     `## ${escapeText(topic.title)}`,
-    `*${[...votesOf(topic), formatTimeSpent(topic.spentMs), ...(topic.table ? [`table ${topic.table}`] : [])].join(', ')}*`,
+    `*${[...votesOf(topic), formatTimeSpent(topic.spentMs), ...(topic.table ? [`${draftWords().table} ${topic.table}`] : [])].join(', ')}*`,
     mergedTopicsLine(topic, escapeText),
     ...(topic.questions ?? []).map((question) => toBlockQuote(question, escapeText)),
     toListItems(of('note'), escapeText).join('\n'),
   ]
-  for (const { kind, heading } of lineGroups) {
+  for (const kind of groupedLineKinds) {
     const lines = of(kind)
-    if (lines.length > 0) blocks.push(`### ${heading}`, toListItems(lines, escapeText).join('\n'))
+    if (lines.length > 0) blocks.push(`### ${draftHeadingOf(kind)}`, toListItems(lines, escapeText).join('\n'))
   }
   return blocks.filter(Boolean)
 }
@@ -161,7 +154,9 @@ function undiscussedTopicBlocks(topics: readonly DraftTopic[], escapeText: Escap
 
 /** The "Takeaways" section for the board's closing round. The notes page shows it at the top, not as a topic. */
 function closingRoundBlocks(takeaways: readonly string[], escapeText: Escaper): string[] {
-  return takeaways.length > 0 ? ['## Takeaways', takeaways.map((text) => `- ${escapeText(text)}`).join('\n')] : []
+  return takeaways.length > 0
+    ? [`## ${draftHeadingOf('takeaway')}`, takeaways.map((text) => `- ${escapeText(text)}`).join('\n')]
+    : []
 }
 
 const withoutQuestions = (topics: readonly DraftTopic[]) => topics.map((topic) => ({ ...topic, questions: [] }))
@@ -172,7 +167,7 @@ function truncateBlocks(blocks: readonly string[], longest: number): string[] {
     length += block.length + 2
     return length > longest
   })
-  return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice]
+  return fits < 0 ? [...blocks] : [...blocks.slice(0, fits), truncationNotice()]
 }
 
 /** `longest` is the maximum length, `links` makes URLs into links, and `left` is the heading for undiscussed topics. */
@@ -200,7 +195,7 @@ export function buildNotesDraftMarkdown(
     const blocksOf = (first: readonly DraftTopic[], rest: readonly DraftTopic[]) => [
       ...first.flatMap((topic) => discussedTopicBlocks(topic, escapeText)),
       ...closingRoundBlocks(closing, escapeText),
-      ...undiscussedTopicBlocks(rest, escapeText, style.left ?? notReachedHeading),
+      ...undiscussedTopicBlocks(rest, escapeText, style.left ?? draftHeadingOf('notReached')),
     ]
     // Shorten a long draft by dropping the details of undiscussed topics, then all details, and only then notes.
     const withQuestions = [blocksOf(inOrder, left), blocksOf(inOrder, withoutQuestions(left))]
@@ -223,11 +218,11 @@ export function checkMayStartNotes(
   now: Date,
 ): Result<null> {
   if (meeting.status === 'cancelled')
-    return fail('conflict', 'event-cancelled', 'This event was canceled, so it has no notes.')
+    return fail('conflict', 'event-cancelled', t('This event was canceled, so it has no notes.'))
   if (now < meeting.startsAt)
-    return fail('conflict', 'meeting-ahead', 'This event hasn’t started yet. You can write notes once it does.')
+    return fail('conflict', 'meeting-ahead', t('This event hasn’t started yet. You can write notes once it does.'))
   if (meeting.board === 'running')
-    return fail('conflict', 'board-running', 'The board is still open. Close it to get a draft of the notes.')
+    return fail('conflict', 'board-running', t('The board is still open. Close it to get a draft of the notes.'))
   return ok(null)
 }
 
@@ -239,11 +234,13 @@ export type Confidentiality = { chathamHouse: boolean; privateNotes: boolean }
  */
 export function checkMayPublishNotes(markdown: string, unreviewed?: readonly Confidentiality[]): Result<null> {
   if (markdown.trim() === '')
-    return fail('invalid', 'notes-empty', 'There’s nothing to publish yet. Write something first.')
+    return fail('invalid', 'notes-empty', t('There’s nothing to publish yet. Write something first.'))
   const review = (why: string) => fail('conflict', 'review-needed', why)
   if (unreviewed?.some(({ chathamHouse }) => chathamHouse))
-    return review('The Chatham House Rule may apply, so these notes stay a draft. Remove any names, then publish them.')
+    return review(
+      t('The Chatham House Rule may apply, so these notes stay a draft. Remove any names, then publish them.'),
+    )
   if (unreviewed?.some(({ privateNotes }) => privateNotes))
-    return review('This event’s board has private notes, so this text stays a draft. Review it, then publish it.')
+    return review(t('This event’s board has private notes, so this text stays a draft. Review it, then publish it.'))
   return ok(null)
 }

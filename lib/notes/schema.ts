@@ -20,7 +20,10 @@ const wholeNumberMessage = () => t('Enter a number, such as 12.')
 export const notesBody = z.object({
   markdown: prose(tField('The text'), 40_000),
   revision: revisionNumber,
-  photos: z.array(photo).max(maxPhotos, `You can add up to ${maxPhotos} photos.`).optional(),
+  photos: z
+    .array(photo)
+    .max(maxPhotos, { error: tLater('You can add up to {max} photos.', { max: maxPhotos }) })
+    .optional(),
   recordingUrl: clearableField(webAddress),
   slidesUrl: clearableField(webAddress),
   came: clearableField(

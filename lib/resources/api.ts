@@ -1,8 +1,7 @@
 import { z } from 'zod'
 import { operation } from '#lib/http/handler/api-operation'
-import { perLanguage } from '#lib/language'
 import { id, label, revisionNumber, tagLimits } from '#lib/text'
-import { t, tField, tLater } from '#lib/translation/t'
+import { tField, tLater } from '#lib/translation/t'
 import { otherNames, resourceBody } from './schema.ts'
 import { librarySort } from './schema-library.ts'
 
@@ -39,19 +38,20 @@ const resourceApiBody = resourceBody.extend({
   year: orNull(year),
   tags: z
     .array(label(tField('A tag'), tagLimits.length).regex(/^[^,]*$/, { error: tLater('A tag can’t have a comma.') }))
-    .max(tagLimits.count, `You can add up to ${tagLimits.count} tags.`)
+    .max(tagLimits.count, { error: tLater('You can add up to {max} tags.', { max: tagLimits.count }) })
     .default([])
     .transform((tags) => [...new Set(tags)]),
 })
 
-const example = perLanguage(() => ({
-  title: t('A paper by API'),
+// Not translated: an example for the API’s reference.
+const example = {
+  title: 'A paper by API',
   kind: 'paper',
-  author: t('Ana Example'),
+  author: 'Ana Example',
   year: 2014,
-  line: t('Short, and it changed how we retry.'),
+  line: 'Short, and it changed how we retry.',
   tags: ['retries'],
-}))
+}
 
 export const listResources = operation({
   method: 'GET',
@@ -92,7 +92,7 @@ export const createResource = operation({
     'Adds a resource, which is public at once. `line` says in a sentence why it’s worth it, and search also finds it by its `otherNames`. A `url` that is in the library is refused, also with other tracking parameters.',
   byToken: true,
   body: resourceApiBody,
-  examples: [example(), { ...example(), url: 'https://example.org/retries.pdf' }],
+  examples: [example, { ...example, url: 'https://example.org/retries.pdf' }],
   answers: { 200: z.strictObject({ id: z.uuid(), slug: z.string() }) },
   refusals: { ...organizerRefusals, 409: ['already-in-library'] },
 })
@@ -106,7 +106,7 @@ export const editResource = operation({
   byToken: true,
   params: resourceParams,
   body: resourceApiBody.extend({ revision: revisionNumber }),
-  examples: [{ ...example(), revision: 0 }],
+  examples: [{ ...example, revision: 0 }],
   answers: { 200: z.null() },
   refusals: { ...organizerRefusals, ...noSuchResource, 409: ['edited-meanwhile', 'already-in-library'] },
 })

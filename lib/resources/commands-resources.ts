@@ -27,7 +27,7 @@ export async function lockAndCheckUrlIsFree(tx: Tx, url: string, ownId?: string)
   await store.lockLibrary(tx)
   const found = await findResourceByUrl(tx, url)
   if (!found || found.id === ownId) return ok(null)
-  const message = `That’s already in the library, as “${found.title}”.`
+  const message = t('That’s already in the library, as “{title}”.', { title: found.title })
   return fail('conflict', 'already-in-library', message, { fields: { url: [message] } })
 }
 

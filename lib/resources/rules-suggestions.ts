@@ -1,5 +1,6 @@
 import { Parser } from 'htmlparser2'
 import { label, prose } from '#lib/text'
+import { t } from '#lib/translation/t'
 import type { ManagedResource, ResourceKind } from './view.ts'
 
 /** A suggestion that waits for an organizer. `by` is the member's name, or null for an import. */
@@ -87,7 +88,7 @@ function parseHtmlTitleAndMetaTags(html: string): { title: string; meta: Map<str
 
 /** Joins authors on one line. Uses semicolons if a name has a comma, as in "Lamport, Leslie". */
 function formatAuthors(authors: readonly string[]): string {
-  if (authors.length > 3) return `${authors[0]} et al.`
+  if (authors.length > 3) return t('{author} et al.', { author: authors[0] ?? '' })
   return authors.join(authors.some((author) => author.includes(',')) ? '; ' : ', ')
 }
 

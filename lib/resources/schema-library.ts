@@ -1,14 +1,8 @@
 import { z } from 'zod'
 import { checkbox, optional, pageNumber, searchText } from '#lib/text'
-import {
-  type LibraryFilters,
-  type LibraryKind,
-  type LibrarySort,
-  libraryKindOrder,
-  librarySorts,
-} from './view-library.ts'
+import { type LibraryFilters, type LibraryKind, type LibrarySort, libraryKindOrder } from './view-library.ts'
 
-export const librarySort = z.enum(Object.keys(librarySorts()) as [LibrarySort])
+export const librarySort = z.enum(['recent', 'mentions', 'title', 'added'] satisfies LibrarySort[])
 
 const libraryQuery = z.object({
   kind: optional(z.enum(libraryKindOrder as [LibraryKind])),

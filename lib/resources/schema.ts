@@ -3,7 +3,7 @@ import { asWebUrl } from '#lib/markdown/urls'
 import { hasVisibleText, label, optional, prose, tagList, truncateText, webAddress } from '#lib/text'
 import { tField, tLater } from '#lib/translation/t'
 import { type ResourceKind, resourceKindOrder } from './view.ts'
-import { type EntryKind, entryKinds } from './view-library-page.ts'
+import { entryKindOrder } from './view-library-page.ts'
 
 const linesOf = (text: string) =>
   text
@@ -43,7 +43,7 @@ const isDay = (text: string) => {
 
 /** The form that creates or edits an entry (a library page). */
 export const entryBody = z.object({
-  kind: z.enum(Object.keys(entryKinds()) as [EntryKind], { error: tLater('Choose a type.') }),
+  kind: z.enum(entryKindOrder, { error: tLater('Choose a type.') }),
   title: label(tField('The title'), 120),
   description: prose(tField('The description'), 300, 'one').refine(hasVisibleText, {
     error: tLater('Describe it in a sentence.'),
@@ -66,7 +66,7 @@ export const maxOtherNames = 10
 
 export const otherNames = z
   .array(label(tField('A name'), 200))
-  .max(maxOtherNames, `You can add up to ${maxOtherNames} other names.`)
+  .max(maxOtherNames, { error: tLater('You can add up to {max} other names.', { max: maxOtherNames }) })
   .transform((names) => [...new Set(names)])
   .describe('Other names that people use for the resource. A name can be as long as a title.')
 

@@ -39,7 +39,9 @@ export async function suggestResource(actor: Actor, input: SuggestionInput): Pro
     const claimed = await lockAndCheckUrlIsFree(tx, input.url)
     if (!claimed.ok || (await findSuggestionByUrl(tx, input.url))) return claimed
     if ((await countSuggestions(tx, { personId: actor.id })) >= maxPendingSuggestions) {
-      const message = `You have ${maxPendingSuggestions} suggestions waiting. Try again once an organizer has looked at them.`
+      const message = t('You have {max} suggestions waiting. Try again once an organizer has looked at them.', {
+        max: maxPendingSuggestions,
+      })
       return fail('conflict', 'too-many-suggestions', message)
     }
     await addSuggestion(tx, actor.id, { ...resourceRow(input), url: input.url })

@@ -12,7 +12,8 @@ export const entryKinds = perLanguage(
     }) as const,
 )
 
-export type EntryKind = keyof ReturnType<typeof entryKinds>
+export const entryKindOrder = ['article', 'topic', 'study-notes'] as const
+export type EntryKind = (typeof entryKindOrder)[number]
 export type EntryStatus = 'draft' | 'published'
 export type EntrySource = { label: string; url: string | null }
 

@@ -1,7 +1,7 @@
 import { perLanguage } from '#lib/language'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
-import { type ResourceKind, resourceKinds } from './view.ts'
+import { type ResourceKind, resourceKindOrder, resourceKinds } from './view.ts'
 import { type EntryKind, entryKinds } from './view-library-page.ts'
 
 /** The kinds of item in the library: pages (our own, or imported from other authors), and each kind of resource. */
@@ -9,7 +9,7 @@ export const libraryKinds = perLanguage(
   () => ({ page: { one: t('Page'), many: t('Pages') }, ...resourceKinds() }) as const,
 )
 export type LibraryKind = keyof ReturnType<typeof libraryKinds>
-export const libraryKindOrder = Object.keys(libraryKinds()) as LibraryKind[]
+export const libraryKindOrder: LibraryKind[] = ['page', ...resourceKindOrder]
 
 export const librarySorts = perLanguage(
   () =>

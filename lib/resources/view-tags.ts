@@ -16,7 +16,7 @@ export const curveStages = perLanguage(
 
 export type CurveStage = keyof ReturnType<typeof curveStages>
 
-export const stageOrder = Object.keys(curveStages()) as CurveStage[]
+export const stageOrder: CurveStage[] = ['innovators', 'early-adopters', 'early-majority', 'late-majority', 'laggards']
 
 export function parseAdoptionStage(text: string | null): CurveStage | null {
   return stageOrder.find((stage) => stage === text) ?? null

@@ -1,5 +1,5 @@
 import { perLanguage } from '#lib/language'
-import { t } from '#lib/translation/t'
+import { t, tIn } from '#lib/translation/t'
 
 /** The kinds of resources, in the order in which the library shows them. */
 export const resourceKinds = perLanguage(
@@ -7,14 +7,14 @@ export const resourceKinds = perLanguage(
     ({
       book: { one: t('Book'), many: t('Books') },
       course: { one: t('Course'), many: t('Courses') },
-      paper: { one: t('Paper'), many: t('Papers') },
+      paper: { one: tIn('kind of resource', 'Paper'), many: tIn('kind of resource', 'Papers') },
       article: { one: t('Article'), many: t('Articles') },
-      talk: { one: t('Talk'), many: t('Talks') },
+      talk: { one: tIn('kind of resource', 'Talk'), many: tIn('kind of resource', 'Talks') },
       video: { one: t('Video'), many: t('Videos') },
       interview: { one: t('Interview'), many: t('Interviews') },
       discussion: { one: t('Discussion'), many: t('Discussions') },
       list: { one: t('List'), many: t('Lists') },
-      site: { one: t('Site'), many: t('Sites') },
+      site: { one: tIn('kind of resource', 'Site'), many: tIn('kind of resource', 'Sites') },
       tool: { one: t('Tool'), many: t('Tools') },
       problem: { one: t('Problem'), many: t('Problems') },
     }) as const,
@@ -22,7 +22,20 @@ export const resourceKinds = perLanguage(
 
 export type ResourceKind = keyof ReturnType<typeof resourceKinds>
 
-export const resourceKindOrder = Object.keys(resourceKinds()) as ResourceKind[]
+export const resourceKindOrder: ResourceKind[] = [
+  'book',
+  'course',
+  'paper',
+  'article',
+  'talk',
+  'video',
+  'interview',
+  'discussion',
+  'list',
+  'site',
+  'tool',
+  'problem',
+]
 
 export function isResourceKind(text: string): text is ResourceKind {
   return Object.hasOwn(resourceKinds(), text)

@@ -7,6 +7,7 @@ import type { ItemKind } from './rules-searchable-kinds.ts'
 import type { SearchAnswer } from './schema.ts'
 import * as store from './store-find-and-rank.ts'
 import { findClosestMatches } from './store-fuzzy-matches.ts'
+import { translateSitePagesInIndex } from './store-site-pages.ts'
 import { createHighlightMatcher, toSearchResult, withoutDuplicateNotes } from './view.ts'
 
 const perPage = 20
@@ -44,6 +45,7 @@ export async function searchSite(
   if (text.trim() === '') return ok({ results: [], similar: false, more: false })
   const parsed = await parseSearchAndResolveDates(text, now)
   if (!parsed.ok) return parsed
+  await translateSitePagesInIndex()
   const query = parsed.value
   const who = searcherOf(actor)
   const indexQuery = await store.compileQuery(db(), query)

@@ -1,13 +1,38 @@
+// Not translated in this file: words that are searched for, and never shown.
 // Filler words, which people type around what they are looking for: “that paper somebody mentioned”.
 
+import { type Language, perLanguage } from '#lib/language'
 import { indexKindValuesOf, itemKinds, kinds } from './rules-searchable-kinds.ts'
 import { isCommonWord } from './rules-title-similarity.ts'
+import { parseSearchWords } from './rules-words.ts'
 
 const fillers = new Set(
   `again ago am anybody anyone anything because before after being between but during find forget forgot guess he her here
    him his i just maybe many mention mentioned much not perhaps please probably really recall recommended remember said she
    somebody someone something sometime somewhere stuff such talked talking thing things think those too versus very vs went
    whose discuss discussed discussing got regarding off used using`.split(/\s+/),
+)
+
+/** Filler and stop words that count only on a site in their language, since “hat” and “son” mean something in English. */
+const fillersByLanguage: Partial<Record<Language, string>> = {
+  'de-DE': `aber als auch auf aus bei besprochen bitte das dass dem den der des die diese diesem diesen dieser dieses du ein
+    eine einem einen einer empfohlen er erwähnt es etwas für geht geredet gesagt gesprochen gibt ging habe haben hat
+    hatte hatten ich ihr im irgendwas ist jemand kann letzte letzten letztes mal man mir mit nach nicht noch oder sich
+    sie sind über um und uns unser unsere vielleicht vom von vor wann war waren warum welche wer wie wir wo wurde zu
+    zum zur`,
+  'es-ES': `acerca al algo alguien algún alguna aquel aquella busco como con cosa cual cuando de del dijo donde el ella en
+    entre era es esa ese eso esta este esto fue ha hablamos habló hay la las le lo los mencionó mi nos nuestra nuestro
+    o para pasado pero por que quien quizás recomendó se son sobre su sus un una unas unos y yo`,
+  'fr-FR': `au aux avait avec avons ce ces c’est cet c’était cette cherche chose comment dans de dernier des discuté dit
+    dont du d’un d’une elle en est et était été il ils je j’ai la le les mais mentionné mon ne nos notre nous ont ou
+    par parlé pas peut-être pour pourquoi quand que quel quelle quelque quelqu’un qui quoi recommandé se sont sur truc
+    un une vous y`,
+  'pt-BR': `algo alguém algum alguma ao aos aquela aquele coisa com como da das de disse dos e ela ele em entre era essa
+    esse esta este eu falamos falou foi isso mas mencionou meu na não nas no nos nossa nosso o onde os ou para passado
+    pela pelo por procuro qual quando que quem recomendou se sobre talvez tem um uma`,
+}
+const localFillers = perLanguage(
+  (language) => new Set(parseSearchWords(fillersByLanguage[language] ?? '').map(({ key }) => key)),
 )
 
 const speaker = '(?:somebody|someone|we|they|he|she|i|you|people|who|guy|person)'
@@ -38,7 +63,11 @@ const searchableStopWords = new Set(['go', 'talk'])
 export function withoutFillerWords(text: string): string[] {
   const words = text.replace(phrases, '').split(' ')
   return words.filter(
-    (word) => word !== '' && !fillers.has(word) && (searchableStopWords.has(word) || !isCommonWord(word)),
+    (word) =>
+      word !== '' &&
+      !fillers.has(word) &&
+      !localFillers().has(word) &&
+      (searchableStopWords.has(word) || !isCommonWord(word)),
   )
 }
 
@@ -60,7 +89,7 @@ const kindWords: readonly (readonly [words: string, kinds: readonly string[]])[]
 
 const kindsByWord = new Map([
   ...kindWords.flatMap(([words, named]) => words.split(' ').map((word) => [word, named] as const)),
-  ...itemKinds.flatMap((kind) => kinds()[kind].words.map((word) => [word, indexKindValuesOf(kind)] as const)),
+  ...itemKinds.flatMap((kind) => kinds[kind].words.map((word) => [word, indexKindValuesOf(kind)] as const)),
 ])
 
 /** The kinds of items that a lowercase search word such as “paper” or “papers” refers to. */

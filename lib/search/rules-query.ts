@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#lib/result'
+import { t } from '#lib/translation/t'
 import { kindsForWord, withoutFillerWords } from './rules-filler-words.ts'
 import {
   type Calendar,
@@ -144,7 +145,11 @@ const partsOf = (text: string) => [
 /** Parses words, "a phrase", -word, kind:paper, tag:raft, before:2024, after:2024-05. A closing quote is optional. */
 export function parseSearchQuery(text: string): Result<Query> {
   if (text.length > maxQueryLength)
-    return fail('invalid', 'too-long', `That’s too long to search for. Use up to ${maxQueryLength} characters.`)
+    return fail(
+      'invalid',
+      'too-long',
+      t('That’s too long to search for. Use up to {max} characters.', { max: maxQueryLength }),
+    )
   const [sentence, phrases, without, marks]: [string[], string[], string[], string[]] = [[], [], [], []]
   const days: { before: string | null; after: string | null } = { before: null, after: null }
   const [quotedRuns, phraseTerms]: [Term[], Term[]] = [[], []]
@@ -154,13 +159,17 @@ export function parseSearchQuery(text: string): Result<Query> {
     const folded = normalizeSearchText(found)
     if (folded === '') continue
     if (new TextEncoder().encode(folded).length > maxFoldedBytes)
-      return fail('invalid', 'too-long', 'That’s too long to search for. Try a few words.')
+      return fail('invalid', 'too-long', t('That’s too long to search for. Try a few words.'))
     const field = groups.field?.toLowerCase()
     const { runs, rest } = separateUnspacedScripts(found)
     const list = wordsOf(rest)
     if (field === 'before' || field === 'after') {
       if (!/^\d{4}(?:-\d\d(?:-\d\d)?)?$/.test(found))
-        return fail('invalid', 'bad-date', `Write the date like this: ${field}:2024 or ${field}:2024-05.`)
+        return fail(
+          'invalid',
+          'bad-date',
+          t('Write the date like this: {filter}:2024 or {filter}:2024-05.', { filter: field }),
+        )
       days[field] = found
     } else if (field) marks.push(`${groups.not ? '!' : ''}${kindOrTagTsqueryOf(field, found)}`)
     else if (groups.not) {
@@ -175,7 +184,7 @@ export function parseSearchQuery(text: string): Result<Query> {
   }
   const { terms, times, isSentence } = parseUnquotedWords(sentence.join(' '), phrases.length + quotedRuns.length === 0)
   const asked = [terms, times, quotedRuns, phrases, marks].some((list) => list.length > 0)
-  if (!asked && !days.before && !days.after) return fail('invalid', 'nothing-to-find', 'Type a word to search for.')
+  if (!asked && !days.before && !days.after) return fail('invalid', 'nothing-to-find', t('Type a word to search for.'))
   return ok({
     ...{ terms: [...quotedRuns, ...terms], times, isSentence },
     ...{ phrases: phrases.join(' & '), phraseTerms, without: without.join(' | ') },

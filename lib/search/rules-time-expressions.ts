@@ -1,7 +1,10 @@
+// Not translated in this file: words that are searched for, and never shown.
 // Turns time expressions such as “last spring” into date tokens of the search index: when:2026, when:2026-05, and
 // when:05 for May of any year.
 
+import { perLanguage } from '#lib/language'
 import type { Hint } from './rules-words.ts'
+import { normalizeSearchText } from './rules-words.ts'
 
 /** The dates that time expressions are relative to. Days are YYYY-MM-DD in the site’s time zone. */
 export type Calendar = { today: string; timeZone: string; firstEvent: string | null; lastEvent: string | null }
@@ -53,10 +56,23 @@ const phrases = [
   (phrase) => `(?<=^| )(?:(?:back in|early|earlier|late|mid|around|since|during) )?${phrase}(?: ${meeting})?(?= |$)`,
 )
 
+/** The months in the site's language, January first. */
+const localMonths = perLanguage((language) => {
+  const format = new Intl.DateTimeFormat(language, { month: 'long', timeZone: 'UTC' })
+  return months.map((_, at) => normalizeSearchText(format.format(Date.UTC(2000, at))))
+})
+
+/** Matches “März 2024” and “marzo de 2024”. `phrases` has the months that are spelled as in English. */
+const localPhrases = perLanguage(() => {
+  const names = localMonths().filter((month) => !months.includes(month))
+  if (names.length === 0) return []
+  return [`(?<=^| )(?:\\d\\d? (?:de )?)?(?<name>${names.join('|')})(?: (?:del? )?(?<year>${year}))?(?= |$)`]
+})
+
 export function extractTimeExpressions(text: string): { times: TimeExpression[]; rest: string } {
   const times: TimeExpression[] = []
   let rest = text
-  for (const phrase of phrases) {
+  for (const phrase of [...localPhrases(), ...phrases]) {
     const pattern = new RegExp(phrase, 'g')
     for (const found of rest.matchAll(pattern)) times.push({ ...found.groups, words: found[0] })
     rest = rest.replace(pattern, '')
@@ -93,7 +109,7 @@ function tokensOfMonthOrSeason({ which, name = '', year }: TimeExpression, { tod
       ? Number(name) - 1 ||
         Math.max(
           0,
-          months.findIndex((month) => month.startsWith(name)),
+          months.findIndex((month, at) => month.startsWith(name) || localMonths()[at] === name),
         )
       : (season + (southern.test(timeZone) ? 6 : 0)) % 12
   const thisYear = Math.floor(now / 12)

@@ -1,3 +1,4 @@
+// Not translated in this file: words that are searched for, and never shown.
 // Similarity of titles. The database uses pg_trgm (lib/search/store.ts); this is the same measure for a few hundred
 // titles in memory.
 

@@ -1,3 +1,4 @@
+// Not translated in this file: words that are searched for, and never shown.
 // Turns typed words into queries for the search index. The SQL function `search_words` builds the index to match.
 
 import { fold, hasRightToLeft, splitWords, unspacedScripts } from '#lib/unicode'

@@ -26,7 +26,7 @@ const href = ({ kind, ...listQuery }: LibraryFilters) => paths.resources(kind, l
 export async function generateMetadata({ searchParams }: Props): Promise<Metadata> {
   const { kind, page } = parseLibraryQuery(await searchParams) ?? {}
   return {
-    title: kind ? `Library: ${libraryKinds()[kind].many}` : t('Library'),
+    title: kind ? t('Library: {section}', { section: libraryKinds()[kind].many }) : t('Library'),
     description: t('Books, papers, articles, and talks we recommend.'),
     alternates: { canonical: href({ kind, page }) },
   }

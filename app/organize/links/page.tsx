@@ -25,7 +25,11 @@ export default async function BrokenLinksPage(): Promise<ReactNode> {
         )}
       />
       <BrokenLinkTable links={links} />
-      {hasMore ? <p className="mt-6 text-muted">These are the latest {links.length}. Fix some to see more.</p> : null}
+      {hasMore ? (
+        <p className="mt-6 text-muted">
+          {t('These are the latest {count}. Fix some to see more.', { count: links.length })}
+        </p>
+      ) : null}
     </Page>
   )
 }

@@ -1,15 +1,11 @@
 import type { Root, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
-import { notReachedHeading } from '#lib/notes/rules'
-import { actionsHeading } from '#lib/notes/rules-action-items'
+import { actionsHeading, headingAboveTopics, isNotReachedHeading, structuralHeading } from '#lib/notes/rules-headings'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
 
 const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ').trim()
-
-/** Headings that structure the notes and are not topics. */
-const structuralHeading = /^(?:agenda|attendees|decisions|links|notes|resources|summary|takeaways|topics):?$/i
 
 const isFootnotes = (node: RootContent) => node.type === 'element' && 'dataFootnotes' in node.properties
 
@@ -24,14 +20,14 @@ function headingsOf(tree: Root): Heading[] {
 }
 
 const isTopicHeading = ({ title }: Heading) =>
-  title !== '' && title !== notReachedHeading && !structuralHeading.test(title) && !actionsHeading.test(title)
+  title !== '' && !isNotReachedHeading(title) && !structuralHeading.test(title) && !actionsHeading.test(title)
 
 /** Whether a heading is a parent of the topics: "Topics" or the like, or a single `# Title` at the start. */
 function isParentHeadingOfTopics(heading: Heading, at: number, all: readonly Heading[]): boolean {
   const next = all[at + 1]
   if (!next || next.level <= heading.level || !isTopicHeading(next)) return false
   const isTitle = at === 0 && heading.level === 1 && all.every(({ level }, other) => other === 0 || level > 1)
-  return isTitle || /^(?:agenda|notes|topics):?$/i.test(heading.title)
+  return isTitle || headingAboveTopics.test(heading.title)
 }
 
 /** Splits notes into topics: each top-level heading that names a subject, with the blocks below it. */

@@ -1,8 +1,13 @@
 import type { Element, ElementContent, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { isHeading } from '#lib/markdown/headings'
-import { notReachedHeading } from '#lib/notes/rules'
-import { actionsHeading, attendanceLabel } from '#lib/notes/rules-action-items'
+import {
+  actionsHeading,
+  attendanceLabel,
+  decisionsHeading,
+  isNotReachedHeading,
+  takeawaysHeading,
+} from '#lib/notes/rules-headings'
 
 /** A run of blocks of one kind. If `isTitled` is set, the first block is its title, such as "Decisions". */
 export type NotesPart = {
@@ -12,8 +17,8 @@ export type NotesPart = {
 }
 
 const labels = [
-  ['takeaways', /^(?:key |main )?take-?aways?:?$/i],
-  ['decisions', /^decisions?:?$/i],
+  ['takeaways', takeawaysHeading],
+  ['decisions', decisionsHeading],
   ['actions', actionsHeading],
 ] as const
 
@@ -60,7 +65,7 @@ export function groupBlocksByLabel(nodes: readonly RootContent[]): NotesPart[] {
 function partKindOfTitle(block: Element, next: Element | undefined): NotesPart['kind'] | undefined {
   if (block.tagName === 'p') return isList(next) ? partKindOfLabel(blockTextOf(block)) : undefined
   if (!isHeading(block)) return undefined
-  return blockTextOf(block) === notReachedHeading ? 'unreached' : partKindOfLabel(blockTextOf(block))
+  return isNotReachedHeading(blockTextOf(block)) ? 'unreached' : partKindOfLabel(blockTextOf(block))
 }
 
 /** Where the part titled by block `at` ends: after its last list, or if it has none, where its section ends. */
@@ -74,7 +79,7 @@ function endOfPart(blocks: readonly Element[], at: number): number {
   return at + 1 + (below.findLastIndex(isList) + 1 || below.length)
 }
 
-const label = /^([\w -]{4,20}):\s+/
+const label = /^([\p{L} -]{4,30}):\s+/u
 
 function partKindOfLinePrefix(line: Element): NotesPart['kind'] | undefined {
   const words = blockTextOf(line)

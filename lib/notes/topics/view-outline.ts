@@ -1,6 +1,7 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
 import { linksIn } from '#lib/markdown/wiki'
+import { factsLine, togetherWithPrefix, votesSuffix } from '#lib/notes/rules-headings'
 import { bareUrlOf } from '#lib/resources/mentions/view-link-targets'
 import type { LibraryItem } from '#lib/resources/view-library'
 import { topicSectionsOf } from './rules.ts'
@@ -83,9 +84,6 @@ function takeawayDigestOf({ topic, parts }: Chapter): Outline['digest'] {
   return texts.map((text) => ({ text, anchor: id ? String(id) : null }))
 }
 
-const factsLine =
-  /^(?:(\d[\d,]{0,8}) votes?(?:, | · |$))?(?:(?:less than a minute|\d[\d,]{0,8} min(?:utes?)?)(?:(?:, | · )table \d{1,2})?)?$/
-
 /**
  * Splits a topic's blocks into its votes, facts and parts. In generated drafts, a topic starts with an optional line of
  * votes, time and table, followed by its optional details.
@@ -96,12 +94,12 @@ export function topicBodyOf(nodes: readonly RootContent[], known: LibraryItemsBy
   const line = first?.tagName === 'p' && isPlain(first) ? factsLine.exec(blockTextOf(first)) : null
   const below = line ? blocks.slice(1) : blocks
   const isQuestionBlock = (block: Element) =>
-    block.tagName === 'blockquote' || blockTextOf(block).startsWith('Together with: ')
+    block.tagName === 'blockquote' || togetherWithPrefix.test(blockTextOf(block))
   const end = below.findIndex((block) => !isQuestionBlock(block))
   const question = end < 0 ? below : below.slice(0, end)
   const parts = groupBlocksByLabel(below.slice(question.length))
   return {
-    votes: line?.[1] ? Number(line[1].replaceAll(',', '')) : null,
+    votes: line?.[1] ? Number(line[1].replace(/\D/g, '')) : null,
     facts: line?.[0].replaceAll(', ', ' · ') ?? '',
     parts: prepareTopicPartsForDisplay(
       question.length > 0 ? [{ kind: 'question', blocks: question }, ...parts] : parts,
@@ -194,7 +192,7 @@ function replaceListItemTexts(list: Element, replace: (value: string) => Element
 /** Wraps the vote counts of unreached topics in a span for styling, and removes "(0 votes)". */
 const withStyledVotes = (block: Element) =>
   replaceListItemTexts(block, (value) => {
-    const found = / \(((\d+) votes?)\)(?=\n?$)/.exec(value)
+    const found = votesSuffix.exec(value)
     if (!found) return [text(value)]
     const votes = found[2] === '0' ? [] : [text(' '), span('notes-votes', found[1] ?? '')]
     return [text(value.slice(0, found.index)), ...votes, text('\n')]

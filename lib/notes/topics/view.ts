@@ -7,6 +7,7 @@ import { linksIn, replaceLinks } from '#lib/markdown/wiki'
 import { paths } from '#lib/paths'
 import type { Backlinks, LibraryLink } from '#lib/resources/mentions/view'
 import { truncateText } from '#lib/text'
+import { t } from '#lib/translation/t'
 import { groupBlocksByLabel, takeawaysIn } from './view-group-blocks-by-label.ts'
 
 /** A topic of published notes. `day` is the date of its event, `YYYY-MM-DD`. */
@@ -57,7 +58,7 @@ function linkHeading(heading: Element, href: string): Element {
   })
   if (linksIn(heading).length === 0) return { ...heading, children: [link(heading.children)] }
   // The heading already contains a link, and links can't be nested, so append a separate one.
-  const words = link([{ type: 'text', value: 'topic page' }])
+  const words = link([{ type: 'text', value: t('topic page') }])
   return { ...heading, children: [...heading.children, { type: 'text', value: ' · ' }, words] }
 }
 

@@ -7,6 +7,7 @@ import { Card } from '#components/ui/card.tsx'
 import { FormErrors } from '#components/ui/form-errors.tsx'
 import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { TextLink } from '#components/ui/text-link.tsx'
 import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
@@ -32,11 +33,13 @@ export default async function NotesRequestPage({
     })
   const { subscribe, confirmed, published, event } = link
   const draft = await currentFormDraft('notes-link', (await searchParams).draft)
+  const email = <strong className="wrap-anywhere">{link.email}</strong>
   const promise = (
     <>
-      We’ll email the notes to <strong className="wrap-anywhere">{link.email}</strong>
-      {published ? ', unless we already have.' : ' once they’re published.'}
-      {subscribe ? ' We’ll also invite you to future events, until you unsubscribe.' : null}
+      {published
+        ? tRich('We’ll email the notes to {email}, unless we already have.', { email })
+        : tRich('We’ll email the notes to {email} once they’re published.', { email })}
+      {subscribe ? ` ${t('We’ll also invite you to future events, until you unsubscribe.')}` : null}
     </>
   )
   return (
@@ -56,7 +59,7 @@ export default async function NotesRequestPage({
         ) : (
           <form method="post" action={paths.api.notesRequest(token)} className="grid gap-5">
             <p>
-              {promise} {subscribe ? 'We keep a record of when and from where you confirmed. ' : null}
+              {promise} {subscribe ? `${t('We keep a record of when and from where you confirmed.')} ` : null}
               <TextLink href={paths.privacy()}>{t('Privacy')}</TextLink>
             </p>
             <SubmitButton wide>{t('Confirm')}</SubmitButton>

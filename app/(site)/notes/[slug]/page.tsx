@@ -33,14 +33,17 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const notes = await getCachedNotes((await params).slug)
   if (!notes) return { title: t('Not found') }
   return {
-    title: `Notes: ${escapeTitle(notes.event.title)}`,
+    title: t('Notes: {title}', { title: escapeTitle(notes.event.title) }),
     description: excerptOf(notes.tree, 160),
     alternates: { canonical: paths.notes(notes.event.slug) },
     ...(notes.status === 'draft'
       ? { robots: { index: false } }
       : linkPreviewMetadata((await currentSite()).name, {
           url: paths.notesPicture(notes.event.slug),
-          alt: `Notes from ${notes.event.title}: the date, and ${notes.extras.photos.length > 0 ? 'a photo' : 'its cover'}`,
+          alt:
+            notes.extras.photos.length > 0
+              ? t('Notes from {title}: the date, and a photo', { title: notes.event.title })
+              : t('Notes from {title}: the date, and its cover', { title: notes.event.title }),
         })),
   }
 }
@@ -83,7 +86,7 @@ export default async function NotesPage({ params, searchParams }: Props): Promis
             ) : null
           }
         />
-        <article aria-label={`Notes from ${event.title}`} className="notes [grid-area:text]">
+        <article aria-label={t('Notes from {title}', { title: event.title })} className="notes [grid-area:text]">
           <RenderedEventNotes {...{ tree, known }} next={status === 'published' ? next : null} />
         </article>
         <NotesSidebar

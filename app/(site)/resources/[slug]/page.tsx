@@ -52,7 +52,12 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
     ideas.length > 0 ? getNextEventAcceptingTopics(actor) : null,
     getBacklinks(actor, { kind: 'page', id: entry.id }, pageNumber.parse((await searchParams).page)),
   ])
-  const facts = [entryKinds()[kind], dayInWords(day), author, `${minutesToRead(words)}\u00a0min\u00a0to\u00a0read`]
+  const facts = [
+    entryKinds()[kind],
+    dayInWords(day),
+    author,
+    t('{minutes} min to read', { minutes: minutesToRead(words) }).replaceAll(' ', '\u00a0'),
+  ]
   return (
     <Page>
       <article aria-labelledby="entry-title">
@@ -100,14 +105,17 @@ export default async function EntryPage({ params, searchParams }: Props): Promis
         <JsonLd
           data={{
             '@context': 'https://schema.org',
-            '@type': t('Article'),
+            // Not translated: a type of schema.org.
+            '@type': 'Article',
             headline: title,
             description,
             datePublished: day,
             dateModified: entry.updatedAt,
             wordCount: words,
-            ...(author && { author: { '@type': t('Person'), name: author } }),
-            publisher: { '@type': t('Organization'), name: (await currentSite()).name },
+            // Not translated: a type of schema.org.
+            ...(author && { author: { '@type': 'Person', name: author } }),
+            // Not translated: a type of schema.org.
+            publisher: { '@type': 'Organization', name: (await currentSite()).name },
             mainEntityOfPage: env().siteUrl + paths.entry(entry.slug),
           }}
         />

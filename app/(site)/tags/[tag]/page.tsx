@@ -15,6 +15,7 @@ import { currentActor } from '#lib/auth/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { mayEditLibrary } from '#lib/resources/policy'
 import { getTag, getTagPage } from '#lib/resources/tags'
+import type { LibraryKind } from '#lib/resources/view-library'
 import { t } from '#lib/translation/t'
 
 type Props = PageProps<'/tags/[tag]'>
@@ -26,8 +27,8 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const tag = await getCachedTag((await params).tag)
   if (!tag) return { title: t('Not found') }
   return {
-    title: escapeTitle(`Tag: ${tag.name}`),
-    description: `Our discussions, talks, and reading on ${tag.name}.`,
+    title: escapeTitle(t('Tag: {tag}', { tag: tag.name })),
+    description: t('Our discussions, talks, and reading on {tag}.', { tag: tag.name }),
     alternates: { canonical: paths.tag(tag.key) },
   }
 }
@@ -68,7 +69,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
           </Card>
           {tag.uses > 0 ? (
             <ButtonLink href={paths.resources(undefined, { tag: tag.key })} variant="secondary">
-              See {tag.uses > 1 ? `all ${tag.uses}` : 'it'} in the library
+              {t('{count, plural, one {See it in the library} other {See all # in the library}}', { count: tag.uses })}
             </ButtonLink>
           ) : null}
         </div>
@@ -83,9 +84,7 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
               <LibraryItemList items={items} />
               {hasMore ? (
                 <p className="mt-4">
-                  <TextLink href={paths.resources(kind, { tag: tag.key })}>
-                    {kind ? `See all ${kind}s` : t('See everything with this tag')}
-                  </TextLink>
+                  <TextLink href={paths.resources(kind, { tag: tag.key })}>{seeAllText(kind)}</TextLink>
                 </p>
               ) : null}
             </Section>
@@ -94,4 +93,10 @@ export default async function TagPage({ params, searchParams }: Props): Promise<
       </div>
     </Page>
   )
+}
+
+function seeAllText(kind: LibraryKind | undefined): string {
+  if (kind === 'page') return t('See all pages')
+  if (kind === 'talk') return t('See all talks')
+  return kind === 'interview' ? t('See all interviews') : t('See everything with this tag')
 }

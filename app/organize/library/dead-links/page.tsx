@@ -17,7 +17,6 @@ import { deadProblems } from '#lib/resources/view-link-check'
 import { currentSite } from '#lib/site/cached-settings'
 import { pageNumber } from '#lib/text'
 import { t } from '#lib/translation/t'
-import { formatCount, formatNumber } from '#lib/wording'
 import { switchCheck } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: dead links'), robots: { index: false } })
@@ -35,8 +34,15 @@ export default async function DeadLinksPage({
   )
   const isRunning = checked < total
   const lead = isRunning
-    ? `Checked ${formatNumber(checked)} of ${formatCount(total, 'link')} so far. You can leave this page.`
-    : lastAt && `We checked ${formatCount(total, 'link')} on ${formatDay(lastAt, (await currentSite()).timeZone)}.`
+    ? t('Checked {checked, number} of {count, plural, one {# link} other {# links}} so far. You can leave this page.', {
+        checked,
+        count: total,
+      })
+    : lastAt &&
+      t('We checked {count, plural, one {# link} other {# links}} on {date}.', {
+        count: total,
+        date: formatDay(lastAt, (await currentSite()).timeZone),
+      })
   return (
     <Page className="group/organize">
       <OrganizeNav active="dead-links" />
@@ -64,7 +70,9 @@ export default async function DeadLinksPage({
         <EmptyState>
           {total === 0
             ? t('We can visit the web address of each resource, and list those that no longer work.')
-            : `We found no dead links${isRunning ? ' so far' : ''}.`}
+            : isRunning
+              ? t('We found no dead links so far.')
+              : t('We found no dead links.')}
         </EmptyState>
       )}
       {unknown ? (

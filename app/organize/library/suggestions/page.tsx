@@ -41,7 +41,7 @@ export default async function SuggestionsPage({
           <FolderButtons folder={folder.name} count={folder.count} decide={decideFolder} />
           <SuggestionList suggestions={ofImports} folder={folder.name} approve={approve} decline={setAside} />
           {folder.count > ofImports.length ? (
-            <p className="text-muted">These are the first {ofImports.length}.</p>
+            <p className="text-muted">{t('These are the first {count}.', { count: ofImports.length })}</p>
           ) : null}
         </div>
       </Page>

@@ -38,11 +38,11 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
   const { event } = topic
   return {
     title: escapeTitle(topic.title),
-    description: excerptOf(topic.tree, 160) || `A topic of ${event.title}.`,
+    description: excerptOf(topic.tree, 160) || t('A topic of {title}.', { title: event.title }),
     alternates: { canonical: paths.topic(event.slug, topic.slug) },
     ...linkPreviewMetadata((await currentSite()).name, {
       url: paths.notesPicture(event.slug),
-      alt: `Notes from ${event.title}`,
+      alt: t('Notes from {title}', { title: event.title }),
     }),
   }
 }
@@ -54,7 +54,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
     const notes = await getWikiLinkPath(actor, paths.notes(asked.slug))
     return notFoundPage(
       <>
-        We can’t find that topic.{' '}
+        {t('We can’t find that topic.')}{' '}
         {notes ? (
           <TextLink href={notes}>{t('Read the notes of its event')}</TextLink>
         ) : (
@@ -85,7 +85,7 @@ export default async function TopicPage(props: Props): Promise<ReactNode> {
         </article>
         <Card className="grid grid-cols-1 gap-4">
           <EventCover event={topic.covered} shape="card" className="aspect-video max-lg:hidden" />
-          <p className="text-muted">We talked about this on {dayInWords(day)}.</p>
+          <p className="text-muted">{t('We talked about this on {date}.', { date: dayInWords(day) })}</p>
           <ProposeTopicLink title={title} next={next}>
             {t('Propose again')}
           </ProposeTopicLink>

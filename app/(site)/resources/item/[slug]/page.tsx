@@ -13,6 +13,7 @@ import { ItemKindIcon } from '#components/search/item-kind-icon.tsx'
 import { BackLink } from '#components/ui/back-link.tsx'
 import { ButtonLink } from '#components/ui/button.tsx'
 import { Card } from '#components/ui/card.tsx'
+import { tRich } from '#components/ui/t-rich.ts'
 import { currentActor } from '#lib/auth/current-request'
 import { decodePathParam, paths } from '#lib/paths'
 import { getNextEventAcceptingTopics, getResourcePage } from '#lib/resources/mentions/queries'
@@ -34,7 +35,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
   if (!resource) return { title: t('Not found') }
   return {
     title: escapeTitle(resource.title),
-    description: resource.line || `${resourceKinds()[resource.kind].one} in our library.`,
+    description: resource.line || t('{kind} in our library.', { kind: resourceKinds()[resource.kind].one }),
     alternates: { canonical: paths.resource(resource.slug) },
   }
 }
@@ -81,14 +82,14 @@ export default async function ResourcePage(props: Props): Promise<ReactNode> {
             ) : null}
             {resource.otherNames.length > 0 ? (
               <p className="text-muted wrap-anywhere">
-                Also known as <bdi>{resource.otherNames.join(', ')}</bdi>
+                {tRich('Also known as {names}', { names: <bdi>{resource.otherNames.join(', ')}</bdi> })}
               </p>
             ) : null}
             <TagLinks tags={tags} />
             <div className="flex flex-wrap items-center gap-3 border-line border-t pt-5">
               {url ? (
                 <ButtonLink href={url} plain className="wrap-anywhere">
-                  Open on {displayHostOf(url)}
+                  {t('Open on {website}', { website: displayHostOf(url) ?? '' })}
                 </ButtonLink>
               ) : null}
               <ProposeTopicLink title={title} next={next} variant={url ? 'secondary' : 'primary'}>

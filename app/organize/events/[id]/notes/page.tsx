@@ -52,7 +52,7 @@ export default async function EditNotesPage({
       {managesEvent ? <EventNav id={id} active="notes" edits={mayEditEvents(actor)} /> : null}
       {confirmation ? <FlashMessage key={String(at)} title={confirmation} className="mb-8" /> : null}
       <PageHeader
-        kicker={`Notes · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
+        kicker={`${t('Notes')} · ${formatDay(new Date(event.startsAt), event.timeZone)}`}
         title={event.title}
         lead={
           notes ? (

@@ -62,7 +62,11 @@ export default async function EditEntryPage({
       <PageHeader
         kicker={t('Library')}
         title={title}
-        lead={<Badge tone={status === 'published' ? 'yes' : 'quiet'}>{status}</Badge>}
+        lead={
+          <Badge tone={status === 'published' ? 'yes' : 'quiet'}>
+            {status === 'published' ? t('published') : t('draft')}
+          </Badge>
+        }
         actions={
           <ButtonLink href={paths.entry(slug)} variant="secondary" size="small">
             {status === 'published' ? t('View page') : t('View draft')}

@@ -1,0 +1,194 @@
+// Not translated in this file: saved notes are parsed by these words, so an edit to a catalog must not change them.
+// Those of all languages are recognized at all times. Never remove one, and add none that is a likely topic in another
+// language, such as "Résumé". They become parts of regular expressions unescaped.
+
+import { type Language, perLanguage, siteLanguage, testLanguage } from '#lib/language'
+import { formatNumber } from '#lib/wording'
+
+/** The kinds of board items that get their own subheading below a topic in the draft notes. */
+export const groupedLineKinds = ['takeaway', 'decision', 'action', 'link'] as const
+export type HeadingKind = (typeof groupedLineKinds)[number] | 'notReached'
+
+type NotesWords = Record<HeadingKind, [written: string, ...synonyms: string[]]> &
+  Record<'attendance' | 'aboveTopics' | 'otherSections', string[]> &
+  Record<'votes' | 'minutes', [one: string, many: string]> &
+  Record<'underAMinute' | 'table' | 'togetherWith' | 'due', string>
+
+const english: NotesWords = {
+  takeaway: ['Takeaways', 'Takeaway', 'Take-aways', 'Take-away'],
+  decision: ['Decisions', 'Decision'],
+  action: [
+    'Actions',
+    'Action',
+    'Action items',
+    'Action item',
+    'To-dos',
+    'To-do',
+    'To dos',
+    'To do',
+    'Todos',
+    'Todo',
+    'Next steps',
+    'Next step',
+  ],
+  link: ['Links'],
+  notReached: ['Not reached'],
+  attendance: ['Attendees', 'Attendance', 'Participants', 'Present', 'Presents'],
+  aboveTopics: ['Agenda', 'Notes', 'Topics'],
+  otherSections: ['Attendees', 'Resources', 'Summary'],
+  votes: ['vote', 'votes'],
+  minutes: ['minute', 'minutes'],
+  underAMinute: 'less than a minute',
+  table: 'table',
+  togetherWith: 'Together with:',
+  due: 'by',
+}
+
+const wordsByLanguage: Partial<Record<Language, NotesWords>> = {
+  'en-US': english,
+  'de-DE': {
+    takeaway: ['Erkenntnisse', 'Erkenntnis', 'Wichtigste Erkenntnisse', 'Fazit'],
+    decision: ['Entscheidungen', 'Entscheidung', 'Beschlüsse', 'Beschluss'],
+    action: ['Aufgaben', 'Aufgabe', 'Nächste Schritte', 'Nächster Schritt', 'Aktionspunkte', 'Zu erledigen'],
+    link: ['Links'],
+    notReached: ['Nicht besprochen'],
+    attendance: ['Anwesend', 'Anwesende', 'Anwesenheit', 'Teilnehmende', 'Teilnehmer'],
+    aboveTopics: ['Tagesordnung', 'Notizen', 'Themen'],
+    otherSections: ['Anwesend', 'Anwesende', 'Teilnehmende', 'Teilnehmer', 'Ressourcen', 'Zusammenfassung'],
+    votes: ['Stimme', 'Stimmen'],
+    minutes: ['Minute', 'Minuten'],
+    underAMinute: 'weniger als eine Minute',
+    table: 'Tisch',
+    togetherWith: 'Zusammen mit:',
+    due: 'bis',
+  },
+  'es-ES': {
+    takeaway: ['Conclusiones', 'Conclusión', 'Aprendizajes', 'Ideas clave'],
+    decision: ['Decisiones', 'Decisión', 'Acuerdos', 'Acuerdo'],
+    action: ['Tareas', 'Tarea', 'Acciones', 'Acción', 'Próximos pasos', 'Siguientes pasos'],
+    link: ['Enlaces'],
+    notReached: ['Sin tratar'],
+    attendance: ['Asistentes', 'Asistencia', 'Participantes', 'Presentes'],
+    aboveTopics: ['Orden del día', 'Notas', 'Temas'],
+    otherSections: ['Asistentes', 'Participantes', 'Recursos', 'Resumen'],
+    votes: ['voto', 'votos'],
+    minutes: ['minuto', 'minutos'],
+    underAMinute: 'menos de un minuto',
+    table: 'mesa',
+    togetherWith: 'Junto con:',
+    due: 'para el',
+  },
+  'fr-FR': {
+    takeaway: ['À retenir', 'A retenir', 'Points clés', 'Enseignements'],
+    decision: ['Décisions', 'Décision'],
+    action: ['Actions', 'Tâches', 'Tâche', 'À faire', 'A faire', 'Prochaines étapes'],
+    link: ['Liens'],
+    notReached: ['Non abordés'],
+    attendance: ['Présents', 'Présent', 'Présences', 'Personnes présentes'],
+    aboveTopics: ['Ordre du jour', 'Sujets'],
+    otherSections: ['Présents', 'Ressources', 'En résumé', 'Synthèse'],
+    votes: ['vote', 'votes'],
+    minutes: ['minute', 'minutes'],
+    underAMinute: 'moins d’une minute',
+    table: 'table',
+    togetherWith: 'Regroupé avec\u00a0:',
+    due: 'pour le',
+  },
+  'pt-BR': {
+    takeaway: ['Aprendizados', 'Aprendizado', 'Conclusões', 'Conclusão'],
+    decision: ['Decisões', 'Decisão'],
+    action: ['Ações', 'Ação', 'Tarefas', 'Tarefa', 'Próximos passos', 'Encaminhamentos'],
+    link: ['Links'],
+    notReached: ['Não discutidos'],
+    attendance: ['Participantes', 'Presentes', 'Presença'],
+    aboveTopics: ['Pauta', 'Notas', 'Anotações', 'Temas', 'Tópicos'],
+    otherSections: ['Participantes', 'Presentes', 'Recursos', 'Resumo'],
+    votes: ['voto', 'votos'],
+    minutes: ['minuto', 'minutos'],
+    underAMinute: 'menos de um minuto',
+    table: 'mesa',
+    togetherWith: 'Junto com:',
+    due: 'até',
+  },
+  [testLanguage]: {
+    takeaway: ['Ťáķéáŵáýšééé'],
+    decision: ['Đéçíšíóñšééé'],
+    action: ['Áçťíóñšééé'],
+    link: ['Ļíñķšéé'],
+    notReached: ['Ñóťé ŕéáçĥéđééé'],
+    attendance: [],
+    aboveTopics: [],
+    otherSections: [],
+    votes: ['ʋóťééé', 'ʋóťéšéé'],
+    minutes: ['ɱíñúťééé', 'ɱíñúťéšééé'],
+    underAMinute: 'ļéššé ťĥáñé á ɱíñúťééé',
+    table: 'ťáƀļééé',
+    togetherWith: 'Ťóĝéťĥéŕééé ŵíťĥé:',
+    due: 'ƀýé',
+  },
+}
+
+/** The words that a new draft is written with. */
+export const draftWords = (): NotesWords => wordsByLanguage[siteLanguage()] ?? english
+
+export const draftHeadingOf = (kind: HeadingKind): string => draftWords()[kind][0]
+
+const pluralRules = perLanguage((language) => new Intl.PluralRules(language))
+
+export function draftCountOf(count: number, unit: 'votes' | 'minutes'): string {
+  const [one, many] = draftWords()[unit]
+  return `${formatNumber(count)} ${pluralRules().select(count) === 'one' ? one : many}`
+}
+
+const rows = Object.values(wordsByLanguage)
+
+/** A heading as drafts write it, in each language. */
+export const writtenHeadingsOf = (kind: HeadingKind): string[] => rows.map((row) => row[kind][0])
+
+const anyOf = (key: keyof NotesWords) =>
+  `(?:${rows
+    .flatMap((row) => row[key])
+    .join('|')
+    .replace(/\s/g, '\\s')})`
+const labelPattern = (...patterns: string[]) => new RegExp(`^(?:${patterns.join('|')})\\s?:?$`, 'i')
+
+export const takeawaysHeading = labelPattern(`(?:key |main )?${anyOf('takeaway')}`)
+export const decisionsHeading = labelPattern(anyOf('decision'))
+
+/** Matches a heading whose list items are action items. Such a heading is not a topic. */
+export const actionsHeading = labelPattern(anyOf('action'))
+
+/** For PostgreSQL's `~*`, which in the C locale ignores the case of ASCII letters only. */
+export const actionWordsSqlPattern = anyOf('action').replace(
+  /\P{ASCII}/gu,
+  (letter) => `[${letter.toLowerCase()}${letter.toUpperCase()}]`,
+)
+
+/** Matches the label of a list in which an empty box means absent. */
+export const attendanceLabel = labelPattern(anyOf('attendance'))
+
+export const headingAboveTopics = labelPattern(anyOf('aboveTopics'))
+
+/** Matches headings that structure the notes and are not topics. */
+export const structuralHeading = labelPattern(
+  anyOf('aboveTopics'),
+  anyOf('otherSections'),
+  ...groupedLineKinds.flatMap(writtenHeadingsOf),
+)
+
+export const isNotReachedHeading = (title: string): boolean => rows.some(({ notReached }) => notReached.includes(title))
+
+const number = '\\d{1,9}(?:[,.\\s]\\d{2,3}){0,3}'
+const votes = `(${number}) ${anyOf('votes')}`
+const time = `(?:${anyOf('underAMinute')}|${number} (?:min|${anyOf('minutes')}))`
+
+/** Matches "5 votes, 10 minutes, table 2", and captures the 5. */
+export const factsLine = new RegExp(`^(?:${votes}(?:, | · |$))?(?:${time}(?:(?:, | · )${anyOf('table')} \\d{1,2})?)?$`)
+
+/** Matches " (5 votes)" after a topic that wasn't reached, and captures "5 votes" and the 5. */
+export const votesSuffix = new RegExp(` \\((${votes})\\)(?=\\n?$)`)
+
+export const togetherWithPrefix = new RegExp(`(?<=^|^- )${anyOf('togetherWith')} `)
+
+/** Matches "by May 4" in the brackets after an action. */
+export const dueSuffix = new RegExp(`(?<=\\(|, )${anyOf('due')} (?=[^(),]{0,20}\\d)[^(),]{1,30}(?=\\)$)`)
