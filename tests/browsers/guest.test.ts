@@ -4,9 +4,10 @@ import type { BoardPage } from '#lib/board/queries'
 import { newId } from '#lib/ids'
 import { engines, startBrowser } from '#tests/browsers/engines'
 import type { Browser } from '#tests/browsers/webdriver'
+import { awaitConfirmLink, guestWords } from '#tests/support/guest'
 import { OwnSite } from '#tests/support/own-site'
 import { startRelay } from '#tests/support/relay'
-import { awaitMail, freshAddress, linkTo, signInByApi } from '#tests/support/site'
+import { freshAddress, signInByApi } from '#tests/support/site'
 
 let site: OwnSite
 let moderator: APIRequestContext
@@ -55,11 +56,11 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   await browser.open(`${site.url}/events/${slug}`)
   await browser.type('Your name', 'Ana')
   await browser.type('Email', email)
-  await browser.press('Save my seat')
+  await browser.press(guestWords.saveSeat)
   await browser.sees('Check your email.')
-  await browser.open(linkTo(await awaitMail(moderator, email, /Confirm your RSVP/), '/rsvp/'))
-  await browser.press('Confirm')
-  await browser.sees('Your seat is saved.')
+  await browser.open(await awaitConfirmLink(moderator, email))
+  await browser.press(guestWords.confirm)
+  await browser.sees(guestWords.seatSaved)
 
   // Join by name, as on a phone that did not get the email.
   await browser.forgetCookies()
@@ -67,7 +68,7 @@ it.for(engines)('a guest takes part in %s, from the RSVP to a note', async (engi
   const errors = await watchErrors(browser)
   await browser.sees('Live')
   await browser.type('Your name', 'Ana')
-  await browser.press('Join')
+  await browser.press(guestWords.join)
   await browser.sees('3 votes left')
 
   // Propose and vote

@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting, cancelMeeting, shortenTimeboxes } from '#tests/support/dump'
+import { confirmSeat, expectSeatSaved, guestWords } from '#tests/support/guest'
 import { knowSite } from '#tests/support/known'
 import { axeFindings } from '#tests/support/looks'
 import { publishEvent, signInAs } from '#tests/support/site'
@@ -32,7 +33,7 @@ async function sendAsIs(page: Page, button: string): Promise<void> {
 test("a visitor's refused, waiting, confirmed, changed and canceled RSVP", async ({ page }) => {
   const known = await knowSite(page.request)
   await page.goto(`/events/${known.event.slug}`)
-  await sendAsIs(page, 'Save my seat')
+  await sendAsIs(page, guestWords.saveSeat)
   await expect(page).toHaveURL(/draft=/)
   await look(page, 'RSVP refused')
   await page.goto(`/events/${known.event.slug}?sent=1`)
@@ -42,8 +43,8 @@ test("a visitor's refused, waiting, confirmed, changed and canceled RSVP", async
   await expect(page).toHaveURL(/draft=/)
   await look(page, 'sign-in refused')
   await page.goto(`/rsvp/${known.rsvpToken}`)
-  await page.getByRole('button', { name: 'Confirm' }).click()
-  await expect(page.getByText('Your seat is saved.')).toBeVisible()
+  await confirmSeat(page)
+  await expectSeatSaved(page)
   await look(page, 'RSVP confirmed')
   await page.getByText('Change my RSVP').click()
   await page.getByRole('link', { name: 'Change name or add a topic' }).click()

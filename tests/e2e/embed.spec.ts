@@ -5,6 +5,7 @@ import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { saveSeatButton } from '#tests/support/guest'
 import { axeFindings } from '#tests/support/looks'
 import { signInAs, unfold } from '#tests/support/site'
 
@@ -78,7 +79,7 @@ for (const sandbox of [
       const form = opened.locator('form[action$="/rsvps"]')
       await form.locator('[name=name]').fill('Ana')
       await form.locator('[name=email]').fill(`${newId()}@example.org`)
-      await form.getByRole('button', { name: 'Save my seat' }).click()
+      await saveSeatButton(form).click()
       await expect(opened.getByText('Check your email').first()).toBeVisible()
     })
   })

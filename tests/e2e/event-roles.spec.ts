@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { expectSeatSaved } from '#tests/support/guest'
 import { signInAs } from '#tests/support/site'
 
 test('a member finds an open role, claims it, and moderates once an organizer accepts', async ({ page }) => {
@@ -25,7 +26,7 @@ test('a member finds an open role, claims it, and moderates once an organizer ac
   await page.goto(`/events/${slug}`)
   await page.getByRole('button', { name: 'Host', exact: true }).click()
   await expect(page.getByText('That’s you. Thank you!')).toBeVisible()
-  await expect(page.getByText('Your seat is saved.')).toBeVisible()
+  await expectSeatSaved(page)
   await page.getByRole('button', { name: 'Show my name' }).click()
   await expect(page.getByText('This page shows your name.')).toBeVisible()
   await page.getByRole('button', { name: 'Moderate', exact: true }).click()

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { joinBoardAs } from '#tests/support/guest'
 import { signInAs } from '#tests/support/site'
 
 test.use({ viewport: { width: 390, height: 844 } })
@@ -26,8 +27,7 @@ test('a guest on a phone votes before giving a name, finds the new topic, and lo
 
   await phone.getByRole('button', { name: 'Vote for Topic 12' }).click()
   const dialog = phone.getByRole('dialog', { name: 'Join to vote' })
-  await dialog.getByLabel('Your name').fill('Gus')
-  await dialog.getByRole('button', { name: 'Join' }).click()
+  await joinBoardAs(dialog, 'Gus')
   await expect(dialog).toBeHidden()
   await expect(phone.getByRole('button', { name: 'Take back your vote for Topic 12' })).toBeInViewport()
   await expect(phone.getByText('2 votes left')).toBeVisible()

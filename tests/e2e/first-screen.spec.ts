@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
+import { saveSeatButton } from '#tests/support/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { rowsOf } from '#tests/support/rows'
 
@@ -42,7 +43,7 @@ for (const title of ['Node.js vs. Deno…', 'What we learned from a year of inci
       ...[/July 9, 2099/, 'Example Roasters', 'Hosted by', 'are going'].map((words) => main.getByText(words).first()),
     ]
     await page.setViewportSize(laptop)
-    await expectOnFirstScreen(page, parts, main.getByRole('button', { name: 'Save my seat' }))
+    await expectOnFirstScreen(page, parts, saveSeatButton(main))
     expect(await axeFindings(page)).toEqual([])
     await page.setViewportSize(phone)
     const shortcut = main.getByRole('link', { name: 'Save a seat' })

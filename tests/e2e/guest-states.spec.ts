@@ -1,7 +1,8 @@
 import { type APIRequestContext, expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
-import { awaitMail, freshAddress, linkTo, publishEvent, signInAs, signInByMail } from '#tests/support/site'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved, saveSeatButton } from '#tests/support/guest'
+import { awaitMail, freshAddress, publishEvent, signInAs, signInByMail } from '#tests/support/site'
 
 async function edit(organizer: APIRequestContext, id: string, change: object): Promise<void> {
   const path = `/api/organize/events/${id}`
@@ -22,9 +23,9 @@ test('an organizer reads answers, declines one RSVP with a reason, and approves 
   const emails = { Ana: freshAddress('ana'), Bo: freshAddress('bo'), Cy: freshAddress('cy') }
   for (const [name, email] of Object.entries(emails)) {
     await request.post(`/api/events/${slug}/rsvps`, { data: { name, email, topic: `${name}’s topic` } })
-    await guest.goto(linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/'))
+    await guest.goto(await awaitConfirmLink(request, email))
     await guest.getByLabel('Lunch?').selectOption('Vegan')
-    await guest.getByRole('button', { name: 'Confirm' }).click()
+    await confirmSeat(guest)
     await expect(guest.getByText('goes on the board once you’re approved')).toBeVisible()
   }
   await edit(page.request, id, { questions: 'Who sent you?\nYour lunch? Vegan bowl | Meat' })
@@ -62,11 +63,11 @@ test('a member keeps what they typed if the choices changed while their form was
   await member.getByLabel('Who sent you?').fill('Bo')
   await member.getByLabel('Lunch?').selectOption('Fish')
   await edit(page.request, id, { questions: 'Lunch? Soup | Salad\nWho sent you?' })
-  await member.getByRole('button', { name: 'Save my seat' }).click()
+  await saveSeatButton(member).click()
   await expect(member.getByLabel('Lunch?')).toHaveAttribute('aria-invalid', 'true')
   await expect(member.getByLabel('Who sent you?')).toHaveValue('Bo')
-  await member.getByRole('button', { name: 'Save my seat' }).click()
-  await expect(member.getByText('Your seat is saved.')).toBeVisible()
+  await saveSeatButton(member).click()
+  await expectSeatSaved(member)
   await member.close()
 })
 

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { awaitSeatMail } from '#tests/support/guest'
 import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
 
 test('an organizer says how to get in, adds a guest, and removes them with a reason', async ({ page, request }) => {
@@ -21,7 +22,7 @@ test('an organizer says how to get in, adds a guest, and removes them with a rea
   await page.getByLabel('Email').fill(email)
   await page.getByRole('button', { name: 'Add guest' }).click()
   await expect(page.getByText('Added. We’re emailing them their seat.')).toBeVisible()
-  const mail = await awaitMail(request, email, /Your seat is saved/)
+  const mail = await awaitSeatMail(request, email)
   expect(mail.text).toContain('Door code: 4711#')
   expect(await (await request.get(linkTo(mail, '/rsvp/'))).text()).toContain('4711#')
   const shown = await (await request.get(`/events/${slug}`)).text()

@@ -4,6 +4,7 @@ import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { awaitSeatMail, confirmSeat } from '#tests/support/guest'
 import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
 
 test('an organizer uploads a workbook, corrects a column, and imports subscribers', async ({ page }) => {
@@ -65,8 +66,8 @@ test('an organizer pastes guests and asks them, and one confirms', async ({ page
 
   await page.context().clearCookies()
   await page.goto(linkTo(mail, '/rsvp/'))
-  await page.getByRole('button', { name: 'Confirm' }).click()
-  await awaitMail(request, email, /Your seat is saved/)
+  await confirmSeat(page)
+  await awaitSeatMail(request, email)
 })
 
 test('an organizer uploads notes and links, answers a question, and leaves a link out', async ({ page }) => {

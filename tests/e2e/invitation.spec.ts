@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
+import { awaitSeatMail, guestWords, saveSeatButton } from '#tests/support/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { rowsOf } from '#tests/support/rows'
 import { awaitMail, freshAddress, linkTo, readEvent, signInAs } from '#tests/support/site'
@@ -53,8 +54,8 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
     await expect(part).toBeInViewport({ ratio: 1 })
   expect([...(await axeFindings(page)), ...(await sidewaysFindings(page))]).toEqual([])
   expect((await readEvent(request, event.slug)).going).toBe(0)
-  await main.getByRole('button', { name: 'Save my seat' }).click()
-  await expect(main).toContainText('Your seat is saved.')
+  await saveSeatButton(main).click()
+  await expect(main).toContainText(guestWords.seatSaved)
   expect(await page.content()).not.toMatch(/\/rsvp\/[\da-f]{8}|QR code/)
   expect((await page.context().cookies()).filter(({ name }) => name.endsWith('session'))).toEqual([])
 
@@ -75,7 +76,7 @@ test('a late subscriber on a phone has a seat after two taps, and the ticket on 
   await expect(card.getByRole('heading')).toHaveText('Save a seat')
   expect((await readEvent(request, event.slug)).going).toBe(1)
 
-  await page.goto(linkTo(await awaitMail(request, email, /Your seat is saved/), '/rsvp/'))
+  await page.goto(linkTo(await awaitSeatMail(request, email), '/rsvp/'))
   await expect(page.getByRole('img', { name: 'QR code for check-in' })).toBeInViewport({ ratio: 1 })
   await expect(page.getByLabel('Show my name')).toBeHidden()
 })

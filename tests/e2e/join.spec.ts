@@ -2,9 +2,10 @@ import { createServer, type Server } from 'node:http'
 import { expect, type Page } from '@playwright/test'
 import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
+import { awaitConfirmLink, awaitSeatMail, saveSeatButton } from '#tests/support/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { rowsOf } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { freshAddress, linkTo, signInAs } from '#tests/support/site'
 
 /** A page on this machine that stands in for the meeting. */
 let meeting: Server
@@ -36,10 +37,10 @@ async function move(id: string, minutes: number): Promise<void> {
 async function comes(page: Page, slug: string): Promise<string> {
   const email = freshAddress('grace')
   await page.request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Grace', email } })
-  const rsvp = new URL(linkTo(await awaitMail(page.request, email, /Confirm your RSVP/), '/rsvp/')).pathname
+  const rsvp = new URL(await awaitConfirmLink(page.request, email)).pathname
   const confirmed = await page.request.post(`/api/rsvps/${rsvp.split('/').pop()}`, { data: { action: 'confirm' } })
   expect(confirmed.status()).toBe(200)
-  const link = linkTo(await awaitMail(page.request, email, /Your seat is saved/), '/j/')
+  const link = linkTo(await awaitSeatMail(page.request, email), '/j/')
   await page.context().clearCookies()
   return link
 }
@@ -113,7 +114,7 @@ test('a member goes from the board straight into the call, without a second boar
   const event = await aMeeting('A call to come back to', { ...inMinutes(5), joinUrl: room })
   await signInAs(page, 'member')
   await page.goto(`/events/${event.slug}`)
-  await page.getByRole('button', { name: 'Save my seat' }).click()
+  await saveSeatButton(page).click()
   await expect(page.getByRole('button', { name: 'Join', exact: true })).toBeVisible()
   await page.goto(`/events/${event.slug}/board`)
   const call = page.context().waitForEvent('page')
@@ -132,15 +133,15 @@ test('a guest corrects their address, asks for invitations, and joins with one p
   await page.goto(`/events/${event.slug}`)
   await card.getByLabel('Your name').fill('Grace')
   await card.getByLabel('Email', { exact: true }).fill(typo)
-  await card.getByRole('button', { name: 'Save my seat' }).click()
+  await saveSeatButton(card).click()
   await expect(card).toContainText(`You entered ${typo}.`)
   await card.getByRole('link', { name: 'Wrong address?' }).click()
   await expect(card.getByLabel('Your name')).toHaveValue('Grace')
   await card.getByLabel('Email', { exact: true }).fill(email)
-  await card.getByRole('button', { name: 'Save my seat' }).click()
+  await saveSeatButton(card).click()
   await expect(card).toContainText(`You entered ${email}.`)
 
-  await page.goto(linkTo(await awaitMail(page.request, email, /Confirm your RSVP/), '/rsvp/'))
+  await page.goto(await awaitConfirmLink(page.request, email))
   await page.getByRole('button', { name: /^Confirm/ }).click()
   await page.getByRole('button', { name: 'Invite me to future events' }).click()
   await expect(page.getByText('We’ll invite you to future events.')).toBeVisible()

@@ -2,8 +2,9 @@ import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { hydrated, test } from '#tests/support/browser'
 import { aMeeting, shortenTimeboxes } from '#tests/support/dump'
+import { awaitConfirmLink, expectSeatSaved, guestWords } from '#tests/support/guest'
 import { keyboard } from '#tests/support/keys'
-import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
+import { awaitMail, freshAddress, signInAs } from '#tests/support/site'
 
 // Uses only Tab, Enter, Space, arrows, Escape and letters. `keyboard` fails if a focused element shows no focus, or if Tab
 // cannot reach an element.
@@ -18,7 +19,7 @@ test('a visitor saves a seat and confirms it by keyboard', async ({ page }) => {
   await hands.use('Skip to content')
   await hands.write('Your name', 'Kay')
   await hands.write('Email', 'kay@example')
-  await hands.use('Save my seat')
+  await hands.use(guestWords.saveSeat)
   await page.waitForURL(/draft=/)
   await hands.left(/address/)
   await expect.poll(async () => (await hands.here()).role).toBe('alert')
@@ -26,12 +27,12 @@ test('a visitor saves a seat and confirms it by keyboard', async ({ page }) => {
   await hands.left('Email')
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.type(email)
-  await hands.use('Save my seat')
+  await hands.use(guestWords.saveSeat)
   await expect(page.getByText('Check your email.')).toBeVisible()
 
-  await page.goto(linkTo(await awaitMail(page.request, email, /Confirm your RSVP/), '/rsvp/'))
-  await hands.use('Confirm')
-  await expect(page.getByText('Your seat is saved.')).toBeVisible()
+  await page.goto(await awaitConfirmLink(page.request, email))
+  await hands.use(guestWords.confirm)
+  await expectSeatSaved(page)
   await hands.use('I can’t make it', 'Space')
   await hands.use('Give up my seat')
   await expect(page.getByText('You canceled your RSVP.')).toBeVisible()
@@ -96,7 +97,7 @@ test('a board works by keyboard and has a single live region', async ({ page, br
   }
   const said = (one: Page) => one.locator('[role=status]')
 
-  await hands.use('Join')
+  await hands.use(guestWords.join)
   await hands.left('Your name')
   await expect(said(guest)).toHaveText('Enter your name.')
   await guest.keyboard.type('Kim')

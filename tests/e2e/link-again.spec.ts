@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { openWithoutScriptsYet, test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved } from '#tests/support/guest'
 import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
 
 test('a guest gets the link again, and the organizer sees what a new time means for them', async ({
@@ -15,9 +16,9 @@ test('a guest gets the link again, and the organizer sees what a new time means 
   const guest = await browser.newPage({ timezoneId: 'Asia/Tokyo' })
   await request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Lena', email } })
   // Lena is faster than the scripts, and still gets her own time zone.
-  await openWithoutScriptsYet(guest, linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/'))
-  await guest.getByRole('button', { name: 'Confirm' }).click()
-  await expect(guest.getByText('Your seat is saved.')).toBeVisible()
+  await openWithoutScriptsYet(guest, await awaitConfirmLink(request, email))
+  await confirmSeat(guest)
+  await expectSeatSaved(guest)
   await guest.close()
 
   const plain = await browser.newPage({ javaScriptEnabled: false })

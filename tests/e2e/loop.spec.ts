@@ -1,7 +1,8 @@
 import { type Browser, expect, type Page } from '@playwright/test'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
-import { awaitMail, freshAddress, linkTo, publishEvent, signInByHand } from '#tests/support/site'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved, joinBoardAs } from '#tests/support/guest'
+import { freshAddress, publishEvent, signInByHand } from '#tests/support/site'
 
 const timebox = 8
 
@@ -25,9 +26,9 @@ async function shortenTimeboxes(organizer: Page): Promise<void> {
 async function saveSeat(visitor: Page, slug: string, topic: string): Promise<void> {
   const email = freshAddress('vera')
   await visitor.request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Vera', email, topic } })
-  await visitor.goto(linkTo(await awaitMail(visitor.request, email, /Confirm your RSVP/), '/rsvp/'))
-  await visitor.getByRole('button', { name: 'Confirm' }).click()
-  await expect(visitor.getByText('Your seat is saved.')).toBeVisible()
+  await visitor.goto(await awaitConfirmLink(visitor.request, email))
+  await confirmSeat(visitor)
+  await expectSeatSaved(visitor)
 }
 
 test('a whole event, from the first visit to the published notes', async ({ browser }) => {
@@ -45,8 +46,7 @@ test('a whole event, from the first visit to the published notes', async ({ brow
   await expect(visitor.getByRole('heading', { name: 'Queues between friends' })).toBeVisible()
 
   await watcher.goto(`/events/${slug}/board`)
-  await watcher.getByLabel('Your name').fill('Gus')
-  await watcher.getByRole('button', { name: 'Join' }).click()
+  await joinBoardAs(watcher, 'Gus')
   await expect(watcher.getByText('3 votes left')).toBeVisible()
 
   await organizer.goto(`/events/${slug}/board`)

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { expectSeatSaved, guestWords } from '#tests/support/guest'
 import { signInAs } from '#tests/support/site'
 
 for (const scripts of [true, false]) {
@@ -12,9 +13,9 @@ for (const scripts of [true, false]) {
       await signInAs(page, 'member')
       // Opened at a fragment: the navigation after the click must not be mistaken for a jump within the page.
       await page.goto(`/events/${slug}#rsvp`)
-      for (const button of ['Save my seat', 'Undo']) {
+      for (const button of [guestWords.saveSeat, 'Undo']) {
         await page.getByRole('button', { name: button }).click()
-        await expect(page.getByText('Your seat is saved.')).toBeVisible()
+        await expectSeatSaved(page)
         await page.getByRole('button', { name: 'I can’t make it' }).click()
         await page.getByRole('button', { name: 'Give up my seat' }).click()
         await expect(page.getByText('Undo to get your seat back.')).toBeVisible()

@@ -1,8 +1,9 @@
 import { expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
+import { awaitConfirmLink, confirmSeat, expectSeatSaved } from '#tests/support/guest'
 import { sidewaysFindings } from '#tests/support/looks'
-import { awaitMail, freshAddress, linkTo, publishEvent, signInAs } from '#tests/support/site'
+import { freshAddress, publishEvent, signInAs } from '#tests/support/site'
 
 // Names and titles in many scripts and directions. Each begins with right-to-left letters, by which the test finds it.
 
@@ -58,10 +59,10 @@ test('names and titles in any script keep their order and fit everywhere', async
   const attendee = await (await browser.newContext({ viewport: { width: 320, height: 640 } })).newPage()
   const email = freshAddress('names')
   await attendee.request.post(`/api/events/${slug}/rsvps`, { data: { name: person, email, topic: `${title}!` } })
-  const link = linkTo(await awaitMail(page.request, email, /Confirm your RSVP/), '/rsvp/')
+  const link = await awaitConfirmLink(page.request, email)
   await look(attendee, link)
-  await attendee.getByRole('button', { name: 'Confirm' }).click()
-  await expect(attendee.getByText('Your seat is saved.')).toBeVisible()
+  await confirmSeat(attendee)
+  await expectSeatSaved(attendee)
 
   const stranger = await browser.newContext()
   const joined = await stranger.request.post(`/api/boards/${id}/participants`, { data: { id: newId(), name: guest } })

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
-import { actByLink, saveSeat } from '#tests/support/guest'
+import { actByLink, expectSeatSaved, saveSeat } from '#tests/support/guest'
 import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/site'
 
 test.use({ javaScriptEnabled: false })
@@ -27,7 +27,7 @@ test('a guest on the waitlist accepts a seat that is offered on the last day', a
   await expect(page.getByText('A seat opened up for you.')).toBeVisible()
   expect((await readEvent(two, event.slug)).going).toBe(0)
   await page.getByRole('button', { name: 'Accept the seat' }).click()
-  await expect(page.getByText('Your seat is saved.')).toBeVisible()
+  await expectSeatSaved(page)
   await awaitMail(two, email, /You got a seat/)
   expect((await readEvent(two, event.slug)).going).toBe(1)
   await Promise.all([one.dispose(), two.dispose()])

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting, siteDatabase } from '#tests/support/dump'
+import { awaitConfirmLink } from '#tests/support/guest'
 import { insertion, rowsOf } from '#tests/support/rows'
 import { awaitMail, freshAddress, linkTo, signInAs } from '#tests/support/site'
 
@@ -68,7 +69,7 @@ test('an organizer answers an offer, sends a test mail, cancels an event, and se
   const { id, slug } = await aMeeting(title)
   const guest = freshAddress('guest')
   await request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Gus', email: guest } })
-  const confirm = linkTo(await awaitMail(request, guest, /Confirm your RSVP/), '/rsvp/')
+  const confirm = await awaitConfirmLink(request, guest)
   const token = new URL(confirm).pathname.split('/').pop()
   await request.post(`/api/rsvps/${token}`, { data: { action: 'confirm', name: 'Gus' } })
   await page.goto(`/organize/events/${id}`)

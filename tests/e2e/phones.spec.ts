@@ -2,6 +2,7 @@ import { type APIRequestContext, expect, type Page } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test as base, dontWaitForScripts, openWithoutScriptsYet } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { joinBoardAs } from '#tests/support/guest'
 import { axeFindings } from '#tests/support/looks'
 import { startRelay } from '#tests/support/relay'
 import { awaitMail, freshAddress, linkTo, signInAs, signInByApi } from '#tests/support/site'
@@ -33,8 +34,7 @@ test.use({ viewport: { width: 390, height: 664 }, hasTouch: true })
 async function join(page: Page, url: string): Promise<void> {
   await page.goto(url)
   await expect(page.locator('.connection.on')).toBeVisible()
-  await page.getByLabel('Your name').fill('Gus')
-  await page.getByRole('button', { name: 'Join' }).click()
+  await joinBoardAs(page, 'Gus')
   await expect(page.getByRole('button', { name: 'Raise hand' })).toBeInViewport()
   await expect(page.locator('.connection.on')).toBeVisible()
 }

@@ -2,6 +2,14 @@ import { expect } from '@playwright/test'
 import ICAL from 'ical.js'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import {
+  awaitConfirmLink,
+  awaitConfirmMail,
+  awaitSeatMail,
+  confirmSeat,
+  expectSeatSaved,
+  saveSeatButton,
+} from '#tests/support/guest'
 import { sidewaysFindings } from '#tests/support/looks'
 import { awaitMail, freshAddress, linkTo, readEvent } from '#tests/support/site'
 
@@ -17,11 +25,11 @@ for (const scripts of [true, false]) {
       await page.getByLabel('Your name').fill('Grace')
       await page.getByLabel('Email').fill(email)
       await page.getByLabel('What should we talk about?').fill(topic)
-      await page.getByRole('button', { name: 'Save my seat' }).click()
+      await saveSeatButton(page).click()
       await expect(page.getByText('Check your email.')).toBeVisible()
       expect((await readEvent(request, event.slug)).going).toBe(0)
 
-      const first = await awaitMail(request, email, /Confirm your RSVP/)
+      const first = await awaitConfirmMail(request, email)
       expect(first.attachments).toEqual([])
       expect(first.text).not.toContain('Grace')
       await page.goto('/local/mail')
@@ -29,10 +37,10 @@ for (const scripts of [true, false]) {
       await page.frameLocator('iframe').getByRole('link', { name: 'Review and confirm' }).click()
       await expect(page).toHaveURL(linkTo(first, '/rsvp/'))
       await expect(page.getByLabel('Your name')).toHaveValue('Grace')
-      await page.getByRole('button', { name: 'Confirm' }).click()
-      await expect(page.getByText('Your seat is saved.')).toBeVisible()
+      await confirmSeat(page)
+      await expectSeatSaved(page)
 
-      const invitation = await awaitMail(request, email, /Your seat is saved/)
+      const invitation = await awaitSeatMail(request, email)
       const phone = await page.context().newPage()
       await phone.setViewportSize({ width: 360, height: 640 })
       await phone.setContent(invitation.html)
@@ -46,7 +54,7 @@ for (const scripts of [true, false]) {
 
       await page.goto(`/events/${event.slug}`)
       await expect(page.getByText(topic)).toBeVisible()
-      await expect(page.getByText('Your seat is saved.')).toBeVisible()
+      await expectSeatSaved(page)
 
       await page.goto(linkTo(invitation, '/rsvp/'))
       await page.getByText('Change my RSVP').click()
@@ -73,14 +81,14 @@ for (const scripts of [true, false]) {
       const opened: string[] = []
       const openLink = async (name: string) => {
         await request.post(`/api/events/${event.slug}/rsvps`, { data: { name, email } })
-        const newest = async () => linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/')
+        const newest = () => awaitConfirmLink(request, email)
         await expect.poll(async () => opened.includes(await newest())).toBe(false)
         opened.push(await newest())
         await page.goto(await newest())
       }
       await openLink('Ana')
-      await page.getByRole('button', { name: 'Confirm' }).click()
-      await expect(page.getByText('Your seat is saved.')).toBeVisible()
+      await confirmSeat(page)
+      await expectSeatSaved(page)
 
       await openLink('Bruno')
       await expect(page.getByText('This email address already has a seat.')).toBeVisible()
@@ -93,9 +101,9 @@ for (const scripts of [true, false]) {
       await page.getByLabel('Their email address').fill(own)
       await page.getByRole('button', { name: 'Email them a link' }).click()
       await expect(page.getByText('We’ve emailed them a link.')).toBeVisible()
-      await page.goto(linkTo(await awaitMail(request, own, /Confirm your RSVP/), '/rsvp/'))
-      await page.getByRole('button', { name: 'Confirm' }).click()
-      await expect(page.getByText('Your seat is saved.')).toBeVisible()
+      await page.goto(await awaitConfirmLink(request, own))
+      await confirmSeat(page)
+      await expectSeatSaved(page)
       expect((await readEvent(request, event.slug)).going).toBe(3)
     })
 
@@ -106,7 +114,7 @@ for (const scripts of [true, false]) {
       await form.evaluate((element: HTMLFormElement) => element.setAttribute('novalidate', ''))
       await page.getByLabel('Your name').fill('Grace')
       await page.getByLabel('Email').fill('not-an-address')
-      await page.getByRole('button', { name: 'Save my seat' }).click()
+      await saveSeatButton(page).click()
       await expect(page).toHaveURL(/draft=/)
       await expect(page.getByLabel('Your name')).toHaveValue('Grace')
       await expect(page.getByLabel('Email')).toHaveValue('not-an-address')

@@ -1,7 +1,8 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
-import { awaitMail, freshAddress, linkTo, signInAs, unfold } from '#tests/support/site'
+import { awaitConfirmLink, awaitSeatMail, confirmSeat, saveSeatButton } from '#tests/support/guest'
+import { awaitMail, freshAddress, signInAs, unfold } from '#tests/support/site'
 
 test('an organizer separates seats in person and online, and a guest without JavaScript switches', async ({
   browser,
@@ -36,11 +37,11 @@ test('an organizer separates seats in person and online, and a guest without Jav
   await guest.getByLabel('Your name').fill('Ines')
   await guest.getByLabel('Email').fill(email)
   await guest.getByLabel('In person').check()
-  await guest.getByRole('button', { name: 'Save my seat' }).click()
-  await guest.goto(linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/'))
+  await saveSeatButton(guest).click()
+  await guest.goto(await awaitConfirmLink(request, email))
   await expect(guest.getByLabel('In person')).toBeChecked()
-  await guest.getByRole('button', { name: 'Confirm' }).click()
-  expect((await awaitMail(request, email, /Your seat is saved/)).text).not.toContain('example.org/room')
+  await confirmSeat(guest)
+  expect((await awaitSeatMail(request, email)).text).not.toContain('example.org/room')
 
   await guest.getByText('Change my RSVP').click()
   await guest.getByRole('button', { name: 'Switch to online' }).click()

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
+import { expectSeatSaved, saveSeatButton } from '#tests/support/guest'
 import { seriesInput } from '#tests/support/series'
 import { type ApiEvent, readEvent, signInAs, unfold } from '#tests/support/site'
 
@@ -79,11 +80,11 @@ test('a member is counted in for a series, and has a seat at its other events to
   await signInAs(page, 'member')
   await page.goto(`/events/${slugOf(1)}`)
   await page.getByLabel('Count me in by default').check()
-  await page.getByRole('button', { name: 'Save my seat' }).click()
+  await saveSeatButton(page).click()
   await expect(page.getByText('You’re counted in for every event of this series.')).toBeVisible()
   await expect.poll(async () => (await readEvent(page.request, slugOf(3))).going).toBe(1)
   await page.goto(`/events/${slugOf(3)}`)
-  await expect(page.getByText('Your seat is saved.')).toBeVisible()
+  await expectSeatSaved(page)
 
   await page.getByRole('link', { name: 'Change that' }).click()
   await page.getByRole('button', { name: `Stop counting me in for ${name}` }).click()

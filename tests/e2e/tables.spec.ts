@@ -3,6 +3,7 @@ import { newId } from '#lib/ids'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
 import { roomNames, roomTopics } from '#tests/support/full-room'
+import { joinBoardAs } from '#tests/support/guest'
 import { axeFindings, sidewaysFindings } from '#tests/support/looks'
 import { signInAs } from '#tests/support/site'
 
@@ -15,11 +16,6 @@ const table = (page: Page, number: number) => page.locator('.table-button').nth(
 async function open(page: Page, url: string): Promise<void> {
   await page.goto(url)
   await expect(page.locator('.connection.on')).toBeVisible()
-}
-
-async function join(page: Page, name: string): Promise<void> {
-  await page.getByLabel('Your name').fill(name)
-  await page.getByRole('button', { name: 'Join' }).click()
 }
 
 test('24 people split into three tables, and each runs its own', async ({
@@ -57,7 +53,7 @@ test('24 people split into three tables, and each runs its own', async ({
   gus.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.text()))
   const hasTableCode = async () => (await Promise.all(scripts)).join().includes('Which table are you at?')
   await open(gus, url)
-  await join(gus, 'Gus')
+  await joinBoardAs(gus, 'Gus')
   await expect(button(gus, 'Propose')).toBeVisible()
   expect(await hasTableCode()).toBe(false)
   await open(page, url)
@@ -88,7 +84,7 @@ test('24 people split into three tables, and each runs its own', async ({
   const ivy = await (await browser.newContext({ ...phone, baseURL, colorScheme: 'dark' })).newPage()
   await open(ivy, `/b/${(await read()).joinCode}?table=3`)
   await expect(ivy.getByText('You’ll be at table 3 once you’ve joined.')).toBeVisible()
-  await join(ivy, 'Ivy')
+  await joinBoardAs(ivy, 'Ivy')
   await expect(table(page, 3)).toContainText('8 people')
 
   await button(page, 'Start voting').click()

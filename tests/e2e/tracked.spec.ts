@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from '#tests/support/browser'
 import { aMeeting } from '#tests/support/dump'
+import { saveSeatButton } from '#tests/support/guest'
 import { freshAddress } from '#tests/support/site'
 
 test('a kept page hydrates, refreshes and navigates with tracking parameters in its address', async ({ page }) => {
@@ -33,7 +34,7 @@ test('a kept page hydrates, refreshes and navigates with tracking parameters in 
   expect(loads).toBe(0)
 
   await page.getByLabel('Email').fill(freshAddress('grace'))
-  await page.getByRole('button', { name: 'Save my seat' }).click()
+  await saveSeatButton(page).click()
   await expect(page.getByText('Check your email.')).toBeVisible()
   expect(complaints).toEqual([])
 })

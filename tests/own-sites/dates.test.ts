@@ -1,12 +1,13 @@
 import { request as programs } from '@playwright/test'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { fakeTimeEnv, findLibfaketime } from '#tests/commands/testing/clock'
+import { awaitConfirmLink, awaitSeatMail } from '#tests/support/guest'
 import { meetingRow } from '#tests/support/meeting'
 import { moveDate } from '#tests/support/moved-date'
 import { needs } from '#tests/support/needs'
 import { OwnSite } from '#tests/support/own-site'
 import { insertion } from '#tests/support/rows'
-import { awaitMail, freshAddress, linkTo, monthlyMeeting } from '#tests/support/site'
+import { freshAddress, monthlyMeeting } from '#tests/support/site'
 
 // A site, its database and its clients on dates that often cause bugs. `npm test -- --date 2027-01-31` runs everything on
 // any other day.
@@ -58,11 +59,11 @@ describe('the sample community', needs('the package faketime', library), () => {
 
     const email = freshAddress('dates')
     expect((await request.post(`/api/events/${slug}/rsvps`, { data: { name: 'Dee', email } })).status()).toBe(202)
-    const link = linkTo(await awaitMail(request, email, /Confirm your RSVP/), '/rsvp/')
+    const link = await awaitConfirmLink(request, email)
     const token = new URL(link).pathname.split('/').at(-1)
     const confirmed = await request.post(`/api/rsvps/${token}`, { data: { action: 'confirm', name: 'Dee' } })
     expect(confirmed.status()).toBe(200)
-    await awaitMail(request, email, /Your seat is saved/)
+    await awaitSeatMail(request, email)
     await request.dispose()
   })
 })

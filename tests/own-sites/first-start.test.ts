@@ -6,10 +6,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { startEmbeddedPostgres } from '#lib/db/embedded/start'
 import { paths } from '#lib/paths'
 import { untilAnswers } from '#tests/support/answers'
-import { saveSeat } from '#tests/support/guest'
+import { awaitSeatMail, saveSeat } from '#tests/support/guest'
 import { freePort } from '#tests/support/ports'
 import { rowsOf } from '#tests/support/rows'
-import { awaitMail, monthlyMeeting } from '#tests/support/site'
+import { monthlyMeeting } from '#tests/support/site'
 import { makeSiteFolder, removeSiteFolder } from '#tests/support/site-folder'
 
 // The GitHub workflow also runs this file on macOS and Windows, so it must not depend on Linux.
@@ -38,7 +38,7 @@ test('the first start prints a few lines, and the site takes an RSVP and a topic
   onTestFinished(() => guest.dispose())
   const { id, slug } = await monthlyMeeting(guest)
   await saveSeat(guest, slug, 'ana@example.org')
-  await awaitMail(guest, 'ana@example.org', /Your seat is saved/)
+  await awaitSeatMail(guest, 'ana@example.org')
   await guest.post(paths.api.boardParticipants(id), { data: { id: randomUUID(), name: 'Ana' } })
   const topic = { id: randomUUID(), type: 'propose', title: 'Чай или кофе?', details: '' }
   await guest.post(paths.api.boardCommands(id), { data: topic })

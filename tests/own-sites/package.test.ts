@@ -8,9 +8,10 @@ import { expect, onTestFinished, test } from 'vitest'
 import { toExcel } from '#lib/excel'
 import { paths } from '#lib/paths'
 import { copyFiles, shellEnv } from '#tests/bench/clone'
+import { awaitConfirmLink, awaitSeatMail } from '#tests/support/guest'
 import { commitAll, type InstalledSite, installSite, pack } from '#tests/support/installed'
 import { linkPackages } from '#tests/support/running-clone'
-import { awaitMail, linkTo, monthlyMeeting } from '#tests/support/site'
+import { monthlyMeeting } from '#tests/support/site'
 
 /** Requests a seat, confirms it with the emailed link, and receives the invitation. */
 async function rsvp({ url }: InstalledSite): Promise<void> {
@@ -18,11 +19,11 @@ async function rsvp({ url }: InstalledSite): Promise<void> {
   const { slug } = await monthlyMeeting(guest)
   const email = 'ana@example.org'
   expect((await guest.post(paths.api.rsvps(slug), { data: { name: 'Ana', email } })).status()).toBe(202)
-  const link = linkTo(await awaitMail(guest, email, /Confirm your RSVP/), '/rsvp/')
+  const link = await awaitConfirmLink(guest, email)
   const token = new URL(link).pathname.split('/').at(-1) ?? ''
   const confirmed = await guest.post(paths.api.rsvp(token), { data: { action: 'confirm', name: 'Ana' } })
   expect(confirmed.status()).toBe(200)
-  expect((await awaitMail(guest, email, /Your seat is saved/)).attachments).toHaveLength(1)
+  expect((await awaitSeatMail(guest, email)).attachments).toHaveLength(1)
   await guest.dispose()
 }
 

@@ -19,8 +19,9 @@ import { everybody, live, refuse, type State, usual, visit, wider } from '#tests
 import { formStates } from '#tests/pictures/states-forms'
 import { mediaStates } from '#tests/pictures/states-media'
 import { ownBoards } from '#tests/pictures/states-own'
+import { awaitConfirmLink } from '#tests/support/guest'
 import type { Looker } from '#tests/support/pages'
-import { awaitMail, freshAddress, linkTo } from '#tests/support/site'
+import { freshAddress } from '#tests/support/site'
 import { organizeStates } from './states-organize.ts'
 
 /** Takes screenshots of pages that are full, refused, closed, canceled or unavailable. Returns the number of pictures. */
@@ -34,9 +35,9 @@ export async function takeStates(
   await db.connect()
   try {
     const states = [
-      ...(await boards(db)),
-      ...(await events(db)),
-      ...(await links(browser, site, db)),
+      ...(await boardStates(db)),
+      ...(await eventStates(db)),
+      ...(await linkStates(browser, site.url, db)),
       ...formStates,
       ...(await ownBoards(db)),
       ...(await organizeStates(db, await organizeData(db))),
@@ -66,7 +67,7 @@ export async function takeStates(
   }
 }
 
-async function boards(db: Client): Promise<State[]> {
+export async function boardStates(db: Client): Promise<State[]> {
   const many = Array.from(
     { length: 30 },
     (_, n) => `${n + 1}. ${n % 7 === 3 ? long.solid : n % 5 === 2 ? long.arabic : 'What nobody asks of a log'}`,
@@ -132,7 +133,7 @@ const dialogs: Record<string, (page: Page) => Promise<unknown>> = {
   },
 }
 
-async function events(db: Client): Promise<State[]> {
+export async function eventStates(db: Client): Promise<State[]> {
   const [member, cancelled, full, waiting, past, names] = [
     await whoIs(db, 'member'),
     await aMeeting(db, 'Distributed Systems Chat #43', {
@@ -181,8 +182,8 @@ async function events(db: Client): Promise<State[]> {
 }
 
 /** The pages behind mailed links, for each state of the RSVP. */
-async function links(browser: Browser, site: Site, db: Client): Promise<State[]> {
-  const context = await enter(browser, site.url, 'visitor')
+export async function linkStates(browser: Browser, siteUrl: string, db: Client): Promise<State[]> {
+  const context = await enter(browser, siteUrl, 'visitor')
   const states: State[] = []
   for (const name of ['going', 'given back', 'waitlisted', 'of a cancelled meeting']) {
     const meeting = await aMeeting(db, 'Distributed Systems Chat #46', { ...ahead(), capacity: 1 })
@@ -192,7 +193,7 @@ async function links(browser: Browser, site: Site, db: Client): Promise<State[]>
       data: { name: long.arabic, email, topic: long.solid },
     })
     expect(asked.status()).toBe(202)
-    const link = linkTo(await awaitMail(context.request, email, /Confirm your RSVP/), '/rsvp/')
+    const link = await awaitConfirmLink(context.request, email)
     const token = decodeURIComponent(new URL(link).pathname.split('/').pop() ?? '')
     const act = async (data: object) =>
       expect((await context.request.post(paths.api.rsvp(token), { data })).status()).toBe(200)

@@ -1,10 +1,13 @@
 import fc from 'fast-check'
+import { db } from '#lib/db/client'
 import { importFile } from '#lib/import/commands'
 import { publishNotes, saveNotes, startNotes } from '#lib/notes/commands'
 import { confirmNotesRequest, requestNotesByEmail } from '#lib/notes/email-requests'
 import { submitFeedback } from '#lib/notes/feedback'
 import { getNotesForEditor } from '#lib/notes/queries'
 import { decideSuggestionFolder } from '#lib/resources/suggestions'
+import { getSite } from '#lib/site/queries'
+import { createSite } from '#lib/site/store'
 import { hasStarted, meetingOf } from '#tests/season/meetings'
 import { settle, type UserScene, userStep } from '#tests/season/step'
 import { lastToken } from '#tests/season/steps-guests'
@@ -13,6 +16,7 @@ import { newWord, plant, showTopicsToOrganizer, wordsIn } from '#tests/season/wo
 import { guestNames, names } from '#tests/season/world'
 import { valued } from '#tests/support/factories'
 import { uploadOf } from '#tests/support/imports'
+import { switchLanguage } from '#tests/support/switch-language'
 
 /** Opens the editor, adds a line, and saves. */
 async function addLine({ world, user, event }: UserScene, save: typeof saveNotes) {
@@ -45,9 +49,25 @@ export const save = userStep(
   (scene) => addLine(scene, saveNotes),
 )
 
-export const publish = userStep('PERSON publishes the notes of EVENT', ['organizer'], {}, (scene) =>
-  addLine(scene, publishNotes),
-)
+/** The site is German meanwhile. It is English again before the checks, which read English emails. */
+async function inGerman<T>({ world }: UserScene, act: () => Promise<T>): Promise<T> {
+  const { name, language } = await getSite(world.organizer)
+  const created = await createSite(db(), { name, stage: 'ready' })
+  await switchLanguage('de-DE')
+  try {
+    return await act()
+  } finally {
+    await switchLanguage(language)
+    // A new site's settings would mute some reminders for the rest of the season.
+    if (created) await db().site.deleteMany()
+  }
+}
+
+export const publish = userStep('PERSON publishes the notes of EVENT', ['organizer'], {}, (scene) => {
+  const act = () => addLine(scene, publishNotes)
+  // Not drawn at random, which would change the seasons of all seeds.
+  return scene.event.notes ? inGerman(scene, act) : act()
+})
 
 export const importNotes = userStep(
   'PERSON imports notes for EVENT that quote a guest, and approves one of two folders of bookmarks',

@@ -5,6 +5,7 @@ import { mailTemplates } from '#lib/wire'
 import { chromiumArgs, findChromium } from '#tests/support/chromium'
 import { aMeeting, fingerprint, siteDatabase } from '#tests/support/dump'
 import { everyMail, sendMail } from '#tests/support/every-mail'
+import { awaitConfirmMail, awaitSeatMail } from '#tests/support/guest'
 import { httpLog, secretsIn } from '#tests/support/log'
 import { leaveSite, makeWorld, reachSite, settled } from '#tests/support/roles/world'
 import { newProgram, siteUrl } from '#tests/support/shared-site'
@@ -25,11 +26,11 @@ test('changes nothing on GET and HEAD of any mailed link', async () => {
     data: { name: 'Scan', email, topic: 'Prefetching' },
   })
   expect(asked.status()).toBe(202)
-  const first = await awaitMail(request, email, /Confirm your RSVP/)
+  const first = await awaitConfirmMail(request, email)
   const token = new URL(linkTo(first, '/rsvp/')).pathname.split('/').pop() ?? ''
   const act = (action: string) => request.post(`/api/rsvps/${token}`, { data: { action, name: 'Scan' } })
   expect((await act('confirm')).status()).toBe(200)
-  await awaitMail(request, email, /Your seat is saved/)
+  await awaitSeatMail(request, email)
   expect((await act('cancel')).status()).toBe(200)
   await awaitMail(request, email, /RSVP canceled/)
   expect((await request.post('/api/sign-in', { data: { email } })).status()).toBe(202)
@@ -130,10 +131,10 @@ test('changes nothing for a known address, and answers as for an unknown one', a
   const event = await aMeeting('A known address')
   const known = freshAddress('known')
   await request.post(`/api/events/${event.slug}/rsvps`, { data: { name: 'Known', email: known } })
-  const mail = await awaitMail(request, known, /Confirm your RSVP/)
+  const mail = await awaitConfirmMail(request, known)
   const token = new URL(linkTo(mail, '/rsvp/')).pathname.split('/').pop() ?? ''
   await request.post(`/api/rsvps/${token}`, { data: { action: 'confirm', name: 'Known' } })
-  await awaitMail(request, known, /Your seat is saved/)
+  await awaitSeatMail(request, known)
 
   const post = async (email: string) => {
     const stranger = await newProgram()

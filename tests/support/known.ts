@@ -1,4 +1,5 @@
 import { type APIRequestContext, expect, request as requests } from '@playwright/test'
+import { awaitConfirmMail } from '#tests/support/guest'
 import type { Known } from '#tests/support/pages'
 import { awaitMail, freshAddress, linkTo, monthlyMeeting, signInByApi } from '#tests/support/site'
 
@@ -53,7 +54,7 @@ export async function knowSite(request: APIRequestContext): Promise<Known> {
     200,
   )
   const subscribed = await (await request.get(`/subscribe/${subscribeToken}`)).text()
-  const seatMail = await awaitMail(request, email, /Confirm your RSVP/)
+  const seatMail = await awaitConfirmMail(request, email)
   const seat = linkTo(seatMail, '/rsvp/')
   return {
     event: { id, slug },

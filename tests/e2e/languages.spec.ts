@@ -1,0 +1,281 @@
+import { type Browser, expect, type Page } from '@playwright/test'
+import { Client } from 'pg'
+import { newId } from '#lib/ids'
+import { testLanguage } from '#lib/language'
+import { paths } from '#lib/paths'
+import { compileCatalog } from '#lib/translation/catalogs'
+import { aBoard, aMeeting, organizeData } from '#tests/pictures/scenes'
+import { enter } from '#tests/pictures/shoot'
+import { everybody, live, type State, visit } from '#tests/pictures/state'
+import { boardStates, eventStates, linkStates } from '#tests/pictures/states'
+import { formStates } from '#tests/pictures/states-forms'
+import { organizeStates } from '#tests/pictures/states-organize'
+import { hydrated, test } from '#tests/support/browser'
+import { Findings, textsOfHtml } from '#tests/support/find-english'
+import { makeContentGreek, toGreek } from '#tests/support/greek-content'
+import { knowSite } from '#tests/support/known'
+import { sidewaysFindings } from '#tests/support/looks'
+import { OwnSite } from '#tests/support/own-site'
+import { addressesFor, type Known, type Looker } from '#tests/support/pages'
+import { mailsTo } from '#tests/support/site'
+
+let site: OwnSite
+
+test.beforeEach(async () => {
+  site = await OwnSite.start('languages')
+})
+test.afterEach(() => site.remove())
+
+/** These states of tests/pictures find elements by English words, wait long, or aren't rendered by the site. */
+const skippedStates = [
+  'board-dialog-people',
+  'board-offline',
+  'refused-settings',
+  'refused-delete',
+  'refused-code',
+  'refused-site',
+  'address-change',
+  'account-menu',
+  'toast',
+  'organize-test-mail',
+  'organize-question',
+  '503',
+]
+
+/** How the buttons begin that open a moderator's dialogs during the vote. */
+const dialogButtons = [
+  'People on this board',
+  'Propose',
+  'Invite',
+  'Edit',
+  'Merge',
+  'Remove',
+  'Tables…',
+  'Enter paper votes',
+  'Reset votes',
+  'Settings',
+  'Moderator log',
+  'Sounds and alerts',
+  'Shortcuts',
+]
+
+const inTestLanguage = (english: string) =>
+  String(compileCatalog(`msgid ""\nmsgstr ""\n\nmsgid "${english}"\nmsgstr ""\n`, testLanguage).all[english])
+
+function pageStates(looker: Looker, known: Known): State[] {
+  return addressesFor(looker, known).map(({ address, live: isLive }) => ({
+    name: address,
+    by: [looker],
+    go: async (page) => {
+      // A page repeats what was searched for.
+      await visit(page, address.replace(/(?<==)distributed(?:\+|%20)systems|(?<=%3A)now$/i, toGreek))
+      if (isLive) await page.locator('.connection.on').waitFor({ state: 'attached' })
+    },
+  }))
+}
+
+/** A board's menus have no items until they are first opened. */
+async function renderMenus(page: Page): Promise<void> {
+  await page.locator('.more:not(:has(.more-acts)) > button').evaluateAll(async (buttons: HTMLElement[]) => {
+    for (const button of [...buttons, ...buttons]) {
+      button.click()
+      await Promise.resolve()
+    }
+  })
+}
+
+async function openDialog(page: Page, words: RegExp): Promise<void> {
+  const button = page.locator('button[type=button]', { hasText: words }).first()
+  // A moderator's menus are loaded after the board.
+  await expect(async () => {
+    await renderMenus(page)
+    expect(await button.count(), 'buttons that open this dialog').toBe(1)
+  }).toPass({ timeout: 5_000 })
+  await button.dispatchEvent('click')
+  await page.locator('dialog[open]').waitFor()
+}
+
+async function dialogStates(db: Client, organizer: Page): Promise<State[]> {
+  const { id, slug } = await aMeeting(db, 'Dialogs')
+  await aBoard(db, id, { phase: 'voting' })
+  const data = { id: newId(), type: 'propose', title: toGreek('My own topic') }
+  await expect(await organizer.request.post(paths.api.boardCommands(id), { data })).toBeOK()
+  const ofModerator = dialogButtons.map(
+    (words): State => ({
+      name: `dialog ${words}`,
+      by: ['organizer'],
+      go: async (page) => {
+        await live(page, slug)
+        await openDialog(page, new RegExp(`^\\s*${inTestLanguage(words)}`))
+      },
+    }),
+  )
+  const refuseJoin = async (page: Page) => {
+    await live(page, slug)
+    await page.locator('form.board-join button').first().click()
+    await page.locator('[aria-invalid="true"]').first().waitFor()
+  }
+  const joinAndRename = async (page: Page) => {
+    await live(page, slug)
+    await page.getByLabel(inTestLanguage('Your name')).fill(toGreek('Gus'))
+    await page.keyboard.press('Enter')
+    await openDialog(page, new RegExp(inTestLanguage('Change name')))
+  }
+  return [
+    ...ofModerator,
+    { name: 'refused-join', by: ['visitor'], go: refuseJoin },
+    { name: 'dialog Change name', by: ['visitor'], go: joinAndRename },
+  ]
+}
+
+async function wallStates(db: Client): Promise<State[]> {
+  const states: State[] = []
+  for (const phase of ['collecting', 'voting', 'discussing', 'closed'] as const) {
+    const { id, slug } = await aMeeting(db, 'Wall')
+    await aBoard(db, id, { phase, ...(phase === 'discussing' && { minutesLeft: 30 }) })
+    states.push({ name: `wall-${phase}`, by: ['visitor'], go: (page) => visit(page, paths.wallScreen(slug)) })
+  }
+  return states
+}
+
+async function createStates(browser: Browser, db: Client, organizer: Page): Promise<State[]> {
+  const states: State[] = [
+    ...(await boardStates(db)),
+    ...(await eventStates(db)),
+    ...(await linkStates(browser, site.url, db)),
+    ...formStates,
+    ...(await organizeStates(db, await organizeData(db))).filter(({ name }) => name !== 'organize-people-none'),
+    {
+      name: 'no one found',
+      by: ['organizer'],
+      go: (page) => visit(page, paths.organizePeople({ q: toGreek('nobody') })),
+    },
+    { name: '404', by: ['visitor'], go: (page) => visit(page, `/${toGreek('nowhere')}`, 404) },
+    ...(await wallStates(db)),
+    ...(await dialogStates(db, organizer)),
+  ]
+  return states.filter(({ name }) => !skippedStates.includes(name))
+}
+
+async function openPhone(browser: Browser, looker: Looker): Promise<Page> {
+  const page = await (await enter(browser, site.url, looker)).newPage()
+  await page.setViewportSize({ width: 360, height: 740 })
+  page.setDefaultTimeout(15_000)
+  return page
+}
+
+async function switchToTestLanguage(page: Page): Promise<void> {
+  await visit(page, paths.organizeSettings())
+  const select = page.locator('select[name=language]')
+  await select.evaluate((element: HTMLSelectElement, code) => element.add(new Option(code, code)), testLanguage)
+  await select.selectOption(testLanguage)
+  await page.getByRole('button', { name: 'Save', exact: true }).click()
+  await expect(page.locator('html')).toHaveAttribute('lang', testLanguage)
+}
+
+async function checkStates(page: Page, looker: Looker, states: State[], findings: Findings, db: Client): Promise<void> {
+  let place = ''
+  // React reports a failed hydration as a page error.
+  page.on('pageerror', ({ message }) => findings.add(place, [`${message} at ${page.url()}`]))
+  for (const { name, go } of states.filter(({ by }) => by.includes(looker))) {
+    place = `${name} as ${looker}`
+    try {
+      await go(page)
+      await hydrated(page)
+      const overflows = await sidewaysFindings(page)
+      const dialogOverflows = await page
+        .locator('dialog[open]')
+        .evaluateAll((all) => all.some((one) => one.scrollWidth > one.clientWidth))
+      if (dialogOverflows) overflows.push('has a dialog that scrolls sideways')
+      findings.add(
+        looker,
+        overflows.map((problem) => `${name} ${problem}`),
+      )
+      await renderMenus(page)
+      // A board gets its code when it is first opened.
+      const { rows } = await db.query<{ joinCode: string | null }>('SELECT "joinCode" FROM "Board"')
+      findings.addEnglish(
+        place,
+        textsOfHtml(await page.content()),
+        rows.flatMap(({ joinCode }) => joinCode ?? []),
+      )
+    } catch (error) {
+      findings.add(looker, [`${name} could not be checked: ${String(error).slice(0, 300)}`])
+    }
+  }
+  await page.context().close()
+}
+
+test('after a switch of language, no page has English words, overflows a phone or has an error', async ({
+  browser,
+}) => {
+  const database = await site.database()
+  const db = new Client({ connectionString: database.url })
+  await db.connect()
+  try {
+    const [visitor, organizer] = [await openPhone(browser, 'visitor'), await openPhone(browser, 'organizer')]
+    const known = await knowSite(visitor.request)
+    const states = await createStates(browser, db, organizer)
+    await makeContentGreek(database.url)
+    // In English first, so that a text that the server keeps from its first use shows.
+    for (const looker of everybody)
+      for (const { address } of addressesFor(looker, known))
+        await (looker === 'visitor' ? visitor : organizer).request.get(address)
+    await switchToTestLanguage(organizer)
+
+    const findings = new Findings()
+    const check = (page: Page, looker: Looker, some: State[]) => checkStates(page, looker, some, findings, db)
+    const withoutReload: State = { name: 'the saved settings', by: ['organizer'], go: hydrated }
+    await Promise.all([
+      check(organizer, 'organizer', [withoutReload, ...pageStates('organizer', known), ...states]),
+      check(await openPhone(browser, 'member'), 'member', [...pageStates('member', known), ...states]),
+      check(visitor, 'visitor', pageStates('visitor', known)).then(async () =>
+        check(await openPhone(browser, 'visitor'), 'visitor', states),
+      ),
+    ])
+    expect(findings.list()).toEqual([])
+  } finally {
+    await db.end()
+    await database.stop()
+  }
+})
+
+test('a German browser starts a German site, whose guests load one catalog and can do without it', async ({
+  browser,
+}) => {
+  const german = { baseURL: site.url, locale: 'de-DE', timezoneId: 'Europe/Berlin' }
+  const page = await browser.newPage(german)
+  await page.goto(paths.home())
+  await page.getByRole('link', { name: 'Start your own community' }).first().click()
+  await expect(page.locator('select[name=language] option:checked')).toHaveText(/^Deutsch/)
+  await page.getByLabel('Community name').fill('Teerunde')
+  await page.getByLabel('What you’re about').fill('Tee und Fragen.')
+  await page.getByLabel('Your name').fill('Tara Rao')
+  await page.getByRole('main').getByLabel('Your email').fill('tara@example.org')
+  await page.getByRole('button', { name: 'Start my community' }).click()
+  await expect(page.locator('html')).toHaveAttribute('lang', 'de-DE')
+  await page.context().close()
+
+  const { slug } = await site.meeting('Erste Runde')
+  const guest = await browser.newPage(german)
+  const catalogs: string[] = []
+  guest.on('request', (request) => {
+    const { pathname } = new URL(request.url())
+    if (pathname.startsWith('/translations/')) catalogs.push(pathname)
+  })
+  const [catalog] = await Promise.all([guest.waitForResponse('**/translations/*'), visit(guest, paths.event(slug))])
+  await expect(guest.locator('html')).toHaveAttribute('lang', 'de-DE')
+  expect(catalog.status()).toBe(200)
+  expect(catalog.headers()['cache-control']).toContain('immutable')
+  expect(catalogs).toEqual([expect.stringMatching(/^\/translations\/de-DE\.guest\./)])
+
+  // A route also turns off the browser's cache.
+  await guest.route('**/translations/*', (route) => route.abort())
+  await Promise.all([guest.waitForEvent('requestfailed', (request) => request.url() === catalog.url()), guest.reload()])
+  await guest.locator('#rsvp [name=name]').fill('Gus')
+  await guest.locator('#rsvp [name=email]').fill('gus@example.org')
+  await guest.keyboard.press('Enter')
+  await expect.poll(() => mailsTo(guest.request, 'gus@example.org')).toHaveLength(1)
+  await expect(guest.getByRole('heading', { level: 1 })).toContainText('Erste Runde')
+  await guest.context().close()
+})
