@@ -5,6 +5,7 @@ import { TimeZoneScript } from '#components/events/rsvp/time-zone-field.tsx'
 import { BrowserTranslationGuard } from '#components/layout/browser-translation-guard.tsx'
 import { SkipLink } from '#components/layout/skip-link.tsx'
 import { linkPreviewMetadata, pageTitleTemplateOf } from '#components/layout/title-and-preview-metadata.ts'
+import { Translations } from '#components/layout/translations.tsx'
 import { QuickSearch } from '#components/search/quick-search.tsx'
 import { FullWidthInputScript } from '#components/ui/full-width-input-script.tsx'
 import { HourCycleProvider } from '#components/ui/hour-cycle.tsx'
@@ -17,6 +18,7 @@ import { currentSite } from '#lib/site/cached-settings'
 import { siteNameWithSampleSuffix } from '#lib/site/queries'
 import { accentCssVariablesOf } from '#lib/site/rules-accent-color'
 import { defaultSite } from '#lib/site/view'
+import { loadCatalog } from '#lib/translation/catalogs'
 import { t } from '#lib/translation/t'
 import { fontVariables } from './fonts.ts'
 import './globals.css'
@@ -31,7 +33,7 @@ export async function generateMetadata(): Promise<Metadata> {
     description: tagline,
     ...linkPreviewMetadata(name, {
       url: paths.picture(),
-      alt: `${name}: the name, beside a café table or the cover of the next event`,
+      alt: t('{name}: the name, beside a café table or the cover of the next event', { name }),
     }),
     icons: faviconMetadataOf(logoVersion),
   }
@@ -76,7 +78,6 @@ export default async function RootLayout({ children }: { children: ReactNode }):
   return (
     <html
       lang={siteLanguage()}
-      data-language={siteLanguage()}
       className={fontVariables}
       style={accent ? accentCssVariablesOf(accent) : undefined}
       {...(theme !== 'system' && { 'data-theme': theme })}
@@ -90,9 +91,11 @@ export default async function RootLayout({ children }: { children: ReactNode }):
       </head>
       <body className="flex min-h-dvh flex-col">
         <BrowserTranslationGuard />
-        <SkipLink />
-        <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>
-        <QuickSearch />
+        <Translations language={siteLanguage()} version={loadCatalog(siteLanguage())?.version}>
+          <SkipLink />
+          <HourCycleProvider site={hourCycle}>{children}</HourCycleProvider>
+          <QuickSearch />
+        </Translations>
       </body>
     </html>
   )

@@ -22,7 +22,13 @@ const settings = {
   'de-DE': { name: 'Deutsch', hourCycle: 'h23', afterWeekday: ', ', catalog: 'de', isModelTranslated: true },
   'es-ES': { name: 'Español', hourCycle: 'h23', afterWeekday: ', ', catalog: 'es', isModelTranslated: true },
   'fr-FR': { name: 'Français', hourCycle: 'h23', afterWeekday: ' ', catalog: 'fr', isModelTranslated: true },
-  'pt-BR': { name: 'Português (Brasil)', hourCycle: 'h23', afterWeekday: ', ', catalog: 'pt_BR', isModelTranslated: true },
+  'pt-BR': {
+    name: 'Português (Brasil)',
+    hourCycle: 'h23',
+    afterWeekday: ', ',
+    catalog: 'pt_BR',
+    isModelTranslated: true,
+  },
   [testLanguage]: { name: 'Ťéšť', hourCycle: 'h23', afterWeekday: ' ' },
 } satisfies Record<string, LanguageSettings>
 
@@ -39,10 +45,7 @@ export const languageOf = (code: string | undefined): Language =>
 // On `globalThis`, because our server and Next's bundles each load their own copy of this module.
 const shared = globalThis as { quorumLanguage?: Language }
 
-/** The site's language. A browser reads it from `data-language`, since translating a page changes `lang`. */
-export function siteLanguage(): Language {
-  return shared.quorumLanguage ?? languageOf(globalThis.document?.documentElement?.dataset.language)
-}
+export const siteLanguage = (): Language => shared.quorumLanguage ?? defaultLanguage
 
 /** Sets the language of this process or browser tab. */
 export function setSiteLanguage(language: Language): void {

@@ -3,6 +3,7 @@ import { type Components, toJsxRuntime } from 'hast-util-to-jsx-runtime'
 import type { ComponentProps, ReactNode } from 'react'
 import { Fragment, jsx, jsxs } from 'react/jsx-runtime'
 import { withDirections } from '#lib/markdown/direction'
+import { withTranslatedFootnotes } from '#lib/markdown/footnotes'
 import { tIn } from '#lib/translation/t'
 import { cx } from './cx.ts'
 
@@ -70,7 +71,7 @@ type Props = {
  * `shift` is the number of levels by which headings are lowered. Links to other sites get `nofollow` and `noopener`.
  */
 export function Markdown({ tree, shift = 1, className, components }: Props): ReactNode {
-  const content = toJsxRuntime(withDirections(tree), {
+  const content = toJsxRuntime(withDirections(withTranslatedFootnotes(tree)), {
     Fragment,
     jsx,
     jsxs,

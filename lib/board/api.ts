@@ -1,13 +1,13 @@
 import { z } from 'zod'
-import { REFUSALS, type RefusalCode } from '#lib/board/model/refusals'
+import { type RefusalCode, refusalMessages } from '#lib/board/model/refusals'
 import { boardCommand, boardParams, participantBody } from '#lib/board/model/schema'
 import { boardPage, earlierTopics } from '#lib/board/view/schemas'
 import { operation, type Refusals } from '#lib/http/handler/api-operation'
 import { statusOfKind } from '#lib/result'
 
 const refusals: Partial<Record<keyof Refusals, string[]>> = {}
-for (const code of Object.keys(REFUSALS()) as RefusalCode[]) {
-  const status = statusOfKind[REFUSALS()[code][0]]
+for (const code of Object.keys(refusalMessages()) as RefusalCode[]) {
+  const status = statusOfKind[refusalMessages()[code][0]]
   refusals[status] = [...(refusals[status] ?? []), code]
 }
 

@@ -12,7 +12,7 @@ import {
   type TopicHistoryRow,
 } from '#lib/board/store/carry-over'
 import { readBoard } from '#lib/board/store/read'
-import { HIDDEN_NAME } from '#lib/board/view/hidden-texts'
+import { hiddenName } from '#lib/board/view/hidden-texts'
 import { type Earlier, type Origin, topicOriginOf } from '#lib/board/view/topic-origin'
 import { viewBoard } from '#lib/board/view/view'
 import { refuseNoSuchBoard } from '#lib/board/write/access-refusals'
@@ -106,7 +106,7 @@ export async function getCarryOverTopicsForRsvp(
       id,
       title,
       own,
-      by: nameHidden ? HIDDEN_NAME() : by,
+      by: nameHidden ? hiddenName() : by,
     })),
   }
 }

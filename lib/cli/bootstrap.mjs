@@ -39,6 +39,7 @@ const COMMANDS = [
   'db-diff',
   'db-studio',
   'pictures',
+  'translations',
   'pack',
 ]
 /**

@@ -1,8 +1,7 @@
 import { checkEnvironment, connectDatabase, requireExistingSite } from '#lib/cli/serve/site'
 import { newClient } from '#lib/db/connection'
-import { formatCount } from '#lib/wording'
 import { Refusal } from './refusal.ts'
-import { runCommand } from './steps.ts'
+import { formatCount, runCommand } from './steps.ts'
 
 // npm run db -- 'SELECT …': runs a read-only query on the site's database and prints the rows. Without a query, lists
 // the tables. Unlike psql, it needs no connection settings.

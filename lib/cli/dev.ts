@@ -11,7 +11,7 @@ await runCommand(async (lifecycle) => {
   await checkPort(await checkEnvironment())
   await lifecycle.open(ensurePrismaClient)
   await lifecycle.open(trimFonts)
-  const env = await connectAndMigrateDatabase(lifecycle)
+  const env = await connectAndMigrateDatabase(lifecycle, { translates: true })
   await lifecycle.open(() => ensureInitialData(env))
   await serve(lifecycle, env, 'dev')
 })

@@ -31,7 +31,7 @@ await runCommand(async (lifecycle) => {
   await lifecycle.open(ensurePrismaClient)
   const build = await lifecycle.open(ensureBuild)
   const files: Files = new Map()
-  for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml}', { cwd: root }))
+  for (const path of globSync('{lib,prisma}/**/*.{ts,mjs,sql,prisma,toml,po,pot}', { cwd: root }))
     addSourceFileToPackage(files, path)
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { version: string }
   const imports = { '#lib/*': './lib/*.js', '#prisma/*': './prisma/*.js' }

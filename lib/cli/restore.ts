@@ -2,10 +2,9 @@ import { resolve } from 'node:path'
 import { checkEnvironment, connectDatabase } from '#lib/cli/serve/site'
 import { restoreBackup } from '#lib/db/backup/restore'
 import { describeLinksToLocalSite } from '#lib/db/links-to-local-site'
-import { formatCount } from '#lib/wording'
 import { formatCliCommand, home } from './data-folder.ts'
 import { Refusal } from './refusal.ts'
-import { printStep, runCommand } from './steps.ts'
+import { formatCount, printStep, runCommand } from './steps.ts'
 
 // npm run restore -- file: restores a backup into an empty database, and migrates it to this version.
 

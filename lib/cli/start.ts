@@ -35,7 +35,7 @@ await runCommand(async (lifecycle) => {
   if (upgrades) return upgradeRunningSite(lifecycle, given, site, build)
   enableBuildCompileCache(currentVersionFolder(build))
   const isNew = isNewDataFolder(dataFolder(given.mode))
-  const opened = await connectAndMigrateDatabase(lifecycle)
+  const opened = await connectAndMigrateDatabase(lifecycle, { translates: true })
   const env = await lifecycle.open(() => adoptInstallationId(opened, isNew))
   await lifecycle.open(() => ensureInitialData(env))
   await serve(lifecycle, env, { build, after })

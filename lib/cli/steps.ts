@@ -51,3 +51,7 @@ function errorMessageOf(error: unknown): string {
     error instanceof Refusal || ['EmbeddedError', 'BackupError', 'DatabaseError', 'ProgramError'].includes(error.name)
   return ours ? error.message : `${error.message || error.name}\n(DEBUG=1 shows where this comes from.)`
 }
+
+/** A number with its noun, in English like all output of commands: "1 row", "1,200 rows". */
+export const formatCount = (count: number, noun: string): string =>
+  `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`

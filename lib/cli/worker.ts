@@ -8,7 +8,7 @@ import { printStep, runCommand } from './steps.ts'
 await runCommand(async (lifecycle) => {
   await checkEnvironment()
   await lifecycle.open(ensurePrismaClient)
-  await connectAndMigrateDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle, { translates: true })
   await startHealthChecks(lifecycle, { hasWorker: true })
   await lifecycle.open(startJobWorker, (worker) => worker.stop(), 7_000)
   printStep('worker runs')

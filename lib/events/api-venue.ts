@@ -3,7 +3,7 @@ import { type GuestState, isActiveRsvp } from '#lib/events/guests/rules'
 import { altText, pictureFile } from '#lib/events/pictures/schema'
 import { operation } from '#lib/http/handler/api-operation'
 import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber } from '#lib/text'
-import { t, tField } from '#lib/translation/t'
+import { tField } from '#lib/translation/t'
 import type { EventMode } from './schema.ts'
 import { eventParams } from './schema-organizer-api.ts'
 import { formatShortPlace, placeLabel } from './view.ts'
@@ -17,17 +17,6 @@ export type EventAccess = { joinUrl: string | null; joinDetails: string | null; 
 /** A Google Maps URL for a place. Phones open it in their map app, which can give directions. */
 export function mapUrl(place: string): string {
   return `https://www.google.com/maps/search/?${new URLSearchParams({ api: '1', query: place })}`
-}
-
-/** The short name of an event's place, for cards: "Café Central" for "Café Central, 100 Pine St". */
-export function placeName({ mode, place }: { mode: EventMode; place: string | null }): string {
-  return formatShortPlace({ mode, place: place?.split(', ')[0] ?? null })
-}
-
-export function splitPlaceLabel(label: string, place: string | null): [name: string, joint: string, rest: string] {
-  const name = place?.split(', ')[0] ?? t('Online')
-  const [, joint, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
-  return joint && rest ? [name, joint, rest] : [label, '', '']
 }
 
 /**

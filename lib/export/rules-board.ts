@@ -4,6 +4,7 @@ import { maskIfHidden } from '#lib/board/view/hidden-texts'
 import type { BoardView, Me, TopicView } from '#lib/board/view/view'
 import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
+import { draftHeadingOf } from '#lib/notes/rules-headings'
 import { t } from '#lib/translation/t'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
@@ -139,7 +140,7 @@ export function boardToMarkdown({ event, phase, topics, closing = [] }: BoardCop
     if (topic.mergedInto === null) drafts.push(toMeetingNotesTopic(topic))
     else if (last) last.merged = [...(last.merged ?? []), topic.title]
   }
-  const left = phase === 'closed' ? t('Not reached') : t('Not discussed yet')
+  const left = phase === 'closed' ? draftHeadingOf('notReached') : t('Not discussed yet')
   const head = `# ${escapeMarkdown(event.title)}\n\n${event.date}, <${event.address}>\n${tableNamesMarkdownOf(topics)}`
   const body = buildNotesDraftMarkdown(
     drafts,

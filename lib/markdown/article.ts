@@ -5,14 +5,14 @@ import { unified } from 'unified'
 import { perLanguage } from '#lib/language'
 import type { Result } from '#lib/result'
 import { addHeadingIds, demoteHeadings, limitHighlighting } from './article-transforms.ts'
-import { footnoteWords, prefixFootnoteLabel } from './footnotes.ts'
+import { prefixFootnoteLabel } from './footnotes.ts'
 import { type Rendered, renderWithProcessor, sanitizeSchema } from './render.ts'
 import { linkify } from './wiki.ts'
 
 // Sanitize first. That is safe because the later plugins add only our own classes, ids and spans, no user input.
 const processor = perLanguage(() =>
   unified()
-    .use(remarkRehype, { ...footnoteWords(), footnoteLabelTagName: 'h2', footnoteLabelProperties: {} })
+    .use(remarkRehype, { footnoteLabelTagName: 'h2', footnoteLabelProperties: {} })
     .use(rehypeSanitize, sanitizeSchema)
     .use(() => prefixFootnoteLabel)
     .use(() => demoteHeadings)

@@ -1,5 +1,4 @@
 import type { Element, Root } from 'hast'
-import type { Options } from 'remark-rehype'
 import { t } from '#lib/translation/t'
 
 const withIdPrefix = (id: string) => (id === 'footnote-label' ? 'user-content-footnote-label' : id)
@@ -18,11 +17,21 @@ export function prefixFootnoteLabel(tree: Root): void {
   }
 }
 
-/** The options of remark-rehype for the words around footnotes. They are stored with a text when it is saved. */
-export function footnoteWords(): Options {
-  return {
-    footnoteLabel: t('Footnotes'),
-    footnoteBackLabel: (index, use) =>
-      t('Back to reference {number}', { number: `${index + 1}${use > 1 ? `-${use}` : ''}` }),
+function translated(node: Element): Element {
+  const { properties } = node
+  if (properties.id === withIdPrefix('footnote-label'))
+    return { ...node, children: [{ type: 'text', value: t('Footnotes') }] }
+  if ('dataFootnoteBackref' in properties) {
+    const number = /[\d-]*$/.exec(String(properties.ariaLabel))?.[0] ?? ''
+    return { ...node, properties: { ...properties, ariaLabel: t('Back to reference {number}', { number }) } }
   }
+  return { ...node, children: node.children.map((child) => (child.type === 'element' ? translated(child) : child)) }
+}
+
+/** Translates the footnotes' heading and back links, which a stored tree has in English. */
+export function withTranslatedFootnotes(tree: Root): Root {
+  const children = tree.children.map((node) =>
+    node.type === 'element' && 'dataFootnotes' in node.properties ? translated(node) : node,
+  )
+  return { ...tree, children }
 }

@@ -1,6 +1,7 @@
 import type { ElementContent, Root, RootContent } from 'hast'
 import { escapeHtml } from '#lib/html'
 import { withDirections } from './direction.ts'
+import { withTranslatedFootnotes } from './footnotes.ts'
 import { absoluteUrl } from './links.ts'
 
 const mono = "font-family:ui-monospace,Menlo,Consolas,'Courier New',monospace"
@@ -37,7 +38,7 @@ const styles: Readonly<Record<string, string>> = {
 
 /** Converts sanitized Markdown to HTML for emails. Escapes text, and drops tags and attributes that aren't allowed. */
 export function toMailHtml(tree: Root, siteUrl: string, linkColor = '#1b47bb'): string {
-  return withDirections(tree)
+  return withDirections(withTranslatedFootnotes(tree))
     .children.map((node) => nodeToMailHtml(node, siteUrl, linkColor))
     .join('')
 }

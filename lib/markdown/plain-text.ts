@@ -1,12 +1,13 @@
 import type { Element, ElementContent, Root, RootContent } from 'hast'
 import { textOf } from './excerpt.ts'
+import { withTranslatedFootnotes } from './footnotes.ts'
 import { absoluteUrl } from './links.ts'
 
 const inline = /^(?:a|img|strong|em|del|code|sup|sub|span|br|b|i|s|q|kbd|samp|var|ins|tt)$/
 
 /** Converts sanitized Markdown to plain text, for emails and sites without Markdown. A link's URL follows its text. */
 export function toPlainText(tree: Root, siteUrl: string): string {
-  return blocksToPlainText(tree.children, siteUrl).join('\n\n')
+  return blocksToPlainText(withTranslatedFootnotes(tree).children, siteUrl).join('\n\n')
 }
 
 function blocksToPlainText(nodes: readonly (RootContent | ElementContent)[], siteUrl: string): string[] {

@@ -11,7 +11,7 @@ import { fail, ok, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 import { formatNumber } from '#lib/wording'
 import { preserveTypedText, type TextKind } from './as-typed.ts'
-import { footnoteWords, prefixFootnoteLabel } from './footnotes.ts'
+import { prefixFootnoteLabel } from './footnotes.ts'
 import { hasTooManyNodes, isTooSlowToParse } from './limits.ts'
 import { linkSchemes, storedPictureUrl } from './links.ts'
 import { urlEndMark, withUrlEndsMarked } from './urls.ts'
@@ -42,7 +42,7 @@ const parser = unified()
 
 const processor = perLanguage(() =>
   unified()
-    .use(remarkRehype, footnoteWords())
+    .use(remarkRehype)
     .use(rehypeSanitize, sanitizeSchema)
     .use(() => prefixFootnoteLabel)
     .use(linkify, { strict: true })

@@ -1,8 +1,6 @@
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
-// Not translated in this file: the names of tables and columns.
-
 /** The privacy page shows `what`. A test compares `columns` with the database, so that no new column is forgotten. */
 export type StoredData = { what: string; columns: readonly string[] }
 

@@ -1,6 +1,6 @@
 import { isHiddenUntilVoting, type Stage, takenBackTitle } from '#lib/board/model/state'
-import { HIDDEN_TEXT } from '#lib/board/view/hidden-texts'
-import { SECRET_TEXT } from '#lib/board/view/secret-topics'
+import { hiddenText } from '#lib/board/view/hidden-texts'
+import { secretText } from '#lib/board/view/secret-topics'
 import { fail } from '#lib/result'
 import { t } from '#lib/translation/t'
 
@@ -38,9 +38,9 @@ export function visibleTopicTitleFor(personId: string): (topic: Topic) => string
   return ({ title, status, hidden, takenBack, author, carriedTopicId, board }) => {
     if (author.personId === personId) return title
     if (status === 'removed') return t('A topic that is no longer on the board')
-    if (hidden) return HIDDEN_TEXT()
+    if (hidden) return hiddenText()
     return isHiddenUntilVoting({ stage: board.stage, settings: board }, { carried: carriedTopicId })
-      ? SECRET_TEXT()
+      ? secretText()
       : takenBack
         ? takenBackTitle()
         : title

@@ -21,4 +21,4 @@ export function formatTimeboxes(ladder: readonly number[]): string {
   return ladder.map(written).join(', ')
 }
 
-export const TIMEBOXES_FORMAT_ERROR = () => t('Enter minutes, like 5, 3, 1:30.')
+export const timeboxesFormatError = () => t('Enter minutes, like 5, 3, 1:30.')

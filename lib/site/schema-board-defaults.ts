@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { type LazyText, t, tField, tLater } from '#lib/translation/t'
-import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from './rules-timeboxes.ts'
+import { parseTimeboxes, timeboxesFormatError } from './rules-timeboxes.ts'
 
 const range = (what: LazyText, least: number, most: number) => ({
   error: () => t('{field} can be {least} to {most} seconds.', { field: what(), least, most }),
@@ -82,7 +82,7 @@ export const timeboxesText = z.string({ error: tLater('List the timeboxes.') }).
   const ladder = parseTimeboxes(text)
   const checked = ladder && rules.ladder.safeParse(ladder)
   if (checked?.success) return checked.data
-  for (const message of new Set(checked?.error.issues.map((issue) => issue.message) ?? [TIMEBOXES_FORMAT_ERROR()]))
+  for (const message of new Set(checked?.error.issues.map((issue) => issue.message) ?? [timeboxesFormatError()]))
     context.addIssue({ code: 'custom', message })
   return z.NEVER
 })

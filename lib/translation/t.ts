@@ -16,10 +16,13 @@ export function messagesOf(language: Language): Messages {
   return shared.quorumMessages[language]
 }
 
-const i18n = perLanguage((locale) => setupI18n({ locale, messages: { [locale]: messagesOf(locale) } }).setMessagesCompiler(compileEnglish))
+const i18n = perLanguage((locale) =>
+  setupI18n({ locale, messages: { [locale]: messagesOf(locale) } }).setMessagesCompiler(compileEnglish),
+)
 
 /** A text's key in a catalog. As in gettext, U+0004 separates the context. */
-export const messageKeyOf = (english: string, context?: string | null): string => (context ? `${context}\u0004${english}` : english)
+export const messageKeyOf = (english: string, context?: string | null): string =>
+  context ? `${context}\u0004${english}` : english
 
 /** Translates a text in ICU MessageFormat. Call it within a function, since the language can change after an import. */
 export function t(english: string, values?: Values): string {
@@ -33,7 +36,13 @@ export const tIn = (context: string, english: string, values?: Values): string =
 export type LazyText = () => string
 
 /** A text that is translated when it is needed, as in a schema: `z.string({ error: tLater('Choose a date.') })`. */
-export const tLater = (english: string, values?: Values): LazyText => () => t(english, values)
+export const tLater =
+  (english: string, values?: Values): LazyText =>
+  () =>
+    t(english, values)
 
 /** The name of a field in its error messages, such as "The title". */
-export const tField = (english: string): LazyText => () => tIn('field', english)
+export const tField =
+  (english: string): LazyText =>
+  () =>
+    tIn('field', english)

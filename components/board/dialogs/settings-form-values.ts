@@ -1,7 +1,7 @@
 import type { Refusal } from '#components/board/live/command-outbox.ts'
 import { boardCheckboxes } from '#components/site/board-settings-checkboxes.ts'
 import type { Settings } from '#lib/board/model/state'
-import { parseTimeboxes, TIMEBOXES_FORMAT_ERROR } from '#lib/site/rules-timeboxes'
+import { parseTimeboxes, timeboxesFormatError } from '#lib/site/rules-timeboxes'
 
 /** Errors by field name. Errors that belong to no single field are under `form`. */
 export type FieldErrors = Partial<Record<string, string[]>>
@@ -10,8 +10,8 @@ export type FieldErrors = Partial<Record<string, string[]>>
 export function validateSettingsForm(typed: FormData): FieldErrors | null {
   const read = (name: string) => parseTimeboxes(String(typed.get(name) ?? ''))
   const errors = {
-    ...(!read('ladder')?.length && { ladder: [TIMEBOXES_FORMAT_ERROR()] }),
-    ...(read('extensions') === null && { extensions: [TIMEBOXES_FORMAT_ERROR()] }),
+    ...(!read('ladder')?.length && { ladder: [timeboxesFormatError()] }),
+    ...(read('extensions') === null && { extensions: [timeboxesFormatError()] }),
   }
   return Object.keys(errors).length > 0 ? errors : null
 }

@@ -7,7 +7,7 @@ import type { BoardState } from '#components/board/live/store.ts'
 import { isSecondClick, useIsCommandPending } from '#components/board/parts/command-button.tsx'
 import { BusyDots } from '#components/ui/busy-dots.tsx'
 import { Button } from '#components/ui/button.tsx'
-import { REFUSALS } from '#lib/board/model/refusals'
+import { refusalMessages } from '#lib/board/model/refusals'
 import type { BoardCommand } from '#lib/board/model/schema'
 import type { Id } from '#lib/board/model/state'
 import { t, tIn } from '#lib/translation/t'
@@ -19,8 +19,8 @@ export function ownVoteCount({ me }: BoardState, topicId: Id): number {
 
 /** The reason why the viewer can't vote for a topic, in the server's wording. Empty if they can. */
 function cannotVoteReason({ view, me }: BoardState, topicId: Id): string {
-  if (!view.settings.selfVotes && me?.topics.includes(topicId)) return REFUSALS()['own-topic'][1]
-  return me?.votesLeft === 0 ? REFUSALS()['no-votes-left'][1] : ''
+  if (!view.settings.selfVotes && me?.topics.includes(topicId)) return refusalMessages()['own-topic'][1]
+  return me?.votesLeft === 0 ? refusalMessages()['no-votes-left'][1] : ''
 }
 
 const isVote = ({ type }: BoardCommand): boolean => type === 'vote' || type === 'unvote'

@@ -15,6 +15,7 @@ import { isActiveRsvp } from '#lib/events/guests/rules'
 import type { RsvpLinkView } from '#lib/events/queries'
 import { rolesPhrase } from '#lib/events/roles/view'
 import { undoCancelPromptTexts } from '#lib/events/rsvp/view-undo-cancellation'
+import { seatsOpenedUpText } from '#lib/events/seats/view'
 import type { EventPageView } from '#lib/events/view'
 import type { Draft } from '#lib/http/handler/form-drafts'
 import { paths } from '#lib/paths'
@@ -184,13 +185,6 @@ function heldTopicText(title: string, state: RsvpLinkView['state']): ReactNode {
     : tRich('{topic} isn’t on the board yet.', { topic })
 }
 
-function seatOfferTitle(count: number, mode: string | null): string {
-  if (!mode) return t('{count, plural, one {A seat} other {# seats}} opened up for you.', { count })
-  return mode === 'online'
-    ? t('{count, plural, one {An online seat} other {# online seats}} opened up for you.', { count })
-    : t('{count, plural, one {An in-person seat} other {# in-person seats}} opened up for you.', { count })
-}
-
 type SeatOfferProps = { token: string; event: EventPageView; readerZone: string | null }
 
 /** The form to accept a seat that is held for a waitlisted guest until a deadline. */
@@ -199,7 +193,7 @@ function SeatOffer({ token, event: { mine, timeZone }, readerZone }: SeatOfferPr
   const { offeredUntil, plusOnes, wanted } = mine
   return (
     <RsvpActionForm token={token} action="accept">
-      <Notice title={seatOfferTitle(1 + plusOnes, wanted)}>
+      <Notice title={seatsOpenedUpText(1 + plusOnes, wanted)}>
         {tRich('Accept by {deadline}.', {
           deadline: <Deadline until={offeredUntil} timeZone={timeZone} readerZone={readerZone} />,
         })}{' '}

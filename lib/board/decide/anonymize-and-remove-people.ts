@@ -3,7 +3,7 @@ import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/s
 import { topicsMergedInto } from '#lib/board/model/topic-order'
 
 // Not translated: this is stored, and views translate it by `takenBack`.
-export const deletedTopicTitle = () => 'Taken back by its author'
+export const deletedTopicTitle = 'Taken back by its author'
 
 /**
  * Anonymizes participants. With `deleteTexts`, also deletes their lines (notes, links and so on) and the texts of their
@@ -24,7 +24,7 @@ export function anonymizeParticipants(
     ({ id, authorId, anonymous }) => !anonymous && (theirs.has(authorId) || copies.includes(id)),
   )
   const lines = [...board.lines.values()].filter((line) => theirs.has(line.authorId))
-  const placeholder = { title: deletedTopicTitle(), details: '', takenBack: true } as const
+  const placeholder = { title: deletedTopicTitle, details: '', takenBack: true } as const
   return [
     ...topics.map(({ id: topicId }): BoardEvent => ({ type: 'topic-edited', topicId, ...placeholder, at })),
     ...lines.map(({ id: lineId }): BoardEvent => ({ type: 'line-removed', lineId, at })),

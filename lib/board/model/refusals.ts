@@ -3,7 +3,7 @@ import { type FailureKind, fail, type Result } from '#lib/result'
 import { t } from '#lib/translation/t'
 
 /** Every reason for which a board refuses a command. Codes are stable; texts may change. */
-export const REFUSALS = perLanguage(
+export const refusalMessages = perLanguage(
   () =>
     ({
       'not-admitted': ['forbidden', t('Join this board first. Then you can take part.')],
@@ -124,9 +124,9 @@ export const REFUSALS = perLanguage(
     }) as const satisfies Record<string, readonly [FailureKind, string]>,
 )
 
-export type RefusalCode = keyof ReturnType<typeof REFUSALS>
+export type RefusalCode = keyof ReturnType<typeof refusalMessages>
 
 export function refuse(code: RefusalCode): Result<never> {
-  const [kind, message] = REFUSALS()[code]
+  const [kind, message] = refusalMessages()[code]
   return fail(kind, code, message)
 }

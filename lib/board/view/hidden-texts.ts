@@ -3,12 +3,12 @@ import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 import type { OwnHidden } from './schemas.ts'
 
-export const HIDDEN_TEXT = () => t('Hidden by a moderator')
-export const HIDDEN_NAME = () => t('Someone')
+export const hiddenText = () => t('Hidden by a moderator')
+export const hiddenName = () => t('Someone')
 
 type TextField = 'title' | 'details' | 'text' | 'name'
-const PLACEHOLDERS = perLanguage(
-  () => ({ title: HIDDEN_TEXT(), details: '', text: HIDDEN_TEXT(), name: HIDDEN_NAME() }) as const,
+const placeholders = perLanguage(
+  () => ({ title: hiddenText(), details: '', text: hiddenText(), name: hiddenName() }) as const,
 )
 
 /** Replaces the texts of a hidden item with placeholders. Moderators still get the texts, marked as hidden. */
@@ -16,7 +16,7 @@ export function maskIfHidden<T extends object>(item: T, hidden: boolean, moderat
   if (!hidden) return item
   if (moderator) return { ...item, hidden: true }
   const shown: Record<string, unknown> = { ...item, hidden: true }
-  for (const key of Object.keys(PLACEHOLDERS()) as TextField[]) if (key in item) shown[key] = PLACEHOLDERS()[key]
+  for (const key of Object.keys(placeholders()) as TextField[]) if (key in item) shown[key] = placeholders()[key]
   return shown as T & { hidden: true }
 }
 

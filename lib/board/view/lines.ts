@@ -2,7 +2,7 @@ import { type Board, findLine, findTopic, isHiddenUntilVoting } from '#lib/board
 import { seesNames, seesNotes, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { LineView, TakeawayView } from './schemas.ts'
-import { SECRET_TEXT } from './secret-topics.ts'
+import { secretText } from './secret-topics.ts'
 
 /** Lines of a merged topic appear under the topic that it was merged into. */
 export function viewLines(board: Board, kind: ViewKind): LineView[] {
@@ -14,7 +14,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
     if (!findLine(board, id) || !topic) continue
     const secret = kind !== 'moderator' && isHiddenUntilVoting(board, topic)
     const under = topic.mergedInto ?? topic.id
-    const line: LineView = { id, topicId: under, kind: lineKind, text: secret ? SECRET_TEXT() : text }
+    const line: LineView = { id, topicId: under, kind: lineKind, text: secret ? secretText() : text }
     if (named) line.authorId = authorId
     if (ownerId && named) line.ownerId = ownerId
     if (due) line.due = due

@@ -12,7 +12,7 @@ import type { Situation } from '#lib/board/rules/rule-input-types'
 import { type LoggedCommand, refusalOfCommand } from '#lib/board/rules/rules'
 import { ok, type Result } from '#lib/result'
 import { withClosingRound } from './patch.ts'
-import { SECRET_TEXT } from './secret-topics.ts'
+import { secretText } from './secret-topics.ts'
 import type { BoardView, LineView, Me, RoundView, TopicView } from './view.ts'
 
 /** A browser's state: the view for its kind of viewer, and its private view (null before joining). */
@@ -190,7 +190,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
       const edited = (line: LineView): LineView => {
         if (line.id !== lineId) return line
         const { ownerId: _owner, due: _due, ...rest } = line
-        const shown = line.text === SECRET_TEXT() ? SECRET_TEXT() : text
+        const shown = line.text === secretText() ? secretText() : text
         return { ...rest, kind, text: shown, ...ownerAndDueDateOf(view, command), pending: true }
       }
       return { me, view: { ...view, lines: view.lines.map(edited) } }
@@ -261,7 +261,7 @@ function withProposedTopic(view: BoardView, me: Me, command: Extract<BoardComman
   const named = !unnamed && (me.moderator || !authorsAreHidden(view))
   const topic: TopicView = {
     id: command.id,
-    title: secret ? SECRET_TEXT() : command.title,
+    title: secret ? secretText() : command.title,
     details: secret ? '' : command.details,
     status: 'open',
     position: view.topics.reduce((last, { position }) => Math.max(last, position), 0) + 1,
@@ -316,9 +316,9 @@ function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
  */
 function visibleLineTextOf(view: BoardView, topicId: Id, text: string): string {
   const secret = view.topics.some(({ id, merged, ...topic }) =>
-    id === topicId ? topic.secret : merged?.some((other) => other.id === topicId && other.title === SECRET_TEXT()),
+    id === topicId ? topic.secret : merged?.some((other) => other.id === topicId && other.title === secretText()),
   )
-  return secret ? SECRET_TEXT() : text
+  return secret ? secretText() : text
 }
 
 function withoutOwnSecretTopic({ secrets, ...me }: Me, topicId: Id): Me {

@@ -3,7 +3,7 @@ import { t } from '#lib/translation/t'
 import type { OwnSecret } from './schemas.ts'
 
 /** The placeholder for texts that only their author and moderators may read until voting starts. */
-export const SECRET_TEXT = () => t('Hidden until voting starts')
+export const secretText = () => t('Hidden until voting starts')
 
 export function ownSecretTopicsOf(
   board: Pick<Board, 'stage' | 'settings' | 'topics'>,

@@ -1,6 +1,6 @@
 import type { Privacy } from '#lib/board/model/state'
 import { type Attendee, seesNames, type ViewKind, viewKind } from '#lib/board/rules/policy'
-import { HIDDEN_NAME } from './hidden-texts.ts'
+import { hiddenName } from './hidden-texts.ts'
 import type { Origin } from './schemas.ts'
 
 export type { Earlier, EarlierTopic, Origin } from './schemas.ts'
@@ -39,7 +39,7 @@ export function topicOriginOf(steps: readonly TopicHistoryStep[], kind: ViewKind
   if (kind === 'public' || !seesNames(first, kindThere) || gone || !name) return origin
   return {
     ...origin,
-    by: nameHidden ? HIDDEN_NAME() : name,
+    by: nameHidden ? hiddenName() : name,
     ...(guest && { guest: true as const }),
   }
 }

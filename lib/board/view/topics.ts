@@ -11,7 +11,7 @@ import { countVotes, introducerOf, sortTopics, type Votes } from '#lib/board/mod
 import { seesNames, type ViewKind } from '#lib/board/rules/policy'
 import { maskIfHidden } from './hidden-texts.ts'
 import type { TopicView } from './schemas.ts'
-import { SECRET_TEXT } from './secret-topics.ts'
+import { secretText } from './secret-topics.ts'
 
 /** The topics as one kind of viewer sees them, in the order in which they are shown. */
 export function viewTopics(
@@ -82,7 +82,7 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged,
 }
 
 function visibleTitleAndDetailsOf(topic: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
-  return secret ? { title: SECRET_TEXT(), details: '' } : { title: shownTitleOf(topic), details: topic.details }
+  return secret ? { title: secretText(), details: '' } : { title: shownTitleOf(topic), details: topic.details }
 }
 
 /** How many votes the topic had before the votes were reset. Hidden votes count only if `votesShown` is true. */

@@ -1,9 +1,8 @@
 import { backupFolder } from '#lib/cli/data-folder'
-import { printStep } from '#lib/cli/steps'
+import { formatCount, printStep } from '#lib/cli/steps'
 import { setBackupSaver } from '#lib/db/backup/process-backup-saver'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import type { Env } from '#lib/env'
-import { formatCount } from '#lib/wording'
 
 /**
  * Prepares the data at startup. Creates the first organizer, if one is configured, and stores each event's calendar

@@ -9,13 +9,12 @@ import {
 } from '#lib/cli/data-folder'
 import type { Lifecycle } from '#lib/cli/lifecycle'
 import { Refusal } from '#lib/cli/refusal'
-import { printStep } from '#lib/cli/steps'
+import { formatCount, printStep } from '#lib/cli/steps'
 import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { isPortFree } from '#lib/db/embedded/port'
 import { migrate } from '#lib/db/migrate/migrate'
 import { assertDatabaseUsable, databaseLabel } from '#lib/db/migrate/preconditions'
 import { type Env, type EnvDefaults, readEnv, setEnv, siteModeOf } from '#lib/env'
-import { formatCount } from '#lib/wording'
 import { superviseDatabase } from './database.ts'
 
 /**
@@ -73,7 +72,7 @@ export async function connectDatabase(lifecycle: Lifecycle): Promise<Env> {
 }
 
 /** Connects and migrates the database, with a backup before any change. */
-export async function connectAndMigrateDatabase(lifecycle: Lifecycle): Promise<Env> {
+export async function connectAndMigrateDatabase(lifecycle: Lifecycle, { translates = false } = {}): Promise<Env> {
   const env = await connectDatabase(lifecycle)
   const applied = await lifecycle.open(() => migrate(env.directUrl, ([next = '']) => backUpBeforeMigration(env, next)))
   if (applied.length > 0) printStep(`applied ${formatCount(applied.length, 'migration')}`)
@@ -81,7 +80,9 @@ export async function connectAndMigrateDatabase(lifecycle: Lifecycle): Promise<E
     () => import('#lib/db/client'),
     (client) => client.disconnect(),
   )
-  await (await import('#lib/db/site-language')).loadSiteLanguage()
+  const { keepTextsEnglish, loadSiteLanguage } = await import('#lib/db/site-language')
+  if (!translates) keepTextsEnglish()
+  await loadSiteLanguage()
   return env
 }
 

@@ -29,7 +29,7 @@ export async function upgradeRunningSite(
     console.log(formatSiteLinksForBanner(env))
     return
   }
-  await connectAndMigrateDatabase(lifecycle)
+  await connectAndMigrateDatabase(lifecycle, { translates: true })
   printStep('the running site is handing over')
   const supervisorPid = pidOf(site.keeper ?? '')
   const { successors } = readSupervisorStatus(supervisorPid)

@@ -11,6 +11,7 @@ import { findEvent } from '#lib/events/store'
 import { isId } from '#lib/ids'
 import type { RenderedMail } from '#lib/mail/payload-and-template-types'
 import { type DeliveryStatus, deliveryStatusOf } from '#lib/mail/rules'
+import { translateMailError } from '#lib/mail/stored-errors'
 import { toPlainText } from '#lib/markdown/plain-text'
 import { paths } from '#lib/paths'
 import { ok, organizersOnly, type Result } from '#lib/result'
@@ -128,7 +129,7 @@ async function deliveryReportOf(id: string, wanted: number): Promise<NonNullable
     id: mail.id,
     recipient: mail.recipient,
     status: deliveryStatusOf(mail),
-    reason: mail.lastError,
+    reason: mail.lastError && translateMailError(mail.lastError),
   }))
   return { counts, rows, page, pages }
 }

@@ -3,6 +3,7 @@ import { toHtml } from 'hast-util-to-html'
 import { h } from 'hastscript'
 import { siteLanguage } from '#lib/language'
 import { withDirections } from '#lib/markdown/direction'
+import { withTranslatedFootnotes } from '#lib/markdown/footnotes'
 import { pictureIdOf } from '#lib/markdown/links'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
@@ -97,7 +98,7 @@ function renderSection(section: Section, context: Context): ElementContent[] {
       ),
     ]
   if ('pictures' in section) return section.pictures.map((picture) => renderPicture(picture, context.up))
-  const tree = withDirections(section.text.tree)
+  const tree = withDirections(withTranslatedFootnotes(section.text.tree))
   const shift = (section.heading ? 3 : 2) - topHeadingLevelOf(tree)
   return tree.children.flatMap((node) => adaptNodeForStaticSite(node, shift, context))
 }

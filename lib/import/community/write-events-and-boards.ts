@@ -156,7 +156,7 @@ async function writeBoards(tx: Tx, { boards, topics, 'board-notes': lines }: Lis
     'Topic',
     // Exports of version 0.3.0 lack `takenBack`, so recognize a withdrawn topic by its placeholder title.
     topics.map(({ votes: _votes, takenBack, ...topic }) =>
-      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === deletedTopicTitle() && topic.details === '') }),
+      onBoard({ ...topic, takenBack: takenBack ?? (topic.title === deletedTopicTitle && topic.details === '') }),
     ),
   )
   const voted = topics.filter(({ votes }) => votes > 0)

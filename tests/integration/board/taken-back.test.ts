@@ -25,7 +25,7 @@ it('finds and carries over a topic with the placeholder as its title, until it i
   const [old, next, ana, mo] = [await aBoard(), await aBoard(), await aMember('Ana'), await aMember('Mo', 'organizer')]
   await db().event.update({ where: { id: old }, data: { startsAt: fromNow(-30 * day) } })
   await db().event.update({ where: { id: next }, data: { startsAt: fromNow(7 * day) } })
-  const topicId = await aTopic(ana.claim, old, title())
+  const topicId = await aTopic(ana.claim, old, title)
   accepted(await run(mo.claim, old, { type: 'set-phase', phase: 'closed' }))
   const waiting = async () => accepted(await getEarlierTopics(mo.claim, next)).waiting.map((topic) => topic.topicId)
   expect([await found(), await waiting()]).toEqual([[topicId], [topicId]])
@@ -36,14 +36,14 @@ it('finds and carries over a topic with the placeholder as its title, until it i
 it('leaves a topic that was taken back out of the list for pages and emails', async () => {
   const [boardId, ana, bo] = [await aBoard(), await aMember('Ana'), await aMember('Bo')]
   await aTopic(ana.claim, boardId, 'Tea')
-  const id = await aTopic(bo.claim, boardId, title())
+  const id = await aTopic(bo.claim, boardId, title)
   await takeBack(boardId, ana.personId)
   expect((await getPublicTopicsOfEvent(visitor, boardId))?.topics).toMatchObject([{ id }])
 })
 
 it('links notes with the placeholder as a heading, unless it stands for a topic that was taken back', async () => {
   const ana = await aMember('Ana')
-  const [first] = [await notesOn('2026-01-08', `## ${title()}`), await notesOn('2026-04-09', `## ${title()}`)]
+  const [first] = [await notesOn('2026-01-08', `## ${title}`), await notesOn('2026-04-09', `## ${title}`)]
   await aTopic(ana.claim, first.id, 'Tea')
   const boardId = await aBoard()
   const seen = async () => {
@@ -54,16 +54,16 @@ it('links notes with the placeholder as a heading, unless it stands for a topic 
     )
     return [early?.later.length, late?.earlier.length, await getFrequentTopics(visitor, boardId)]
   }
-  expect(await seen()).toEqual([1, 1, [title()]])
+  expect(await seen()).toEqual([1, 1, [title]])
   await takeBack(first.id, ana.personId)
   expect(await seen()).toEqual([0, 0, []])
 })
 
 it('migrates stored topics by the log, and by their texts if they have no log', async () => {
   const [boardId, imported, ana, bo] = [await aBoard(), await aBoard(), await aMember('Ana'), await aMember('Bo')]
-  const [hers, his] = [await aTopic(ana.claim, boardId, 'Tea'), await aTopic(bo.claim, boardId, title())]
+  const [hers, his] = [await aTopic(ana.claim, boardId, 'Tea'), await aTopic(bo.claim, boardId, title)]
   await takeBack(boardId, ana.personId)
-  const [bare, detailed] = [await aTopic(bo.claim, imported, title()), await aTopic(bo.claim, imported, title())]
+  const [bare, detailed] = [await aTopic(bo.claim, imported, title), await aTopic(bo.claim, imported, title)]
   // The rows as 0.3.0 left them.
   await rowsOf(
     databaseUrl,

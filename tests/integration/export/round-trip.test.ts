@@ -109,7 +109,7 @@ it('leaves boards that work, and notes that the library knows', async () => {
 
 it('keeps which topics were taken back, and tells it by the title in an export of 0.3.0', async () => {
   const { next } = await aCommunity()
-  await db().topic.updateMany({ where: { boardId: next.id }, data: { title: deletedTopicTitle() } })
+  await db().topic.updateMany({ where: { boardId: next.id }, data: { title: deletedTopicTitle } })
   const files = await movedOut()
   const takenBack = () => db().topic.findMany({ where: { takenBack: true }, select: { boardId: true } })
   valued(await tryImport(files))

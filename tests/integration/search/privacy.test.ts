@@ -82,7 +82,7 @@ it('finds no topic that was hidden, removed, merged or withdrawn', async () => {
     await db().topic.updateMany({ data: { status } })
     expect(await foundBy(meeting, 'gossip')).toEqual(nobody)
   }
-  await db().topic.updateMany({ data: { status: 'open', title: deletedTopicTitle(), takenBack: true } })
+  await db().topic.updateMany({ data: { status: 'open', title: deletedTopicTitle, takenBack: true } })
   expect(await foundBy(meeting, 'taken')).toEqual(nobody)
 })
 

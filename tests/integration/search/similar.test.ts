@@ -68,11 +68,11 @@ it('reserves a place for the library next to discussed topics', async () => {
 it('leaves out topics that their author withdrew', async () => {
   const boardId = await aBoard()
   for (let at = 0; at < 2; at++) {
-    const meeting = await aTalk('Vector clocks', deletedTopicTitle())
-    await db().topic.updateMany({ where: { title: deletedTopicTitle() }, data: { takenBack: true } })
+    const meeting = await aTalk('Vector clocks', deletedTopicTitle)
+    await db().topic.updateMany({ where: { title: deletedTopicTitle }, data: { takenBack: true } })
     await publish(meeting, '## Vector clocks\n\nWords.')
   }
-  expect(await getFrequentTopics(visitor, boardId)).not.toContain(deletedTopicTitle())
+  expect(await getFrequentTopics(visitor, boardId)).not.toContain(deletedTopicTitle)
 })
 
 it('leaves out hidden, removed and merged topics, and ignores votes', async () => {

@@ -22,7 +22,7 @@ function hiddenWords({ topics, lines, participants }: Board): { word: string; au
     ...[...participants.values()].flatMap((it) => (it.hidden ? [{ word: quoted(it.name), authorId: it.id }] : [])),
   ]
   // People who left have no name, and what replaces their texts is no secret.
-  return all.filter(({ word }) => word !== '""' && word !== quoted(deletedTopicTitle()))
+  return all.filter(({ word }) => word !== '""' && word !== quoted(deletedTopicTitle))
 }
 
 /** What a client gets when it reconnects with this version. */
