@@ -204,10 +204,11 @@ export function zoneName(timeZone: string): string {
 
 /** A short zone name to put after a time, such as "PT". Without a common abbreviation it is the city: "(Kolkata)". */
 export function shortZoneName(timeZone: string): string {
-  // Other languages' abbreviations, such as CET, would be read as winter time.
   const generic = formatZoneName(timeZone, 'shortGeneric', 'en-US')
   if (generic === 'GMT+0') return 'UTC'
-  return /^[A-Z]+$/.test(generic) || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
+  // Outside the US, people read CET or EET as winter time.
+  const isAbbreviated = siteLanguage() === 'en-US' && /^[A-Z]+$/.test(generic)
+  return isAbbreviated || timeZone.startsWith('Etc/') ? generic : `(${cityOfTimeZone(timeZone)})`
 }
 
 /** A zone's abbreviation at an instant: "PDT" in summer, "PST" in winter, or an offset like "GMT+2" if it has none. */

@@ -8,7 +8,7 @@ export function slugFrom(text: string, max: number): string {
   // Lowercases first, because `slugify` drops some capitals, such as ẞ.
   const plain = text.slice(0, 1000).normalize('NFKC').toLowerCase().replace(/['’ʼ]/g, '')
   // The library reads Japanese as Chinese and Ukrainian as Russian, and can't know the vowels of Arabic or Hebrew.
-  const alphabetic = plain.replace(unspellableLetter, ' ')
+  const alphabetic = plain.replace(unspellableLetter, ' ').replace(/\p{Sc}/gu, ' ')
   const spelled = /[іїєґ]/.test(plain) ? alphabetic.replaceAll('г', 'h').replaceAll('и', 'y') : alphabetic
   const words = slugify(spelled).match(/[a-z\d]+/g) ?? []
   return words.join('-').slice(0, max).replace(/-$/, '')

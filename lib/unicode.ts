@@ -90,8 +90,11 @@ export function directionOf(text: string): 'ltr' | 'rtl' {
   return all[0] || 2 * all.filter(Boolean).length >= all.length ? 'rtl' : 'ltr'
 }
 
-/** Punctuation outside ASCII ends a web address, except what the titles of wiki pages have: dashes, apostrophes and middle dots. */
-const afterUrl = /(?![\p{ASCII}\p{Pd}’·・\u05F3\u05F4])[\p{P}｜＜＞～]/u
+/**
+ * Punctuation outside ASCII ends a web address, except what the titles of wiki pages have: dashes, apostrophes and middle dots.
+ * So does a Japanese particle right after it.
+ */
+const afterUrl = /(?![\p{ASCII}\p{Pd}’·・\u05F3\u05F4])[\p{P}｜＜＞～]|(?<=[A-Za-z\d])\p{sc=Hiragana}/u
 
 /** The web address that a run of characters begins with, without the sentence's punctuation. A bracket that it opened stays. */
 export function leadingUrlOf(run: string): string {

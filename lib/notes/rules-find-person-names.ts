@@ -32,7 +32,12 @@ const unspacedRun = new RegExp(`${unspacedScripts}+`, 'gu')
 function wordsOfName(name: string): string[] {
   const bare = /^\p{Lu}/u.test(name) ? name.replace(/ \p{Ll}{2,3}(?= \p{Lu})/gu, '') : name
   // Further spellings find O'Brien in "OBrien", Mary-Jane in "maryjane", and Bäcker in "Baecker".
+  const parts = bare.split(' ')
+  const neighbors = parts.slice(1).map((part, at) => parts[at] + part)
+  const withoutArabicArticles = parts.map((part) => part.replace(/^\u0627\u0644(?=.{3})/, ''))
   const spellings = [
+    ...neighbors,
+    ...withoutArabicArticles,
     bare,
     bare.replace(/[-'’ʼ]/g, ''),
     name.replace(/[\s'’-]/g, ''),
@@ -55,6 +60,7 @@ function partsOfUnspacedName(run: string): string[] {
 /** The stems to which endings are added: "олен" for Олена (Олену), "mark" for Marek (Marka). */
 function stemsOf(word: string): string[] {
   const changed = [
+    word.replace(/ець$/, 'ц').replace(/ии$/, ''),
     word.replace(/і(?=.$)/, 'о'),
     word.replace(/[aeiouyаеиіоуыьяαηο]σ?$/, ''),
     word.replace(/[eео](?=[kclкцл]$)/, ''),

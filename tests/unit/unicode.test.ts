@@ -32,6 +32,7 @@ describe('a link', () => {
   )
 
   it('keeps all of a target in brackets, and the bold after it', () => {
+    expect(hrefsIn('https://example.org/aを見て')).toEqual(['https://example.org/a'])
     expect(toMailHtml(treeOf('**www.example.org**。**example.org**’s'), url)).not.toContain('*')
     expect(hrefsIn(`[a](${url}（都）)。[${url}](${url})。`)).toEqual([`${url}（都）`, url])
     expect(toMailHtml(treeOf(`${url}。これは**「重要」**です`), url)).toContain('<strong>「重要」</strong>')
@@ -48,6 +49,7 @@ it.each([
   [['佐藤花子', '林 健', '田中　一郎', '김민수'], '佐藤さん、林さん、田中さん, 민수가', ['佐藤', '林', '田中', '민수']],
   [['محمد', 'דנה', 'إبراهيم'], 'ولمحمد מדנה ابراهيم', ['ولمحمد', 'מדנה', 'ابراهيم']],
   [['Яна', 'Федір', 'Jan', 'Theo'], 'They met Яну, Федора, Janovi', ['Яну', 'Федора', 'Janovi']],
+  [['عبد الله الشريف', 'Кравець Білий'], 'عبدالله للشريف Кравця Білого', ['عبدالله', 'للشريف', 'Кравця', 'Білого']],
   [['Ana dos Santos'], 'um dos temas da análise', []],
 ])('finds the names %j in %s', (names, text, found) => expect(namesIn(text, names)).toEqual(found))
 

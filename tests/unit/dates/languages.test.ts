@@ -40,3 +40,10 @@ it('suggests the language whose dates and clock are closest to the browser’s',
     'en-AU',
   ])
 })
+
+it('names a zone by its city outside the US', () => {
+  setSiteLanguage('en-GB')
+  expect(formatEventTime({ ...event, timeZone: 'Europe/Kyiv' }, 'h23')).toBe(
+    'Thursday 14 January, 20:00 – 21:00 (Kyiv)',
+  )
+})
