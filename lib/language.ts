@@ -12,7 +12,7 @@ type LanguageSettings = {
 }
 
 /** English with accents and a third longer, and with Greek dates. Tests use it to find texts that aren't translated. */
-export const testLanguage = 'el-XA'
+export const testLanguage = 'el-XA' as const
 
 const settings = {
   'en-US': { name: 'English (United States)', hourCycle: 'h12', afterWeekday: ', ' },
@@ -35,7 +35,7 @@ const settings = {
 export type Language = keyof typeof settings
 export const languages: Record<Language, LanguageSettings> = settings
 export const languageCodes = Object.keys(languages) as Language[]
-export const offeredLanguages = languageCodes.filter((code) => code !== testLanguage)
+export const offeredLanguages: Language[] = languageCodes.filter((code) => code !== testLanguage)
 export const defaultLanguage: Language = 'en-US'
 
 /** A stored language; the default if this version doesn't have it. */

@@ -60,7 +60,6 @@ function JoinButton({ event: { id, slug }, option }: { event: EventView; option:
       )}
       <p className="text-fine text-muted">
         {tRich('The call opens in a new tab, and <link>the board</link> in this one.', {
-          // biome-ignore lint/a11y/useAnchorContent: tRich adds the words
           link: <a href={paths.board(slug)} className="text-link" />,
         })}
       </p>

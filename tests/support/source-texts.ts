@@ -93,7 +93,7 @@ function isTechnical(node: Node, { code }: SourceFile): boolean {
 function readsAsEnglish(text: string): boolean {
   if (
     names.test(text) ||
-    /^\w+\.[\w*]+$/.test(text) ||
+    /^\w+\.[\w*{}]+$/.test(text) ||
     /\b(?:SELECT|WHERE|ORDER BY|AND|NULL)\b|\(\?[:!<=]|\dpx\b/.test(text)
   )
     return false

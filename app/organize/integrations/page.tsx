@@ -38,7 +38,6 @@ export default async function IntegrationsPage({
         <p className="mb-6 max-w-[36rem]">
           {tRich(
             'A program with an access token can do what you do to events, guests, and subscribers. Treat it like a password. The <link>API document</link> lists everything it can do.',
-            // biome-ignore lint/a11y/useAnchorContent: tRich adds the words
             { link: <a href={paths.api.document()} className="text-link" /> },
           )}
         </p>

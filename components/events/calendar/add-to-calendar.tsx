@@ -3,7 +3,6 @@ import { tRich } from '#components/ui/t-rich.ts'
 import type { AddToCalendarLinks } from '#lib/events/queries-calendar'
 
 export function AddToCalendar({ links }: { links: AddToCalendarLinks }): ReactNode {
-  // biome-ignore lint/a11y/useAnchorContent: tRich adds the words
   const linkTo = (href: string) => <a href={href} className="text-link" />
   return tRich(
     'Add to <google>Google Calendar</google>, <outlook>Outlook.com</outlook>, <microsoft>Microsoft 365</microsoft>, or <file>another calendar</file>',
