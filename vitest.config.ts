@@ -66,6 +66,7 @@ const longIntegration = [
   'sample/sample',
   'search/{forgiving,half-remembered}',
   'site/{pictures,webhooks}',
+  'translation/emails',
 ].map((name) => `tests/integration/${name}.test.ts`)
 
 export default defineConfig({

@@ -22,7 +22,7 @@ function translated(node: Element): Element {
   if (properties.id === withIdPrefix('footnote-label'))
     return { ...node, children: [{ type: 'text', value: t('Footnotes') }] }
   if ('dataFootnoteBackref' in properties) {
-    const number = /[\d-]*$/.exec(String(properties.ariaLabel))?.[0] ?? ''
+    const number = String(properties.ariaLabel).split(' ').at(-1) ?? ''
     return { ...node, properties: { ...properties, ariaLabel: t('Back to reference {number}', { number }) } }
   }
   return { ...node, children: node.children.map((child) => (child.type === 'element' ? translated(child) : child)) }

@@ -84,6 +84,7 @@ function isTechnical(node: Node, { code }: SourceFile): boolean {
       return true
     const name = one.name?.name ?? one.key?.name ?? one.id?.name ?? ''
     if (technicalName.test(name) && (name !== 'place' || one.type === 'JSXAttribute')) return true
+    if (name === 'name' && one.parent?.name?.name === 'UnsavedDraft') return true
     if (name === 'summary' && one.parent?.parent?.callee?.name === 'operation') return true
   }
   return false

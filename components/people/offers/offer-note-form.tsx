@@ -14,12 +14,7 @@ export function OfferNoteForm({ who, id, action }: { who: string; id: string; ac
   const { state, failure, submit, field } = useForm(action, { scope: 'note' })
   return (
     <form action={submit} className="grid gap-6">
-      <UnsavedDraft
-        who={who}
-        // Not translated: a storage key.
-        name={`note ${id}`}
-        answer={state}
-      />
+      <UnsavedDraft who={who} name={`note ${id}`} answer={state} />
       <ErrorSummary failure={failure} scope="note" />
       <input type="hidden" name="id" value={id} />
       <TextArea

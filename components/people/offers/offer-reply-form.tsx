@@ -23,12 +23,7 @@ export function OfferReplyForm({ who, action, id, seen, replyTo }: Props): React
   const { state, failure, submit, field } = useForm(action, { scope: 'answer' })
   return (
     <form action={submit} className="grid gap-6">
-      <UnsavedDraft
-        who={who}
-        // Not translated: a storage key.
-        name={`answer ${id}`}
-        answer={state}
-      />
+      <UnsavedDraft who={who} name={`answer ${id}`} answer={state} />
       <ErrorSummary failure={failure} scope="answer" />
       <input type="hidden" name="id" value={id} />
       <input key={seen} type="hidden" name="seen" value={seen} readOnly />

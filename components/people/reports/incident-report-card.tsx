@@ -53,12 +53,7 @@ export function IncidentReportCard({ who, report, zone, save }: Props): ReactNod
           : t('Sent without an email address, so you can’t reply.')}
       </p>
       <form action={submit} className="grid gap-4 border-line border-t pt-4">
-        <UnsavedDraft
-          who={who}
-          // Not translated: a storage key.
-          name={`report ${report.id}`}
-          answer={state}
-        />
+        <UnsavedDraft who={who} name={`report ${report.id}`} answer={state} />
         <FormErrors failure={failure} scope={scope} />
         <input type="hidden" name="id" value={report.id} />
         <input key={typed.revision} type="hidden" name="revision" value={typed.revision} readOnly />

@@ -39,7 +39,7 @@ it('keeps a value text', () => {
 it.each([
   ['For {name}', 'Für {name'],
   ['For {name}', 'Für {Name}'],
-  ['For {name}', "Pour l'{name}"],
+  ['For {name}', "Pour l'{name} d'ici"],
   ['For {name}', 'Für {name, date}'],
   ['<link>Read</link>', '<link>Lesen'],
   [votes, '{count, plural, other {# Stimmen}}'],
