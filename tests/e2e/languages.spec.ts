@@ -209,6 +209,8 @@ async function checkStates(page: Page, looker: Looker, states: State[], findings
 test('after a switch of language, no page has English words, overflows a phone or has an error', async ({
   browser,
 }) => {
+  // About 200 pages, on cores that other tests share.
+  test.slow()
   const database = await site.database()
   const db = new Client({ connectionString: database.url })
   await db.connect()
@@ -265,7 +267,7 @@ test('a German browser starts a German site, whose guests load one catalog and c
   })
   const [catalog] = await Promise.all([guest.waitForResponse('**/translations/*'), visit(guest, paths.event(slug))])
   await expect(guest.locator('html')).toHaveAttribute('lang', 'de-DE')
-  expect(catalog.status()).toBe(200)
+  expect(await catalog.json()).toMatchObject({ 'Sign out': ['Abmelden'] })
   expect(catalog.headers()['cache-control']).toContain('immutable')
   expect(catalogs).toEqual([expect.stringMatching(/^\/translations\/de-DE\.guest\./)])
 
@@ -273,7 +275,7 @@ test('a German browser starts a German site, whose guests load one catalog and c
   await guest.route('**/translations/*', (route) => route.abort())
   await Promise.all([guest.waitForEvent('requestfailed', (request) => request.url() === catalog.url()), guest.reload()])
   await guest.locator('#rsvp [name=name]').fill('Gus')
-  await guest.locator('#rsvp [name=email]').fill('gus@example.org')
+  await guest.locator('#rsvp-email').fill('gus@example.org')
   await guest.keyboard.press('Enter')
   await expect.poll(() => mailsTo(guest.request, 'gus@example.org')).toHaveLength(1)
   await expect(guest.getByRole('heading', { level: 1 })).toContainText('Erste Runde')
