@@ -13,7 +13,7 @@ export default function ToastArea({ message }: { message: ToastMessage }): React
     <Toast.Provider limit={2} timeout={6_000}>
       <ToastAdder message={message} />
       <Toast.Portal>
-        <Toast.Viewport className="toasts">
+        <Toast.Viewport className="toasts" aria-label={t('Notifications')}>
           <VisibleToasts />
         </Toast.Viewport>
       </Toast.Portal>

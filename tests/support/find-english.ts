@@ -46,17 +46,21 @@ const codes = [
   'MB',
   'GB',
 ]
-const zones = Intl.supportedValuesOf('timeZone').flatMap((zone) => {
+/** The people of the practice board and of examples. */
+const people = 'Ada Ben Chidi Dora Emre Fatima Goran Hanna Iris Jun Kofi Lena Ana'.split(' ')
+// Node lists Kolkata by its former name.
+const zones = [...Intl.supportedValuesOf('timeZone'), 'Asia/Kolkata'].flatMap((zone) => {
   const spaced = zone.replaceAll('_', ' ')
   return [zone, spaced, spaced.replace(/.*\//, '')]
 })
-const names = [...products, ...codes, ...zones, ...Object.values(languages).map(({ name }) => name)]
+const names = [...products, ...codes, ...people, ...zones, ...Object.values(languages).map(({ name }) => name)]
   .toSorted((a, b) => b.length - a.length)
   .map((name) => name.replace(/[()+]/g, '\\$&'))
 
 /** What is the same in every language. */
 const neverTranslated = [
-  /(?:https?|webcal):\/\/\S+/g,
+  /^<iframe .*/g,
+  /(?:https?|webcal):\/\/\S*/g,
   /[\w.+-]+(?:@| \(at\) )[\w.-]+/g,
   // Hosts and files, then paths.
   /(?:[\w/-]*(?:\.[a-z][a-z\d-]+)+|127\.0\.0\.1)(?::\d+)?(?:\/\S*)?/g,

@@ -9,7 +9,7 @@ const contentColumns = {
     'title summary summaryTree place joinDetails questions questionList with links cancelReason inviteNote inviteTopics coverAlt',
   GuestMessage: 'subject markdown tree',
   Line: 'text',
-  LocalMail: 'subject text html',
+  LocalMail: 'subject text html headers',
   Mention: 'name label said',
   Notes: 'markdown tree photos',
   NotesTopic: 'title text',
@@ -40,7 +40,7 @@ const contentColumns = {
 
 /** The keys within JSON that hold what people wrote. */
 const contentKeys =
-  /^(?:value|alt|title|text|name|label|line|author|details|choices|options|source|message|help|topic|about|caption)$/
+  /^(?:value|alt|title|text|name|label|line|author|details|choices|options|source|message|help|topic|about|caption|From)$/
 
 const greek = 'αβψδεφγηιξκλμνοπώρστθύωχυζ'
 
