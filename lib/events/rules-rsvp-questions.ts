@@ -109,7 +109,7 @@ const keywordsOf = (text: string) =>
     .filter((word) => !isCommonWord(word))
     .map((word) => word.replace(/(?:ies|[sy])$/, ''))
 
-const englishQuestionWord = /\b(?:the|does|needs?|with|you|your|any|anything|what|which|how)\b/i
+const englishQuestionWord = /\b(?:the|does|needs?|with|you|your|any|anything|what|which|how|coming|joining|staying)\b/i
 const isNegative = (text: string) => /\b(?:no|not|never|without|mind|object)\b|n['’]t\b/i.test(text)
 
 /**
