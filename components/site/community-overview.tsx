@@ -4,16 +4,20 @@ import { Card } from '#components/ui/card.tsx'
 import { IconTile } from '#components/ui/date-and-icon-tiles.tsx'
 import { StickyNote } from '#components/ui/sticky-note.tsx'
 import { zoneName } from '#lib/date-format'
-import { siteLanguage } from '#lib/language'
+import { perLanguage } from '#lib/language'
 import type { SiteView } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { joinWithAnd } from '#lib/wording'
 import { HostedBy } from './hosted-by.tsx'
 
-function formatSeconds(seconds: number): string {
-  const [count, unit] = seconds % 60 === 0 ? [seconds / 60, 'minute'] : [seconds, 'second']
-  return count.toLocaleString(siteLanguage(), { style: 'unit', unit, unitDisplay: 'long', useGrouping: false })
-}
+const formatterOf = (unit: string) =>
+  perLanguage(
+    (language) => new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long', useGrouping: false }),
+  )
+const [inMinutes, inSeconds] = [formatterOf('minute'), formatterOf('second')]
+
+const formatSeconds = (seconds: number) =>
+  seconds % 60 === 0 ? inMinutes().format(seconds / 60) : inSeconds().format(seconds)
 
 export function CommunityOverview({ site }: { site: SiteView }): ReactNode {
   const { votesEach, ladder } = site.board

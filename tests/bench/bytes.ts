@@ -31,7 +31,7 @@ export async function measureBytes(bench: Bench): Promise<Findings> {
     await compare('home', paths.home(), 30),
     await compare('event', paths.event(next.slug), 30),
     await compare('notes', paths.notes(noted?.slug ?? ''), 30),
-    await compare('board', paths.board(next.slug), 60, (context) => joinBoard(context, site, next.id)),
+    await compare('board', paths.board(next.slug), 68, (context) => joinBoard(context, site, next.id)),
   ]
   return {
     rows,

@@ -1,6 +1,6 @@
 import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/ratings'
-import { siteLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
+import { formatRating } from '#lib/wording'
 
 /** A summary such as "Rated 4.1 out of 5 by 7 people". With too few ratings it gives only their number. */
 export function ratingText(ratings: Ratings): string {
@@ -9,7 +9,7 @@ export function ratingText(ratings: Ratings): string {
   if (count === 0) return ''
   if (average !== null)
     return t('Rated {average} out of 5 by {count, plural, one {# person} other {# people}}', {
-      average: formatAverage(average),
+      average: formatRating(average),
       count,
     })
   return t('{count, plural, one {# rating} other {# ratings}} so far. The average needs {min} ratings.', {
@@ -17,6 +17,3 @@ export function ratingText(ratings: Ratings): string {
     min: MIN_RATINGS,
   })
 }
-
-const formatAverage = (average: number) =>
-  Number(average.toFixed(1)).toLocaleString(siteLanguage(), { minimumFractionDigits: 1 })

@@ -3,7 +3,7 @@ import { averageRatingOf, MIN_RATINGS, type Ratings } from '#lib/board/view/rati
 import { seatModes } from '#lib/events/schema'
 import type { EventView } from '#lib/events/view'
 import { t, tIn } from '#lib/translation/t'
-import { formatRating } from './format-rating.ts'
+import { formatRating } from '#lib/wording'
 
 type Figure = [label: string, value: ReactNode]
 

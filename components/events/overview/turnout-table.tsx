@@ -6,8 +6,8 @@ import { formatTimestamp } from '#lib/date-format'
 import { perLanguage } from '#lib/language'
 import type { Turnout } from '#lib/notes/turnout'
 import { t } from '#lib/translation/t'
+import { formatRating } from '#lib/wording'
 import { EventName } from './event-table.tsx'
-import { formatRating } from './format-rating.ts'
 
 const barSegments = perLanguage(
   () =>
