@@ -10,8 +10,8 @@ export function placeName({ mode, place }: { mode: EventMode; place: string | nu
   return formatShortPlace({ mode, place: place && venueNameOf(place) })
 }
 
-export function splitPlaceLabel(label: string, place: string | null): [name: string, joint: string, rest: string] {
+export function splitPlaceLabel(label: string, place: string | null): [name: string, separator: string, rest: string] {
   const name = place === null ? t('Online') : venueNameOf(place)
-  const [, joint, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
-  return joint && rest ? [name, joint, rest] : [label, '', '']
+  const [, separator, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
+  return separator && rest ? [name, separator, rest] : [label, '', '']
 }

@@ -57,7 +57,7 @@ type OrganizePage = { key: string; label: string; href: string; onlyWhenActive?:
 
 /** The navigation of the organizer area. Subpages, such as one person's page, pass their parent page as `active`. */
 export function OrganizeNav({ active }: { active: OrganizePageKey }): ReactNode {
-  const { name, pages } = sections().find((one) => one.pages.some(({ key }) => key === active)) ?? sections()[0]
+  const { name, pages } = sectionOf(active)
   return (
     <SectionNav open={name}>
       {pages.length > 1 ? <PageLinks label={name} pages={pages} active={active} /> : null}
@@ -77,7 +77,7 @@ export function EventNav({ id, active, edits }: { id: string; active: EventPageK
     ...(edits ? [{ key: 'edit', label: t('Edit'), href: paths.organizeEdit(id) }] : []),
   ]
   return (
-    <SectionNav open={edits ? t('Events') : null}>
+    <SectionNav open={edits ? sectionOf('events').name : null}>
       <PageLinks label={t('This event')} pages={pages} active={active} />
     </SectionNav>
   )
@@ -120,4 +120,8 @@ function PageLinks({ label, pages, active }: PageLinksProps): ReactNode {
         ))}
     </ul>
   )
+}
+
+function sectionOf(page: OrganizePageKey) {
+  return sections().find((one) => one.pages.some(({ key }) => key === page)) ?? sections()[0]
 }

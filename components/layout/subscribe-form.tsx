@@ -23,7 +23,7 @@ export function SubscribeForm({ source, draft = null }: { source: FormSource; dr
             name="email"
             type="email"
             label={t('Invite me to future events')}
-            placeholder="you@example.org"
+            placeholder={t('you@example.org')}
             autoComplete="email"
             required
             defaultValue={draft?.values.email}

@@ -38,7 +38,7 @@ export function EmailMeTheNotesForm({ slug, email, draft, sent, sentTo, mailbox 
             name="email"
             type="email"
             label={t('Your email address')}
-            placeholder="you@example.org"
+            placeholder={t('you@example.org')}
             autoComplete="email"
             required
             defaultValue={draft?.values.email ?? email}

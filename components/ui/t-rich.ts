@@ -13,6 +13,7 @@ export function tRich(english: string, values: Record<string, ReactNode>): React
     if (typeof value === 'string') return [name, value.replaceAll('<', lessThan)]
     return [name, typeof value === 'object' ? `<${name}></${name}>` : value]
   })
+  // `split` returns groups of three: plain text, a tag's name, and the words inside that tag.
   const nodesOf = (text: string): ReactNode[] =>
     text.split(/<(\w+)>(.*?)<\/\1>/s).flatMap((part, at, parts): ReactNode[] => {
       if (at % 3 === 0) return part ? [part.replaceAll(lessThan, '<')] : []

@@ -1,7 +1,7 @@
 import type { z } from 'zod'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
-import { joinWithAnd } from '#lib/wording'
+import { formatNumber, joinWithAnd } from '#lib/wording'
 import type { ItemKind, Origin, Outcome, PlannedText, TextKind } from './planned-item-types.ts'
 import type { importReport } from './schema-report.ts'
 
@@ -137,5 +137,5 @@ export function formatFileAndLine({ file, line }: Origin): string {
 }
 
 export function formatMegabytes(bytes: number): string {
-  return t('{size} MB', { size: bytes / 1_000_000 })
+  return t('{size} MB', { size: formatNumber(bytes / 1_000_000) })
 }

@@ -2,7 +2,7 @@ import { storedTextTranslator } from '#lib/translation/stored-text'
 import { t } from '#lib/translation/t'
 import { adviceByCause, type DeliveryCause, failureSentences } from './rules-delivery-failures.ts'
 
-/** Shows a mail error in the site's language. Errors are stored in English, so that they follow a switch. */
+/** Shows a mail error in the site's language. Errors are stored in English, so that they can be shown in any later language of the site. */
 export const translateMailError = storedTextTranslator(() => [
   ...Object.values(failureSentences),
   ...(Object.keys(adviceByCause()) as DeliveryCause[]).flatMap((cause) =>

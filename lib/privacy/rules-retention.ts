@@ -55,7 +55,6 @@ export const retentionRules: readonly RetentionRule[] = [
     what: tLater('An offer to volunteer, speak, or lend a room that you haven’t confirmed'),
     why: tLater('so the link in your email works. No one reads the offer before you confirm.'),
     seconds: 7 * day,
-    // Not translated: SQL.
     table: 'Offer',
     since: '"createdAt"',
     only: '"confirmedAt" IS NULL',
@@ -116,7 +115,6 @@ export const retentionRules: readonly RetentionRule[] = [
       'so you stay signed in, and can see and sign out your devices in Settings. The time counts from your last visit. For organizers, it’s 30 days.',
     ),
     seconds: 90 * day,
-    // Not translated: SQL.
     table: 'Session',
     // Not translated: SQL.
     since: `"expiresAt" - interval '90 days'`,
@@ -181,7 +179,6 @@ export const retentionRules: readonly RetentionRule[] = [
     what: tLater('A report under the code of conduct, counted from the day it’s closed'),
     why: tLater('so organizers notice when something happens again. Only they can read it.'),
     seconds: year,
-    // Not translated: SQL.
     table: 'Report',
     since: '"closedAt"',
   },
@@ -193,7 +190,6 @@ export const retentionRules: readonly RetentionRule[] = [
       'so we know who could speak or has a room when we plan the next events. Only organizers can read it. They may publish a topic you’d like to learn about, without your name, or a talk you’re giving.',
     ),
     seconds: year,
-    // Not translated: SQL.
     table: 'Offer',
     dependents: ['OfferMessage', 'OfferMatch'],
     since: '"changedAt"',
@@ -221,7 +217,6 @@ export const retentionRules: readonly RetentionRule[] = [
       'so we can show that you asked for our emails, as European law expects. We never email you because of it.',
     ),
     seconds: 3 * year,
-    // Not translated: SQL.
     table: 'Subscription',
     since: '"endedAt"',
   },

@@ -3,7 +3,7 @@ import { db, transaction } from '#lib/db/client'
 import { perLanguage } from '#lib/language'
 import { t, tIn } from '#lib/translation/t'
 
-/** The texts of `search_site()` in prisma/sql/search.sql. `standard` is used while the site has no text of its own. */
+/** The texts of `search_site()` in prisma/sql/search.sql. `standard` is used while the site has no text of its own. `always` is added to either. `also` holds more search words. */
 const sitePages = (siteName: string) => [
   {
     key: 'about',
@@ -54,7 +54,7 @@ const translationMark = perLanguage((language) =>
 )
 
 /**
- * Indexes the site's own pages in the site's language, unless they are. SQL has no catalogs, so its triggers write
+ * Indexes the site's own pages in the site's language, if the index has other texts for them. SQL has no catalogs, so its triggers write
  * these rows in English whenever the site's name or texts change.
  */
 export async function translateSitePagesInIndex(): Promise<void> {

@@ -58,7 +58,7 @@ export function compileCatalog(po: string, language: Language): { all: Messages;
 
 const accented = 'áƀçđéƒĝĥíĵķļɱñóƥɋŕšťúʋŵẋýž'
 
-/** Accents each letter, and makes each word about 35% longer. Tags, paths and web addresses stay. */
+/** Accents each letter. Words get 42% longer, so a text with spaces about 35%. Tags, paths and web addresses stay. */
 function toTestLanguage(text: string): string {
   return text.replace(/<\/?\w+>|\]\([^)]*\)|https?:\S*|([A-Za-z]+)/g, (kept, word?: string) =>
     word === undefined

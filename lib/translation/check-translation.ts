@@ -50,6 +50,8 @@ export function translationProblemOf(
   if (!message) return 'Its braces or cases are wrong.'
   if (placeholdersOf(message).join() !== placeholdersOf(source).join())
     return `It needs exactly these placeholders and tags: ${placeholdersOf(source).join(' ')}`
+  const isOutOfOrder = ([, tag]: string[]) => translation.indexOf(`</${tag}>`) < translation.indexOf(`<${tag}>`)
+  if ([...english.matchAll(/<\/(\w+)>/g)].some(isOutOfOrder)) return 'A tag closes before it opens.'
   const lacking = neededCasesOf(source).find((one) => !neededCasesOf(message).includes(one))
   if (lacking) return `It lacks the case ${lacking}.`
   for (const token of allTokensOf(message)) {

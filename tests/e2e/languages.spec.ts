@@ -42,7 +42,7 @@ const skippedStates = [
   '503',
 ]
 
-/** How the buttons begin that open a moderator's dialogs during the vote. */
+/** The first words of the buttons that open a moderator's dialogs during the vote. */
 const dialogButtons = [
   'People on this board',
   'Propose',
@@ -98,8 +98,11 @@ async function openDialog(page: Page, words: RegExp): Promise<void> {
 async function dialogStates(db: Client, organizer: Page): Promise<State[]> {
   const { id, slug } = await aMeeting(db, 'Dialogs')
   await aBoard(db, id, { phase: 'voting' })
-  const data = { id: newId(), type: 'propose', title: toGreek('My own topic') }
-  await expect(await organizer.request.post(paths.api.boardCommands(id), { data })).toBeOK()
+  // With a new code, the board has an invitation and an entry in its log.
+  for (const command of [{ type: 'propose', title: toGreek('My own topic') }, { type: 'renew-code' }])
+    await expect(
+      await organizer.request.post(paths.api.boardCommands(id), { data: { id: newId(), ...command } }),
+    ).toBeOK()
   const ofModerator = dialogButtons.map(
     (words): State => ({
       name: `dialog ${words}`,
@@ -219,7 +222,7 @@ test('after a switch of language, no page has English words, overflows a phone o
     const known = await knowSite(visitor.request)
     const states = await createStates(browser, db, organizer)
     await makeContentGreek(database.url)
-    // In English first, so that a text that the server keeps from its first use shows.
+    // In English first, to catch texts that are cached in the language of their first use.
     for (const looker of everybody)
       for (const { address } of addressesFor(looker, known))
         await (looker === 'visitor' ? visitor : organizer).request.get(address)

@@ -59,7 +59,8 @@ const names = [...products, ...codes, ...people, ...zones, ...Object.values(lang
 
 /** What is the same in every language. */
 const neverTranslated = [
-  /^<iframe .*/g,
+  // The code to embed the site, and a search filter.
+  /^<iframe .*|\bbefore:(?=\d)/g,
   /(?:https?|webcal):\/\/\S*/g,
   /[\w.+-]+(?:@| \(at\) )[\w.-]+/g,
   // Hosts and files, then paths.

@@ -47,6 +47,7 @@ export const shortcuts = perLanguage((): readonly Shortcut[] => [
   { group: 'discussion', key: 'l', action: 'line', description: t('Add a note') },
   {
     group: 'discussion',
+    // A shortcut without an action is only shown, so its key can be translated.
     key: tIn('keyboard key', 'Esc'),
     description: t('Leave the note, to vote or raise your hand'),
   },
@@ -139,7 +140,7 @@ export function findShortcut({
   )
 }
 
-// Not translated: a key.
+// Not translated: the browser stores the setting under this name.
 const storageKey = 'quorum board keys'
 /** The on/off setting for shortcuts, used only in browsers without localStorage. */
 let enabledInMemory = true

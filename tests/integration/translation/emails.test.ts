@@ -65,7 +65,7 @@ it('leaves no English in any email or its calendar file after a switch', async (
   const fetching = vi.spyOn(globalThis, 'fetch').mockResolvedValue(new Response())
   onTestFinished(() => fetching.mockRestore())
   await seedEmptySite('Tea Club')
-  // In English first, so that a text that is kept from its first use shows.
+  // In English first, to catch texts that are cached in the language of their first use.
   await sendEveryMail()
   await switchLanguage(testLanguage)
   const sent = await sendEveryMail()

@@ -25,7 +25,7 @@ it('falls back to English for a text that the catalog lacks', () => {
   expect(inLanguage('de-DE', () => t('Tea for {name}', { name: 'Ana' }))).toBe('Tea for Ana')
 })
 
-it('keeps a value text', () => {
+it('treats braces and tags in a value as plain text', () => {
   const name = String.raw`<b>{name}</b> # $& '{' \u0041`
   expect(t('{count, plural, other {# for {name}}}', { count: 2, name })).toBe(`2 for ${name}`)
   const sentence = tRich('<b>Tea for {name}</b>, {other}', {
@@ -42,6 +42,7 @@ it.each([
   ['For {name}', "Pour l'{name} d'ici"],
   ['For {name}', 'Für {name, date}'],
   ['<link>Read</link>', '<link>Lesen'],
+  ['<link>Read</link>', '</link>Lesen<link>'],
   [votes, '{count, plural, other {# Stimmen}}'],
 ])('leaves out the broken translation of %s as %s', (english, broken) => {
   const po = `msgid ""\nmsgstr ""\n\nmsgid "${english}"\nmsgstr "${broken}"\n\nmsgid "Tea"\nmsgstr "Tee"\n`
