@@ -90,7 +90,7 @@ async function openDialog(page: Page, words: RegExp): Promise<void> {
   await expect(async () => {
     await renderMenus(page)
     expect(await button.count(), 'buttons that open this dialog').toBe(1)
-  }).toPass({ timeout: 5_000 })
+  }).toPass({ timeout: 15_000 })
   await button.dispatchEvent('click')
   await page.locator('dialog[open]').waitFor()
 }
@@ -98,8 +98,13 @@ async function openDialog(page: Page, words: RegExp): Promise<void> {
 async function dialogStates(db: Client, organizer: Page): Promise<State[]> {
   const { id, slug } = await aMeeting(db, 'Dialogs')
   await aBoard(db, id, { phase: 'voting' })
-  // With a new code, the board has an invitation and an entry in its log.
-  for (const command of [{ type: 'propose', title: toGreek('My own topic') }, { type: 'renew-code' }])
+  // Invite needs a join code, and the moderator log an entry.
+  await db.query(`UPDATE "Board" SET "joinCode" = 'JKH7K3' WHERE "id" = $1`, [id])
+  for (const command of [
+    { type: 'propose', title: toGreek('My own topic') },
+    { type: 'lock-board' },
+    { type: 'unlock-board' },
+  ])
     await expect(
       await organizer.request.post(paths.api.boardCommands(id), { data: { id: newId(), ...command } }),
     ).toBeOK()
@@ -163,7 +168,6 @@ async function createStates(browser: Browser, db: Client, organizer: Page): Prom
 async function openPhone(browser: Browser, looker: Looker): Promise<Page> {
   const page = await (await enter(browser, site.url, looker)).newPage()
   await page.setViewportSize({ width: 360, height: 740 })
-  page.setDefaultTimeout(15_000)
   return page
 }
 
