@@ -95,9 +95,7 @@ async function openDialog(page: Page, words: RegExp): Promise<void> {
   await page.locator('dialog[open]').waitFor()
 }
 
-async function dialogStates(db: Client, organizer: Page): Promise<State[]> {
-  const { id, slug } = await aMeeting(db, 'Dialogs')
-  await aBoard(db, id, { phase: 'voting' })
+async function dialogStates(db: Client, organizer: Page, { id, slug }: { id: string; slug: string }): Promise<State[]> {
   // Invite needs a join code, and the moderator log an entry.
   await db.query(`UPDATE "Board" SET "joinCode" = 'JKH7K3' WHERE "id" = $1`, [id])
   for (const command of [
@@ -146,7 +144,7 @@ async function wallStates(db: Client): Promise<State[]> {
   return states
 }
 
-async function createStates(browser: Browser, db: Client, organizer: Page): Promise<State[]> {
+async function createStates(browser: Browser, db: Client): Promise<State[]> {
   const states: State[] = [
     ...(await boardStates(db)),
     ...(await eventStates(db)),
@@ -160,7 +158,6 @@ async function createStates(browser: Browser, db: Client, organizer: Page): Prom
     },
     { name: '404', by: ['visitor'], go: (page) => visit(page, `/${toGreek('nowhere')}`, 404) },
     ...(await wallStates(db)),
-    ...(await dialogStates(db, organizer)),
   ]
   return states.filter(({ name }) => !skippedStates.includes(name))
 }
@@ -224,8 +221,12 @@ test('after a switch of language, no page has English words, overflows a phone o
   try {
     const [visitor, organizer] = [await openPhone(browser, 'visitor'), await openPhone(browser, 'organizer')]
     const known = await knowSite(visitor.request)
-    const states = await createStates(browser, db, organizer)
+    const states = await createStates(browser, db)
+    const meeting = await aMeeting(db, 'Dialogs')
+    await aBoard(db, meeting.id, { phase: 'voting' })
     await makeContentGreek(database.url)
+    // Only now, since the server keeps a board in memory after a command.
+    states.push(...(await dialogStates(db, organizer, meeting)))
     // In English first, to catch texts that are cached in the language of their first use.
     for (const looker of everybody)
       for (const { address } of addressesFor(looker, known))
