@@ -30,6 +30,7 @@ export function TopicAddedToast(): ReactNode {
       <Button
         size="small"
         variant="quiet"
+        className="shrink-0"
         onClick={() => {
           document.getElementById(`topic-${added}`)?.focus()
           store.setAdded(null)
