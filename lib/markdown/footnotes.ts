@@ -1,4 +1,4 @@
-import type { Element, Root } from 'hast'
+import type { Element, Root, RootContent } from 'hast'
 import { t } from '#lib/translation/t'
 
 const withIdPrefix = (id: string) => (id === 'footnote-label' ? 'user-content-footnote-label' : id)
@@ -17,6 +17,9 @@ export function prefixFootnoteLabel(tree: Root): void {
   }
 }
 
+export const isFootnotes = (node: RootContent): node is Element =>
+  node.type === 'element' && 'dataFootnotes' in node.properties
+
 function translated(node: Element): Element {
   const { properties } = node
   if (properties.id === withIdPrefix('footnote-label'))
@@ -30,8 +33,6 @@ function translated(node: Element): Element {
 
 /** Translates the footnotes' heading and back links, which a stored tree has in English. */
 export function withTranslatedFootnotes(tree: Root): Root {
-  const children = tree.children.map((node) =>
-    node.type === 'element' && 'dataFootnotes' in node.properties ? translated(node) : node,
-  )
+  const children = tree.children.map((node) => (isFootnotes(node) ? translated(node) : node))
   return { ...tree, children }
 }

@@ -1,13 +1,12 @@
-import type { Root, RootContent } from 'hast'
+import type { Root } from 'hast'
 import { textOf } from '#lib/markdown/excerpt'
+import { isFootnotes } from '#lib/markdown/footnotes'
 import { actionsHeading, headingAboveTopics, isNotReachedHeading, structuralHeading } from '#lib/notes/rules-headings'
 
 /** A topic's section in the notes. `firstBlock` (its heading) and `lastBlock` are indexes into the tree's children. */
 export type Section = { title: string; text: string; firstBlock: number; lastBlock: number }
 
 const collapseWhitespace = (text: string) => text.replace(/\s+/g, ' ').trim()
-
-const isFootnotes = (node: RootContent) => node.type === 'element' && 'dataFootnotes' in node.properties
 
 type Heading = { level: number; title: string; block: number }
 
