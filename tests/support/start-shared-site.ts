@@ -15,16 +15,24 @@ declare module 'vitest' {
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   mkdirSync(dirname(httpLog), { recursive: true })
   const site = await OwnSite.start('', () => ({ LOG_LEVEL: 'info' }), openSync(httpLog, 'w'))
-  await haltRecurringJobs(site)
+  await haltTimedJobs(site)
   project.provide('sitePort', site.port)
   return () => site.remove()
 }
 
-/** Some tests check that a request changes nothing in the whole database, which a recurring job does every few minutes. */
-async function haltRecurringJobs(site: OwnSite): Promise<void> {
+/**
+ * Some tests check that a request changes nothing in the whole database, so no job may start by the clock: recurring jobs are
+ * dropped, and delayed ones wait a day longer. Moving the schedules ahead won't do, since each new worker resets them.
+ */
+async function haltTimedJobs(site: OwnSite): Promise<void> {
   await site.rows(
-    `INSERT INTO graphile_worker._private_known_crontabs (identifier, known_since, last_execution)
-      SELECT unnest(ARRAY['clean-up', 'extend-series', 'remind-guests']), now(), '2999-01-01'
-      ON CONFLICT (identifier) DO UPDATE SET last_execution = EXCLUDED.last_execution`,
+    `CREATE FUNCTION halt_timed_job() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+       IF NEW.key LIKE 'schedule:%' THEN RETURN NULL; END IF;
+       IF NEW.run_at > now() + interval '1 minute' THEN NEW.run_at := NEW.run_at + interval '1 day'; END IF;
+       RETURN NEW;
+     END $$`,
+  )
+  await site.rows(
+    'CREATE TRIGGER halt_timed_job BEFORE INSERT ON graphile_worker._private_jobs FOR EACH ROW EXECUTE FUNCTION halt_timed_job()',
   )
 }
