@@ -1,10 +1,12 @@
 import { paths } from '#lib/paths'
 import type { Bench, Findings } from '#tests/bench/bench'
 import { forkScript } from '#tests/bench/child'
+import { release, releaseClone } from '#tests/bench/clone'
 import { withDatabase } from '#tests/bench/community'
 import { discussTopics, everywhere } from '#tests/bench/library-notes'
 import { type Figures, inTurn, pairOf, percentile } from '#tests/bench/numbers'
 import { vocabulary } from '#tests/bench/prose'
+import { openRelease, releaseNote } from '#tests/bench/release'
 import { signInAsModerator } from '#tests/bench/room'
 import type { SearchAsk, SearchReply } from '#tests/bench/search-child'
 import { searches } from '#tests/bench/searches'
@@ -33,7 +35,10 @@ type Both = { large: Community; small: Community }
 /** The pages of the library and the notes, and the search, in a large community beside one of a tenth. */
 export async function measureLibrary(bench: Bench): Promise<Findings> {
   const { searchedEvents: events, rounds } = bench.size
-  const both = { small: await openCommunity(bench, events / 10), large: await openCommunity(bench, events) }
+  const both = {
+    small: await fillCommunity(bench, await openSite(bench), events / 10),
+    large: await fillCommunity(bench, await openSite(bench), events),
+  }
   const visits = 8 * rounds + 1
   const rows: Row[] = []
   bench.say('library: visiting pages')
@@ -46,21 +51,22 @@ export async function measureLibrary(bench: Bench): Promise<Findings> {
     rows.push(row(`${name}: time`, pairOf('ms', large, small), 'ms', asked))
     rows.push(row(`${name}: size`, pairOf('kB', large, small), 'kB', asked))
   }
+  const earlier = await openRelease(bench)
+  if (earlier) await fillCommunity(bench, earlier, events)
   bench.say('library: searching')
   const count = (number: number) => number.toLocaleString('en')
   return {
-    rows: [...rows, ...(await searchBoth(bench, both))],
+    rows: [...rows, ...(await measureSearches(bench, both, earlier))],
     notes: [
       `Library: ${count(events)} events with notes and a page each, ${count(50 * events)} topics and ${count(20 * events)} ` +
         `resources, beside a tenth of each. One visitor goes back and forth between the two sites, past the page cache; medians of ${visits} visits, ` +
         'and sizes without compression. The tag is the most used one, and the resource and the topic come up in all notes. ' +
-        'Searches are those of the part `search`.',
+        `Searches are those of the part \`search\`. ${releaseNote(earlier)}`,
     ],
   }
 }
 
-async function openCommunity(bench: Bench, events: number): Promise<Community> {
-  const site = await openSite(bench)
+async function fillCommunity(bench: Bench, site: Site, events: number): Promise<Community> {
   bench.say(`library: writing ${events.toLocaleString('en')} events`)
   await withDatabase(site.databaseUrl, async (client) => {
     await addTexts(client, events)
@@ -77,21 +83,29 @@ async function visit({ url, cookie }: Community, path: string): Promise<Figures>
   return { ms: performance.now() - began, kB: byteLength / 1000 }
 }
 
-async function searchBoth(bench: Bench, both: Both): Promise<Row[]> {
-  const child = await forkScript<SearchAsk, SearchReply>(bench, 'search-child.ts')
-  const slowest = async ({ databaseUrl }: Site, typed: readonly string[]) => {
-    const times: number[] = []
-    // The first round warms up.
-    for (let round = 0; round <= bench.size.rounds; round++) {
-      const { ms } = await child.ask({ databaseUrl, searches: typed })
-      if (round > 0) times.push(...ms)
-    }
-    return percentile(times, 0.95)
+async function measureSearches(bench: Bench, { large, small }: Both, earlier: Site | null): Promise<Row[]> {
+  const searcher = async ({ databaseUrl }: Site, script: string) => {
+    const child = await forkScript<SearchAsk, SearchReply>(bench, script)
+    return async (typed: readonly string[]) => (await child.ask({ databaseUrl, searches: typed })).ms
   }
+  const searchers = [await searcher(large, 'search-child.ts'), await searcher(small, 'search-child.ts')]
+  if (earlier) searchers.push(await searcher(earlier, `${await releaseClone()}/tests/bench/search-child.ts`))
   const rows: Row[] = []
   for (const [sort, typed] of Object.entries(searches)) {
-    const pair = { ours: await slowest(both.large, typed), yardstick: await slowest(both.small, typed) }
-    rows.push(row(`search for ${sort}, p95`, pair, 'ms', { figure: 'ours', atMost: 50 }))
+    const times = searchers.map((): number[] => [])
+    // The first round warms up.
+    for (let round = 0; round <= bench.size.rounds; round++)
+      for (const [at, search] of searchers.entries()) {
+        const ms = await search(typed)
+        if (round > 0) times[at]?.push(...ms)
+      }
+    const [ours = [], tenth = [], before] = times
+    const pair = (other: number[], share: number) => ({
+      ours: percentile(ours, share),
+      yardstick: percentile(other, share),
+    })
+    rows.push(row(`search for ${sort}, p95`, pair(tenth, 0.95), 'ms', { figure: 'ours', atMost: 50 }))
+    if (before) rows.push(row(`search for ${sort}, median; ${release.name}`, pair(before, 0.5), 'ms', null))
   }
   return rows
 }
