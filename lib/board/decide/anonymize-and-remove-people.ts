@@ -1,8 +1,8 @@
 import type { BoardEvent } from '#lib/board/model/board-events'
-import { type Board, findTopic, type Id, type Instant } from '#lib/board/model/state'
+import { type Board, findTopic, type Id, type Instant, takenBackTitle } from '#lib/board/model/state'
 import { topicsMergedInto } from '#lib/board/model/topic-order'
 
-// Not translated: this is stored, and views translate it by `takenBack`.
+// Not translated: exports that have no `takenBack` mark such a topic only by this title.
 export const deletedTopicTitle = 'Taken back by its author'
 
 /**
@@ -24,7 +24,7 @@ export function anonymizeParticipants(
     ({ id, authorId, anonymous }) => !anonymous && (theirs.has(authorId) || copies.includes(id)),
   )
   const lines = [...board.lines.values()].filter((line) => theirs.has(line.authorId))
-  const placeholder = { title: deletedTopicTitle, details: '', takenBack: true } as const
+  const placeholder = { title: takenBackTitle(), details: '', takenBack: true } as const
   return [
     ...topics.map(({ id: topicId }): BoardEvent => ({ type: 'topic-edited', topicId, ...placeholder, at })),
     ...lines.map(({ id: lineId }): BoardEvent => ({ type: 'line-removed', lineId, at })),

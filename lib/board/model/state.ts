@@ -123,7 +123,7 @@ export const closingRoundTitle = () => t('Closing round')
 
 export const takenBackTitle = () => t('Taken back by its author')
 
-/** A topic's title in the site's language: the placeholder of a topic that was taken back is stored in English. */
+/** A topic's title in the site's language, which may have changed since the topic was taken back. */
 export function shownTitleOf({ title, takenBack }: Pick<Topic, 'title' | 'takenBack'>): string {
   return takenBack ? takenBackTitle() : title
 }

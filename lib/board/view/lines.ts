@@ -15,6 +15,7 @@ export function viewLines(board: Board, kind: ViewKind): LineView[] {
     const secret = kind !== 'moderator' && isHiddenUntilVoting(board, topic)
     const under = topic.mergedInto ?? topic.id
     const line: LineView = { id, topicId: under, kind: lineKind, text: secret ? secretText() : text }
+    if (secret) line.secret = true
     if (named) line.authorId = authorId
     if (ownerId && named) line.ownerId = ownerId
     if (due) line.due = due

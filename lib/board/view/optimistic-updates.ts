@@ -178,7 +178,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
       // If the line's topic was merged in the meantime, the line goes under the topic that it was merged into.
       const under = buildSituationFromView(state).topic(topicId)?.mergedInto ?? topicId
       const shown = {
-        text: visibleLineTextOf(view, topicId, text),
+        ...(isSecretTopic(view, topicId) ? { text: secretText(), secret: true as const } : { text }),
         authorId: me.id,
         ...ownerAndDueDateOf(view, command),
       }
@@ -190,7 +190,7 @@ function applyOptimistically(state: ClientState, command: BoardCommand): ClientS
       const edited = (line: LineView): LineView => {
         if (line.id !== lineId) return line
         const { ownerId: _owner, due: _due, ...rest } = line
-        const shown = line.text === secretText() ? secretText() : text
+        const shown = line.secret ? line.text : text
         return { ...rest, kind, text: shown, ...ownerAndDueDateOf(view, command), pending: true }
       }
       return { me, view: { ...view, lines: view.lines.map(edited) } }
@@ -310,15 +310,11 @@ function withTopicWithdrawn(view: BoardView, me: Me, topicId: Id): ClientState {
   }
 }
 
-/**
- * Returns a line's text, or the placeholder if its topic is secret until voting starts. A merged topic has its own
- * secrecy: a carried-over topic stays public even after it was merged into a secret one.
- */
-function visibleLineTextOf(view: BoardView, topicId: Id, text: string): string {
-  const secret = view.topics.some(({ id, merged, ...topic }) =>
-    id === topicId ? topic.secret : merged?.some((other) => other.id === topicId && other.title === secretText()),
+/** A merged topic has its own secrecy: a carried-over topic stays public even after it was merged into a secret one. */
+function isSecretTopic(view: BoardView, topicId: Id): boolean {
+  return view.topics.some((topic) =>
+    [topic, ...(topic.merged ?? [])].some(({ id, secret }) => id === topicId && secret),
   )
-  return secret ? secretText() : text
 }
 
 function withoutOwnSecretTopic({ secrets, ...me }: Me, topicId: Id): Me {

@@ -78,7 +78,7 @@ const topic = z.strictObject({
   voters: z.array(id).exactOptional().describe('Only if the board shows who voted for what.'),
   interest: count.exactOptional().describe('The votes that the topic had before votes were reset.'),
   merged: z
-    .array(z.strictObject({ ...topicText, hidden: flag }))
+    .array(z.strictObject({ ...topicText, hidden: flag, secret: flag }))
     .exactOptional()
     .describe('The topics that were merged into this one.'),
   placed: flag.describe('A moderator set its place in the order, regardless of votes.'),
@@ -110,6 +110,7 @@ const line = z.strictObject({
   ownerId: id.exactOptional().describe('For actions: the participant who does it.'),
   due: z.iso.date().exactOptional(),
   hidden: flag,
+  secret: flag.describe('The text is a placeholder until voting starts.'),
 })
 export type LineView = z.infer<typeof line> & { pending?: true }
 

@@ -45,7 +45,6 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged,
   const status = cancelled && topic.status === 'discussing' ? 'open' : topic.status
   const all = { id, ...visibleTitleAndDetailsOf(topic, secret), status, position, spentMs, continued, discussedOrder }
   const shown: TopicView = maskIfHidden(all, topic.hidden, moderator)
-  if (secret) shown.secret = true
   if (topic.anonymous) shown.anonymous = true
   else if (named && !unnamed) shown.authorId = topic.authorId
   const others = merged.get(id) ?? []
@@ -81,8 +80,8 @@ function viewTopic(topic: Topic, board: Board, { kind, cancelled, votes, merged,
   return shown
 }
 
-function visibleTitleAndDetailsOf(topic: Topic, secret: boolean): Pick<TopicView, 'title' | 'details'> {
-  return secret ? { title: secretText(), details: '' } : { title: shownTitleOf(topic), details: topic.details }
+function visibleTitleAndDetailsOf(topic: Topic, secret: boolean): Pick<TopicView, 'title' | 'details' | 'secret'> {
+  return secret ? { title: secretText(), details: '', secret } : { title: shownTitleOf(topic), details: topic.details }
 }
 
 /** How many votes the topic had before the votes were reset. Hidden votes count only if `votesShown` is true. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import type { Board } from '#lib/board/model/state'
 import { viewBoard } from '#lib/board/view/view'
+import { inLanguage } from '#lib/translation/catalogs'
 import { act, by, type CommandDraft, discussingTea, site, withTopics } from '#tests/unit/board/boards'
 
 const [bo, mo] = [by('bo'), by('mo')]
@@ -54,6 +55,9 @@ it('deletes texts if wanted, except anonymous ones, since that would reveal the 
   expect(said(dogs)).toEqual(['Tea', 'Naps Short ones', 'Cats Big ones', 'Dogs Big ones'])
   const back = 'Taken back by its author'
   expect(said(left)).toEqual([back, back, 'Cats Big ones', 'Dogs Big ones'])
+  // The draft of the notes takes the stored title.
+  const german = inLanguage('de-DE', () => act(dogs, site, { ...forgetBo, words: true, copies: ['tea'] }))
+  expect(said(german)[0]).toMatch(/zurückge/i)
   // Anonymous topics look the same before and after their author leaves.
   for (const kind of ['public', 'participant', 'moderator'] as const)
     for (const id of ['cats', 'dogs']) {
