@@ -1,8 +1,16 @@
 'use client'
 
-import { type FormEvent, type ReactNode, startTransition, useSyncExternalStore } from 'react'
+import {
+  type FormEvent,
+  type ReactNode,
+  startTransition,
+  useEffect,
+  useRef,
+  useState,
+  useSyncExternalStore,
+} from 'react'
 import { ErrorSummary } from '#components/organize/error-summary.tsx'
-import type { FormAction } from '#components/organize/form-state.ts'
+import { type FormAction, formValues, initialFormState } from '#components/organize/form-state.ts'
 import { PictureField } from '#components/organize/picture-field.tsx'
 import { useForm } from '#components/organize/use-form.ts'
 import { AccentColorField } from '#components/site/accent-color-field.tsx'
@@ -13,15 +21,32 @@ import { Notice } from '#components/ui/notice.tsx'
 import { SubmitButton } from '#components/ui/submit-button.tsx'
 import { tRich } from '#components/ui/t-rich.ts'
 import { currentZoneName } from '#lib/date-format'
-import { siteLanguage, suggestLanguage } from '#lib/language'
+import { defaultLanguage, languageOf, languages, siteLanguage, suggestLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
 
 const scope = 'welcome'
 const subscribeToNothing = () => () => undefined
 const browserZone = () => currentZoneName(Intl.DateTimeFormat().resolvedOptions().timeZone)
 
+// A switch of language mounts the whole page again. The new form starts with the values of this one.
+let formBeforeSwitch: HTMLFormElement | null = null
+
+const suggestedLanguage = () =>
+  siteLanguage() === defaultLanguage ? suggestLanguage(navigator.language) : siteLanguage()
+
+/** Switches the site to the form's language if its texts differ. If that fails, sending the form still sets the language. */
+function showInChosenLanguage(form: HTMLFormElement, chooseLanguage: FormAction): void {
+  const chosen = languageOf(formValues(new FormData(form)).language)
+  if (!formBeforeSwitch && languages[chosen].catalog === languages[siteLanguage()].catalog) return
+  formBeforeSwitch = form
+  const data = new FormData()
+  data.set('language', chosen)
+  startTransition(() => void chooseLanguage(initialFormState, data).catch(() => undefined))
+}
+
 type Props = {
   action: FormAction
+  chooseLanguage: FormAction
   name: string
   asksEmail: boolean
   backupFolder: string | null
@@ -29,12 +54,18 @@ type Props = {
 }
 
 /** The setup form for a new community. With a `backupFolder`, it warns that the sample community will be replaced. */
-export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zones }: Props): ReactNode {
+export function CommunitySetupForm({ action, chooseLanguage, name, asksEmail, backupFolder, zones }: Props): ReactNode {
   const timeZone = useSyncExternalStore(subscribeToNothing, browserZone, () => '')
-  const language = useSyncExternalStore(subscribeToNothing, () => suggestLanguage(navigator.language), siteLanguage)
+  const language = useSyncExternalStore(subscribeToNothing, suggestedLanguage, siteLanguage)
+  const [beforeSwitch] = useState(() => formBeforeSwitch && formValues(new FormData(formBeforeSwitch)))
+  const formRef = useRef<HTMLFormElement>(null)
+  useEffect(() => {
+    if (formRef.current && !formBeforeSwitch && language !== siteLanguage())
+      showInChosenLanguage(formRef.current, chooseLanguage)
+  }, [language, chooseLanguage])
   const { failure, submit, field, typed } = useForm(action, {
     scope,
-    defaults: ({ values }) => ({ name, timeZone, language, ...values }),
+    defaults: ({ values }) => ({ name, timeZone, language, ...beforeSwitch, ...values }),
   })
   // Submit by hand, or React would reset the form, and an error in another field would lose the chosen logo.
   const submitWithoutReset = (event: FormEvent<HTMLFormElement>) => {
@@ -43,8 +74,14 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
     startTransition(() => submit(form))
   }
   return (
-    <form action={submit} onSubmit={submitWithoutReset} className="grid gap-5">
+    <form ref={formRef} action={submit} onSubmit={submitWithoutReset} className="grid gap-5">
       <ErrorSummary failure={failure} scope={scope} />
+      <LanguageField
+        key={language}
+        {...field('language')}
+        autoFocus={beforeSwitch !== null}
+        onChange={({ target }) => target.form && showInChosenLanguage(target.form, chooseLanguage)}
+      />
       <TextInput {...field('name')} label={t('Community name')} autoComplete="off" required />
       <TextInput
         {...field('tagline')}
@@ -68,7 +105,7 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
         name="isContact"
         label={t('Use my email as the contact address')}
         hint={t('Replies to our emails go there. It’s shown on every page.')}
-        defaultChecked={!failure || typed.isContact === 'on'}
+        defaultChecked={!(failure || beforeSwitch) || typed.isContact === 'on'}
       />
       <AutocompleteInput
         key={timeZone}
@@ -78,7 +115,6 @@ export function CommunitySetupForm({ action, name, asksEmail, backupFolder, zone
         options={zones}
         required
       />
-      <LanguageField key={language} {...field('language')} />
       <PictureField name="logo" scope={scope} label={t('Logo')} optional errors={failure?.fields?.logo} />
       <AccentColorField {...field('accent')} />
       {backupFolder ? (

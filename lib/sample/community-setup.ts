@@ -5,7 +5,7 @@ import { db, readDatabaseTime, type Tx, transaction } from '#lib/db/client'
 import { Prisma } from '#lib/db/generated/client'
 import { loadSiteLanguage } from '#lib/db/site-language'
 import { env } from '#lib/env'
-import { defaultLanguage, languages } from '#lib/language'
+import { defaultLanguage, type Language, languages } from '#lib/language'
 import { log } from '#lib/log'
 import {
   createSession,
@@ -21,6 +21,7 @@ import { convertLogo } from '#lib/site/queries-logo'
 import { customAccentOf } from '#lib/site/rules-accent-color'
 import { readSite, saveLogo } from '#lib/site/store'
 import { switchDefaultTexts } from '#lib/site/switch-default-texts'
+import { defaultSite } from '#lib/site/view'
 import { t } from '#lib/translation/t'
 import { createEmptySite } from './empty-site.ts'
 import type { NewCommunity } from './schema.ts'
@@ -54,8 +55,25 @@ export async function getSetupFormData(actor: Actor, local: boolean, tx: Tx = db
     )
   const organizer = isOrganizer(actor) ? actor : null
   return organizer || local
-    ? ok({ organizer, backupFolder: null, name })
+    ? ok({ organizer, backupFolder: null, name: name === defaultSite.name ? '' : name })
     : organizersOnly(t('Only organizers can set up this site.'))
+}
+
+/** Switches the language of a site that isn't set up yet, so that the setup form and its errors are in that language. */
+export async function chooseSetupLanguage(actor: Actor, language: Language, local: boolean): Promise<Result<null>> {
+  const chosen = await transaction(async (tx) => {
+    await lockFirstOrganizerCreation(tx)
+    const welcome = await getSetupFormData(actor, local, tx)
+    if (!welcome.ok) return welcome
+    await createEmptySite(tx, defaultSite.name)
+    await switchDefaultTexts(tx, language)
+    await tx.site.updateMany({
+      data: { language, hourCycle: languages[language].hourCycle, revision: { increment: 1 } },
+    })
+    return ok(null)
+  })
+  await loadSiteLanguage()
+  return chosen
 }
 
 /**

@@ -14,7 +14,7 @@ import { hydrated, test } from '#tests/support/browser'
 import { Findings, textsOfHtml } from '#tests/support/find-english'
 import { makeContentGreek, toGreek } from '#tests/support/greek-content'
 import { knowSite } from '#tests/support/known'
-import { sidewaysFindings } from '#tests/support/looks'
+import { brokenWordFindings, sidewaysFindings } from '#tests/support/looks'
 import { OwnSite } from '#tests/support/own-site'
 import { addressesFor, type Known, type Looker } from '#tests/support/pages'
 import { mailsTo } from '#tests/support/site'
@@ -195,6 +195,7 @@ async function checkStates(page: Page, looker: Looker, states: State[], findings
         looker,
         overflows.map((problem) => `${name} ${problem}`),
       )
+      findings.add(place, await brokenWordFindings(page))
       await renderMenus(page)
       // A board gets its code when it is first opened.
       const { rows } = await db.query<{ joinCode: string | null }>('SELECT "joinCode" FROM "Board"')
@@ -258,11 +259,18 @@ test('a German browser starts a German site, whose guests load one catalog and c
   await page.goto(paths.home())
   await page.getByRole('link', { name: 'Start your own community' }).first().click()
   await expect(page.locator('select[name=language] option:checked')).toHaveText(/^Deutsch/)
-  await page.getByLabel('Community name').fill('Teerunde')
+  await page.getByLabel('Name der Gruppe').fill('Teerunde')
+  await page.locator('[name=isContact]').uncheck()
+  await page.getByLabel('Sprache').selectOption('en-US')
+  await expect(page.getByLabel('Community name')).toHaveValue('Teerunde')
   await page.getByLabel('What you’re about').fill('Tee und Fragen.')
   await page.getByLabel('Your name').fill('Tara Rao')
   await page.getByRole('main').getByLabel('Your email').fill('tara@example.org')
-  await page.getByRole('button', { name: 'Start my community' }).click()
+  await page.getByLabel('Language').selectOption('de-DE')
+  await expect(page.getByLabel('Sprache')).toBeFocused()
+  await expect(page.locator('[name=isContact]')).not.toBeChecked()
+  await page.getByLabel('Dein Name').press('Enter')
+  await expect(page).toHaveURL(paths.organize())
   await expect(page.locator('html')).toHaveAttribute('lang', 'de-DE')
   await page.context().close()
 

@@ -177,3 +177,22 @@ export async function sidewaysFindings(page: Page): Promise<string[]> {
   })
   return scrollWidth > clientWidth ? [`scrolls sideways by ${scrollWidth - clientWidth} px`] : []
 }
+
+/** The words on buttons and in menus that are broken over two lines, because their box is too narrow. */
+export function brokenWordFindings(page: Page): Promise<string[]> {
+  return page.locator('.button, nav a, th').evaluateAll((controls) =>
+    controls.flatMap((control) => {
+      const broken: string[] = []
+      const texts = document.createTreeWalker(control, NodeFilter.SHOW_TEXT)
+      for (let text = texts.nextNode(); text; text = texts.nextNode())
+        for (const { 0: word, index } of (text.textContent ?? '').matchAll(/\p{sc=Latin}+/gu)) {
+          const range = new Range()
+          range.setStart(text, index)
+          range.setEnd(text, index + word.length)
+          const lines = new Set([...range.getClientRects()].map(({ top }) => Math.round(top)))
+          if (lines.size > 1 && text.parentElement?.checkVisibility()) broken.push(`breaks the word “${word}”`)
+        }
+      return broken
+    }),
+  )
+}

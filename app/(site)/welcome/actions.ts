@@ -9,11 +9,12 @@ import { sessionCookieSeconds } from '#lib/auth/session-length'
 import { cookieName } from '#lib/http/cookies'
 import { parse } from '#lib/http/handler/parse-with-schema'
 import { requireLocalRequest } from '#lib/http/require-local-request'
-import { runActionWithFile } from '#lib/http/run-server-action'
+import { runAction, runActionWithFile } from '#lib/http/run-server-action'
 import { paths } from '#lib/paths'
-import { setUpCommunity } from '#lib/sample/community-setup'
+import { chooseSetupLanguage, setUpCommunity } from '#lib/sample/community-setup'
 import { newCommunity } from '#lib/sample/schema'
 import { readUploadedPicture } from '#lib/site/pictures/queries'
+import { language } from '#lib/site/schema'
 
 /** Creates the community, signs in its first organizer if needed, and redirects to the Organize pages. */
 export async function start(_before: FormState, form: FormData): Promise<FormState> {
@@ -38,4 +39,14 @@ export async function start(_before: FormState, form: FormData): Promise<FormSta
   }
   refresh()
   redirect(paths.organize())
+}
+
+/** Shows the setup form in another language. */
+export async function chooseLanguage(_before: FormState, form: FormData): Promise<FormState> {
+  const chosen = await runAction(async (actor) => {
+    const input = parse(language, formValues(form).language)
+    return input.ok ? chooseSetupLanguage(actor, input.value, requireLocalRequest().ok) : input
+  })
+  refresh()
+  return { failure: chosen.ok ? null : chosen.failure, values: {} }
 }

@@ -10,7 +10,7 @@ import { requireLocalRequest } from '#lib/http/require-local-request'
 import { paths } from '#lib/paths'
 import { getSetupFormData } from '#lib/sample/community-setup'
 import { t } from '#lib/translation/t'
-import { start } from './actions.ts'
+import { chooseLanguage, start } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Start your community'), robots: { index: false } })
 
@@ -28,6 +28,7 @@ export default async function WelcomePage(): Promise<ReactNode> {
       <PageHeader title={t('Start your community')} lead={t('You can change all of this later.')} />
       <CommunitySetupForm
         action={start}
+        chooseLanguage={chooseLanguage}
         name={name}
         asksEmail={!organizer}
         backupFolder={backupFolder}

@@ -10,7 +10,7 @@ import { saveBackup } from '#lib/db/backup/save-and-rotate'
 import { db } from '#lib/db/client'
 import { newId } from '#lib/ids'
 import { sendTestMail } from '#lib/mail/commands'
-import { getSetupFormData, setUpCommunity } from '#lib/sample/community-setup'
+import { chooseSetupLanguage, getSetupFormData, setUpCommunity } from '#lib/sample/community-setup'
 import { scheduleUpcomingSampleEvents } from '#lib/sample/schedule-upcoming-events'
 import { seedEmptySite, seedSample } from '#lib/sample/seed'
 import { getSetupChecklist, hideSetupChecklist } from '#lib/sample/setup-checklist'
@@ -50,6 +50,18 @@ it('lets only the organizer set up a site in production, once', async () => {
   expect(await getSite(visitor)).toMatchObject({ name: 'Tea Chat', hosts: 'Tara', timeZone: 'Asia/Kolkata' })
   expect((await getSiteTexts(visitor)).format.markdown).toContain('Lean Coffee')
   expect(codeOf(await start(organizer, true))).toBe('already-started')
+})
+
+it('lets only the organizer switch the language of the setup form, and only before the setup', async () => {
+  const organizer = await aMember('Organizer', 'organizer')
+  for (const other of [visitor, await aMember('Sam')])
+    expect(codeOf(await chooseSetupLanguage(other, 'de-DE', false))).toBe('organizers-only')
+  valued(await chooseSetupLanguage(organizer, 'de-DE', false))
+  expect(await getSite(visitor)).toMatchObject({ language: 'de-DE', stage: 'empty' })
+  expect(valued(await getSetupFormData(organizer, false)).name).toBe('')
+  valued(await start(organizer, false))
+  expect((await getSiteTexts(visitor)).about.markdown).toContain('We meet to talk')
+  expect(codeOf(await chooseSetupLanguage(organizer, 'de-DE', true))).toBe('already-started')
 })
 
 it('makes the founder’s address the contact if they agree', async () => {

@@ -335,8 +335,9 @@ export const actionRows: Readonly<Record<string, Row>> = {
   },
   'organize/mail/actions.ts tryNow': { cells: organizersOnly },
   'organize/mail/actions.ts tryOut': { cells: organizersOnly },
-  // A valid form would replace the shared site. tests/integration/sample/welcome.test.ts checks who may send one.
+  // A valid form would replace the shared site. tests/integration/sample/community-setup.test.ts checks who may send one.
   '(site)/welcome/actions.ts start': { cells: 'invalid' },
+  '(site)/welcome/actions.ts chooseLanguage': { cells: 'invalid' },
   'organize/actions.ts hideChecklist': { cells: organizersOnly },
   'organize/settings/actions.ts saveSettings': { cells: organizersOnly, send: settings },
   'organize/settings/actions.ts changeLogo': { cells: organizersOnly.replace('done', 'no-logo') },
