@@ -3,6 +3,7 @@ import { showToast } from '#components/ui/toasts.ts'
 import type { TextRef } from '#lib/notes/rules-editor'
 import { maxPictureBytes, pictureTooLarge } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { useEditorAction } from './editor-actions.tsx'
 
 /** The accepted picture types. HEIC is left out, so that iPhones convert their photos to JPEG. */
@@ -42,7 +43,7 @@ export function usePictureUpload(text: TextRef, field: RefObject<HTMLTextAreaEle
     for (const picture of files) {
       const sent = picture.size > maxPictureBytes ? null : await send({ picture })
       if (sent?.ok) add(sent.value)
-      else setErrors((others) => [...others, `${picture.name}: ${sent?.failure.message ?? pictureTooLarge()}`])
+      else setErrors((others) => [...others, withLabel(picture.name, sent?.failure.message ?? pictureTooLarge())])
       setLeft((count) => count - 1)
     }
   }

@@ -7,14 +7,15 @@ import type { PictureView } from '#lib/site/pictures/rules'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
 import { JoinCallLink } from './join-call.tsx'
-import { splitPlaceLabel } from './place-name.ts'
+import { placeParts } from './place-name.ts'
 import { UploadedPicture } from './uploaded-picture.tsx'
 
-type Props = { event: { mode: EventMode; place: string | null }; words: string; map: boolean }
+type Props = { event: { mode: EventMode; place: string | null }; past?: boolean; hint?: string; map: boolean }
 
-/** An event's location beside an icon. `words` is the text to show, starting with the place. `map` adds a map link. */
-export function LocationRow({ event: { mode, place }, words, map }: Props): ReactNode {
-  const [name, separator, rest] = splitPlaceLabel(words, place)
+/** An event's location beside an icon. `hint` follows the place of an upcoming event. `map` adds a map link. */
+export function LocationRow({ event: { mode, place }, past = false, hint = '', map }: Props): ReactNode {
+  const [name, address] = placeParts({ mode, place }, past)
+  const rest = [address, !past && hint].filter(Boolean).join('. ')
   return (
     <div className="tile-row">
       <IconTile of={mode === 'online' ? Video : MapPin} />
@@ -22,7 +23,7 @@ export function LocationRow({ event: { mode, place }, words, map }: Props): Reac
         <strong>
           <bdi>{name}</bdi>
         </strong>
-        <span className="sr-only">{separator}</span>
+        <span className="sr-only">{rest && (address ? ', ' : '. ')}</span>
         <span>
           <bdi className="me-1 empty:hidden">{rest}</bdi>{' '}
           {place && map ? (

@@ -6,7 +6,7 @@ import { EmptyCupDrawing } from '#components/ui/empty-state.tsx'
 import { TextLink } from '#components/ui/text-link.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { freeSeatCount, seatsLeftLabel } from '#lib/events/seats/view'
-import { type EventView, formatShortPlace } from '#lib/events/view'
+import type { EventView } from '#lib/events/view'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
 import { directionOf } from '#lib/unicode'
@@ -38,7 +38,7 @@ export function NextEvent({
             <TextLink href={paths.event(event.slug)}>{event.title}</TextLink>
           </h2>
           <DateTimeRow event={event} readerZone={readerZone} />
-          <LocationRow event={event} words={formatShortPlace(event)} map={false} />
+          <LocationRow event={event} map={false} />
           <div className="next-event-foot">
             <p className="people-row">
               {showsAvatars ? <Avatars names={names} total={event.going} most={3} /> : null}

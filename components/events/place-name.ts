@@ -1,5 +1,5 @@
 import type { EventMode } from '#lib/events/schema'
-import { formatShortPlace } from '#lib/events/view'
+import { formatPastPlace, formatShortPlace } from '#lib/events/view'
 import { t } from '#lib/translation/t'
 
 /** A place up to its first comma. A house number stays with its street, as in "Av. Paulista, 1578 - Bela Vista". */
@@ -10,8 +10,14 @@ export function placeName({ mode, place }: { mode: EventMode; place: string | nu
   return formatShortPlace({ mode, place: place && venueNameOf(place) })
 }
 
-export function splitPlaceLabel(label: string, place: string | null): [name: string, separator: string, rest: string] {
-  const name = place === null ? t('Online') : venueNameOf(place)
-  const [, separator, rest] = (label.startsWith(name) && /^([,.] )(.+)$/s.exec(label.slice(name.length))) || []
-  return separator && rest ? [name, separator, rest] : [label, '', '']
+/** An event's place as its name and the rest: the address, and whether people can also join online. */
+export function placeParts(
+  { mode, place }: { mode: EventMode; place: string | null },
+  past: boolean,
+): [name: string, rest: string] {
+  if (mode === 'online' || !place) return [(past ? formatPastPlace : formatShortPlace)({ mode, place }), '']
+  const name = venueNameOf(place)
+  const address = place.slice(`${name}, `.length)
+  if (past || mode === 'in-person') return [name, address]
+  return [name, address ? formatShortPlace({ mode, place: address }) : t('or online')]
 }

@@ -8,6 +8,7 @@ import type { ImportOptions } from '#lib/import/schema'
 import type { Report, SetRow } from '#lib/import/view'
 import { perLanguage } from '#lib/language'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { CollapsibleList } from './new-and-skipped-item-lists.tsx'
 
 type Props = { options: ImportOptions; onChange: (part: ImportOptions) => void }
@@ -142,7 +143,9 @@ function SourceFields({ set, id, options: { from = [] }, onChange }: Props & { s
         <summary>
           <span className="min-w-0 wrap-anywhere">
             {set.facts
-              .map(({ fact, source }) => `${factNames()[fact]}: ${source ? labelOfSource(source) : fallbackOf(fact)}`)
+              .map(({ fact, source }) =>
+                withLabel(factNames()[fact], source ? labelOfSource(source) : fallbackOf(fact)),
+              )
               .join(' · ')}
           </span>
         </summary>
@@ -186,7 +189,7 @@ function SourceFields({ set, id, options: { from = [] }, onChange }: Props & { s
               >
                 {options.map(({ source, day }) => (
                   <option key={source} value={source}>
-                    {formatDay(new Date(day), 'UTC')}: {labelOfSource(source)}
+                    {withLabel(formatDay(new Date(day), 'UTC'), labelOfSource(source))}
                   </option>
                 ))}
               </Select>

@@ -10,6 +10,7 @@ import {
   type ReportItem,
 } from '#lib/import/view'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { formatNumber } from '#lib/wording'
 
 const ItemText = lazy(() => import('./imported-markdown-preview.tsx'))
@@ -20,7 +21,7 @@ export function CollapsibleList({ title, count, open = false, children }: Collap
   return (
     <details className="fold fold-head min-w-0" open={open}>
       <summary>
-        <strong>{count === undefined ? title : `${title}: ${formatNumber(count)}`}</strong>
+        <strong>{count === undefined ? title : withLabel(title, formatNumber(count))}</strong>
       </summary>
       <ul
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboards need the focus to scroll it

@@ -47,7 +47,7 @@ export function BoardPrivacyFields({ scope, record, typed, isPublished, mayPubli
         scope={scope}
         {...chathamHouseCheckbox()}
         defaultChecked={initial.chathamHouse}
-        hint={t('The board shows no names beside what was said, and we point out names in these notes.')}
+        hint={t('The board shows no names beside what was said. We warn you if we find a name in these notes.')}
       />
     </fieldset>
   )

@@ -2,6 +2,7 @@ import type { AuditRow, AuditSubject } from '#lib/events/schema-audit'
 import { perLanguage } from '#lib/language'
 import { isOfferState, offerStateNames } from '#lib/people/offers/view'
 import { t, tIn } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 
 type Act = AuditRow['act']
 
@@ -147,7 +148,13 @@ export function auditActionLabel({ act, detail, whom }: AuditRow): string {
   if (act === 'role-changed')
     return detail.role === 'organizer' ? tIn('audit log', 'made an organizer') : tIn('audit log', 'made a member again')
   if (act === 'moderator-chosen' || act === 'moderator-released')
-    return `${actionLabels()[act]}: ${whom ?? (detail.personId === null ? tIn('audit log', 'someone who had not signed in yet') : tIn('audit log', 'a deleted account'))}`
+    return withLabel(
+      actionLabels()[act],
+      whom ??
+        (detail.personId === null
+          ? tIn('audit log', 'someone who had not signed in yet')
+          : tIn('audit log', 'a deleted account')),
+    )
   if (act === 'event-role-assigned')
     return whom === null
       ? tIn('audit log', 'gave a role to a deleted account')
@@ -157,7 +164,7 @@ export function auditActionLabel({ act, detail, whom }: AuditRow): string {
       ? tIn('audit log', 'took a role from a deleted account')
       : tIn('audit log', 'took a role from {name}', { name: whom })
   if (act === 'guest-added' || act === 'guest-approved' || act === 'guest-removed')
-    return `${actionLabels()[act]}: ${whom ?? tIn('audit log', 'a deleted account')}`
+    return withLabel(actionLabels()[act], whom ?? tIn('audit log', 'a deleted account'))
   if (act === 'people-imported')
     return detail.agreed
       ? tIn('audit log', 'imported people ({count}) and stated that they agreed', { count: Number(detail.count) })

@@ -6,7 +6,7 @@ import { checkbox, id, label, optional, optionalBoolean, prose, revisionNumber }
 import { tField } from '#lib/translation/t'
 import type { EventMode } from './schema.ts'
 import { eventParams } from './schema-organizer-api.ts'
-import { formatShortPlace, placeLabel } from './view.ts'
+import { callLinkHint } from './view.ts'
 
 /** A place's directions and door code. Organizers edit both; only guests with a seat see the door code. */
 export type Venue = { directions: string; doorCode: string | null; revision: number }
@@ -19,19 +19,13 @@ export function mapUrl(place: string): string {
   return `https://www.google.com/maps/search/?${new URLSearchParams({ api: '1', query: place })}`
 }
 
-/**
- * The event's place as this viewer sees it. The label omits "We’ll email you the link" if the page already shows the
- * meeting link, or the viewer's RSVP has ended.
- */
-export function placeLabelForViewer(
-  event: { mode: EventMode; place: string | null; status: string },
-  past: boolean,
+/** Says that the link comes by email, unless the page already shows it, or the viewer's RSVP has ended. */
+export function callLinkHintForViewer(
+  event: { mode: EventMode; status: string },
   seat: { state: GuestState | undefined; access: EventAccess | null },
 ): string {
   const hasLeft = seat.state !== undefined && seat.state !== 'unconfirmed' && !isActiveRsvp(seat.state)
-  return !past && (seat.access?.joinUrl || hasLeft)
-    ? formatShortPlace(event)
-    : placeLabel(event, past, seat.state === 'going')
+  return seat.access?.joinUrl || hasLeft ? '' : callLinkHint(event, seat.state === 'going')
 }
 
 /** The form for the directions, door code and photo of an event's place. `id` is the event's id. */

@@ -11,6 +11,7 @@ import { getSite } from '#lib/site/queries'
 import { webhookBody } from '#lib/site/webhooks/rules'
 import { addDeliveries } from '#lib/site/webhooks/store'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { eventUrl } from './queries-calendar.ts'
 import { findEvent, findRsvpForWebhook } from './store.ts'
 import { readEvent } from './store-read.ts'
@@ -62,12 +63,12 @@ export async function queueWebhookDeliveries({
       const summary = detail ? t('Someone changed their RSVP') : rsvpHeadlines()[state]
       const { personId, mode, plusOnes } = rsvp
       const change = { id: subjectId, personId, status, state, mode, plusOnes }
-      return [{ event, rsvp: change }, `${summary}: ${page.title}\n${seatsTakenLabel(page)}\n${event.url}`]
+      return [{ event, rsvp: change }, `${withLabel(summary, page.title)}\n${seatsTakenLabel(page)}\n${event.url}`]
     }
     const times = { ...page, startsAt: new Date(page.startsAt), endsAt: new Date(page.endsAt) }
     const headline =
       kind === 'event.published' ? t('New event') : page.status === 'cancelled' ? t('Canceled') : t('Updated')
-    return [{ event }, `${headline}: ${page.title}\n${formatEventTime(times, hourCycle)}\n${event.url}`]
+    return [{ event }, `${withLabel(headline, page.title)}\n${formatEventTime(times, hourCycle)}\n${event.url}`]
   })()
   const body = webhookBody(kind, at, data, text)
   await transaction((tx) => addDeliveries(tx, { messageId, kind, body }))

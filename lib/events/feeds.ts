@@ -10,6 +10,7 @@ import { excerptOf } from '#lib/markdown/excerpt'
 import { findCalendarOwner } from '#lib/people/personal-calendar-url'
 import { getSite, siteNameWithSampleSuffix } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { personalMeetingUrlOf } from './meeting-links.ts'
 import { calendarDescriptionOf, calendarOrganizerOf, eventUrl, toCalendarEntry } from './queries-calendar.ts'
 import { joinDetailsOf, meetingUrlOf, withOnlyPlaceOrMeetingLink } from './rules.ts'
@@ -70,7 +71,7 @@ function personalFeedEntryOf(event: OwnEvent, community: string): FeedEvent {
     return feedEntryOf(event, community, {
       sequence,
       tentative: true,
-      title: `${waits.label}: ${event.title}`,
+      title: withLabel(waits.label, event.title),
       first: [waits.text],
     })
   const joinUrl =

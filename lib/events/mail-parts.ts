@@ -11,6 +11,7 @@ import { paths } from '#lib/paths'
 import { importedListFooter } from '#lib/people/subscriptions/rules'
 import { getSite, type SiteView } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { storeEventUids } from './calendar-uids.ts'
 import { directionsAndQrCodeBlocks } from './mail-venue.ts'
 import { personalMeetingUrlOf } from './meeting-links.ts'
@@ -88,7 +89,7 @@ export async function readEventCard(tx: Tx, id: string, site: Pick<SiteView, 'ho
 export const isOver = (event: { overAt: Date }): boolean => event.overAt <= new Date()
 
 export function eventMailSubjectOf(news: string, event: { title: string }): string {
-  return `${news}: ${isolateBidi(event.title)}`
+  return withLabel(news, isolateBidi(event.title))
 }
 
 /** Says why a guest gets an email. An imported RSVP names its source, since the guest may not know this site. */

@@ -95,21 +95,26 @@ export function formatShortPlace({ mode, place }: { mode: EventMode; place: stri
   return mode === 'online' || !place ? t('Online') : t('{place}, or online', { place })
 }
 
-/**
- * Where an event takes place, as text. If it is online, the text says that the link comes by email, but never shows the
- * link. Pass `going` for a guest with a seat.
- */
+/** Where a past event took place. */
+export function formatPastPlace({ mode, place }: { mode: EventMode; place: string | null }): string {
+  return mode === 'online' ? t('Online') : place || t('In person (place not recorded)')
+}
+
+/** Says that the link to an upcoming event's call comes by email; empty if none comes. Pass `going` for a guest with a seat. */
+export function callLinkHint({ mode, status }: { mode: EventMode; status: string }, going: boolean): string {
+  if (mode === 'in-person' || status === 'cancelled') return ''
+  return going ? t('The link comes by email.') : t('We’ll email you the link.')
+}
+
+/** Where an event takes place, as text. It never has the link to the call. */
 export function placeLabel(
   event: { mode: EventMode; place: string | null; status: string },
   past: boolean,
   going = false,
 ): string {
-  const place = event.place ?? (event.mode === 'in-person' ? t('In person') : '')
-  if (past) return event.mode === 'online' ? t('Online') : event.place ? place : t('In person (place not recorded)')
-  if (event.mode === 'in-person') return place
-  if (event.status === 'cancelled') return event.mode === 'online' ? t('Online') : t('{place}, or online', { place })
-  const link = going ? t('The link comes by email.') : t('We’ll email you the link.')
-  return `${event.mode === 'online' ? t('Online') : t('{place}, or online', { place })}. ${link}`
+  return past
+    ? formatPastPlace(event)
+    : [formatShortPlace(event), callLinkHint(event, going)].filter(Boolean).join('. ')
 }
 
 export function toEventView(event: EventPageView): EventView {

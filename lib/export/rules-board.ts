@@ -6,6 +6,7 @@ import { escapeMarkdown } from '#lib/markdown/escape'
 import { buildNotesDraftMarkdown, type DraftTopic } from '#lib/notes/rules'
 import { draftHeadingOf } from '#lib/notes/rules-headings'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { toSpreadsheetSafeCsv } from './rules-csv.ts'
 import type { BoardCopy, TopicCopy } from './schema.ts'
 
@@ -155,7 +156,8 @@ function tableNamesMarkdownOf(topics: readonly TopicCopy[]): string {
   const named = topics.filter(({ tableName }) => tableName).toSorted((a, b) => (a.table ?? 0) - (b.table ?? 0))
   const items = new Set(
     named.map(
-      ({ table = 0, tableName = '' }) => `- ${t('Table {number}', { number: table })}: ${escapeMarkdown(tableName)}\n`,
+      ({ table = 0, tableName = '' }) =>
+        `- ${withLabel(t('Table {number}', { number: table }), escapeMarkdown(tableName))}\n`,
     ),
   )
   return items.size > 0 ? `\n${[...items].join('')}` : ''

@@ -8,6 +8,7 @@ import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { findTranslatedProblems, longHealthTimeoutMs, readHealthMeasurements } from './queries.ts'
 import { canEmailOrganizers } from './rules.ts'
 import { markProblemReported, saveHealthProblems } from './store.ts'
@@ -44,7 +45,7 @@ export const alertMails: Pick<MailTemplates, 'site-problem'> = {
     if (!problem) return null
     const site = await getSite(visitor)
     return renderMail(
-      `${problem.title}: ${isolateBidi(site.name)}`,
+      withLabel(problem.title, isolateBidi(site.name)),
       site,
       [
         { text: `${problem.title}. ${problem.advice}` },

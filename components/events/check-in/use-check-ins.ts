@@ -10,6 +10,7 @@ import {
 import { newId } from '#lib/ids'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 
 /** How often to poll for other hosts' check-ins, and to retry unsaved ones. */
 const syncIntervalMs = 5_000
@@ -96,7 +97,7 @@ export function useCheckIns(eventId: string, initialGuests: readonly CheckInGues
         if (answer.status === 401) return
         if (!answer.ok) {
           const { code, detail = t('That check-in wasn’t saved.') } = (await answer.json()) as Problem
-          setRefused('name' in checkIn ? `${checkIn.name}: ${detail}` : detail)
+          setRefused('name' in checkIn ? withLabel(checkIn.name, detail) : detail)
           // The person who is signed in now is not allowed to check guests in. Keep the queue, to send it later.
           if (code === 'organizers-only') return
         } else if ('personId' in checkIn) setGuests((all) => withPendingCheckIns(all, [checkIn]))

@@ -10,6 +10,7 @@ import { readPayloadsOfDroppedMails } from '#lib/mail/store-unsent'
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { joinWithAnd } from '#lib/wording'
 import { roleMailTexts } from './mail-texts.ts'
 import { eventRoles, unfilledRoleCountsOf } from './rules.ts'
@@ -29,7 +30,7 @@ async function readEventRolesSummary(eventId: string) {
     const names = held.map(({ name, email, waits }) =>
       waits ? t('{name} (not accepted yet)', { name: isolateBidi(name || email) }) : isolateBidi(name || email),
     )
-    return names.length > 0 ? [`${roleNames()[role][names.length === 1 ? 'one' : 'many']}: ${names.join(', ')}`] : []
+    return names.length > 0 ? [withLabel(roleNames()[role][names.length === 1 ? 'one' : 'many'], names.join(', '))] : []
   })
   const who = [...lines, ...(needed ? [t('Still needed: {roles}', { roles: needed })] : [])].join('\n')
   const hostWaits = holders.some(({ role, waits }) => role === 'host' && waits)

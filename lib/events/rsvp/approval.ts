@@ -11,6 +11,7 @@ import { paths } from '#lib/paths'
 import { listOrganizerEmails } from '#lib/people/store-manage-people'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 
 /** RSVPs that arrive within this many ms are reported in one email. */
 const batchWindowMs = 10 * 60_000
@@ -48,7 +49,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
     )
     if (others.length === 0)
       return renderMail(
-        `${subject}: ${isolateBidi(first.title)}`,
+        withLabel(subject, isolateBidi(first.title)),
         site,
         [{ text }, { link: { label: t('Review and approve'), url: guestListUrl(first.id) } }],
         organizerFooter(),
@@ -59,7 +60,7 @@ export const approvalMails: Pick<MailTemplates, 'approval-needed'> = {
       [
         { text },
         ...[first, ...others].map(({ id, title, count }) => ({
-          text: `${isolateBidi(title)}: ${rsvpCountText(count)}.`,
+          text: `${withLabel(isolateBidi(title), rsvpCountText(count))}.`,
           links: [{ label: t('Review and approve'), url: guestListUrl(id) }],
         })),
       ],

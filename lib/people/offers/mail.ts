@@ -6,6 +6,7 @@ import { isolateBidi, organizerFooter, renderMail } from '#lib/mail/render-html-
 import { paths } from '#lib/paths'
 import { getSite } from '#lib/site/queries'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { offerConfirmationExpiryOf, offerTokenScope } from './rules.ts'
 import { countNewOffers, findOffer, findOfferMessage } from './store.ts'
 import { offerEmailTextsOf } from './view-email-texts.ts'
@@ -19,7 +20,7 @@ export const offerMails: Pick<MailTemplates, 'offer-request' | 'offer-arrived' |
     const token = makeToken(offer.id, offerConfirmationExpiryOf(offer.createdAt), offerTokenScope(offer))
     const texts = offerEmailTextsOf(offer)
     return renderMail(
-      `${texts.confirmSubject}: ${isolateBidi(site.name)}`,
+      withLabel(texts.confirmSubject, isolateBidi(site.name)),
       site,
       [
         { text: texts.confirm },

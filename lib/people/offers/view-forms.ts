@@ -193,7 +193,7 @@ export function offerSummaryOf(kind: OfferKind, answers: Record<string, string>)
   const facts = [
     venue,
     city,
-    capacity && t('{capacity} people', { capacity }),
+    capacity && t('{count, plural, one {# person} other {# people}}', { count: Number(capacity) }),
     from && t('free from {date}', { date: shortDay(from) }),
     until && (from ? t('until {date}', { date: shortDay(until) }) : t('free until {date}', { date: shortDay(until) })),
     stepFree && tIn('stairs', 'no steps'),

@@ -4,13 +4,15 @@ import { expect, it } from 'vitest'
 import { DateTimeRow } from '#components/events/event-date-time.tsx'
 import { EventHostsAndGuests } from '#components/events/event-hosts-and-guests.tsx'
 import { LaterEvents } from '#components/events/later-events.tsx'
+import { LocationRow } from '#components/events/location-and-directions.tsx'
 import { NextEvent } from '#components/events/next-event.tsx'
 import { PastEvents } from '#components/events/past-events.tsx'
-import { placeName, splitPlaceLabel } from '#components/events/place-name.ts'
+import { placeName } from '#components/events/place-name.ts'
 import { TopicsSoFar, type TopicsView } from '#components/events/topics-so-far.tsx'
 import type { TopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { type EventView, missingNotesText } from '#lib/events/view'
 import type { SiteView } from '#lib/site/view'
+import { inLanguage } from '#lib/translation/catalogs'
 
 const day = 24 * 3600_000
 const cover = { url: '/pictures/1', alt: 'Cups', width: 160, height: 90 }
@@ -105,17 +107,30 @@ it('writes the day above the time, also across midnight and without a time', () 
   expect(when({ hasTime: false })).toContain('>Time not recorded<')
 })
 
+const locationParts = (mode: EventView['mode'], place: string | null, more = {}) =>
+  [
+    ...html(createElement(LocationRow, { event: { mode, place }, map: false, ...more })).matchAll(
+      /<(?:bdi|span class="sr-only")[^>]*>([^<]*)/g,
+    ),
+  ].map(([, text]) => text)
+
 it.each([
-  ['St. Mary’s Hall, 1 Pine St', 'St. Mary’s Hall, 1 Pine St', ['St. Mary’s Hall', ', ', '1 Pine St']],
-  ['Av. Paulista, 1578', 'Av. Paulista, 1578', ['Av. Paulista, 1578', '', '']],
-  ['Calle Mayor, 5, Madrid', 'Calle Mayor, 5, Madrid', ['Calle Mayor, 5', ', ', 'Madrid']],
-  ['Back room', 'Back room', ['Back room', '', '']],
-  ['Back room, or online', 'Back room', ['Back room', ', ', 'or online']],
-  ['Online. We’ll email you the link.', null, ['Online', '. ', 'We’ll email you the link.']],
-  ['In person (place not recorded)', null, ['In person (place not recorded)', '', '']],
-])('sets the name of the place apart in “%s”', (words, place, parts) =>
-  expect(splitPlaceLabel(words, place)).toEqual(parts),
+  ['in-person', 'St. Mary’s Hall, 1 Pine St', {}, ['St. Mary’s Hall', ', ', '1 Pine St']],
+  ['in-person', 'Av. Paulista, 1578', {}, ['Av. Paulista, 1578', '', '']],
+  ['in-person', 'Calle Mayor, 5, Madrid', {}, ['Calle Mayor, 5', ', ', 'Madrid']],
+  ['in-person', 'Back room', {}, ['Back room', '', '']],
+  ['hybrid', 'Back room', {}, ['Back room', ', ', 'or online']],
+  ['hybrid', 'Hall, 1 Pine St', { hint: 'Soon.' }, ['Hall', ', ', '1 Pine St, or online. Soon.']],
+  ['hybrid', 'Hall, 1 Pine St', { hint: 'Soon.', past: true }, ['Hall', ', ', '1 Pine St']],
+  ['online', null, { hint: 'We’ll email you the link.' }, ['Online', '. ', 'We’ll email you the link.']],
+  ['in-person', null, { past: true }, ['In person (place not recorded)', '', '']],
+] as const)('sets the name of the place apart: %s, %s, %o', (mode, place, more, parts) =>
+  expect(locationParts(mode, place, more)).toEqual(parts),
 )
+
+it('sets the name of the place apart in a language that has no comma before “or”', () => {
+  expect(inLanguage('de-DE', () => locationParts('hybrid', 'Keller'))).toEqual(['Keller', ', ', 'oder online'])
+})
 
 it('names a place without its address on a card', () => {
   expect(placeName({ mode: 'hybrid', place: 'Roasters, 1 Pine St' })).toBe('Roasters, or online')

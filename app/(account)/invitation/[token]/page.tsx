@@ -22,7 +22,7 @@ import { getCarryOverTopicTitles } from '#lib/board/queries-carry-over'
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { getInvitation } from '#lib/events/announcements/invitation'
 import { getJoinOption } from '#lib/events/meeting-links'
-import { formatShortPlace, isPast } from '#lib/events/view'
+import { isPast } from '#lib/events/view'
 import { statusOf } from '#lib/http/handler/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { getPreviousEventHighlights } from '#lib/notes/queries-highlights'
@@ -68,7 +68,7 @@ export default async function InvitationPage({
         facts={
           <>
             <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-            <LocationRow event={event} words={formatShortPlace(event)} map={!over} />
+            <LocationRow event={event} map={!over} />
           </>
         }
         people={<EventHostsAndGuests event={event} site={site} gathering={gathering} past={past} />}

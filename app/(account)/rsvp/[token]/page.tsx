@@ -15,14 +15,14 @@ import { currentActor, currentFormDraft } from '#lib/auth/current-request'
 import { getPublicTopicsOfEvent } from '#lib/board/queries'
 import { getCarryOverTopicsForRsvp } from '#lib/board/queries-carry-over'
 import { env } from '#lib/env'
-import { placeLabelForViewer } from '#lib/events/api-venue'
+import { callLinkHintForViewer } from '#lib/events/api-venue'
 import { isOnWaitlist } from '#lib/events/guests/rules'
 import { getJoinOption } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getAddToCalendarLinks, getRsvpLinkPageData } from '#lib/events/queries'
 import { reminderTime } from '#lib/events/reminders/rules'
 import { getDirections, getJoinDetailsByRsvpLink } from '#lib/events/venue'
-import { formatShortPlace, isPast, withViewerAttendanceMode } from '#lib/events/view'
+import { isPast, withViewerAttendanceMode } from '#lib/events/view'
 import { statusOf } from '#lib/http/handler/problem-response'
 import { setTokenPagePrivacyHeaders } from '#lib/http/request-context'
 import { newId } from '#lib/ids'
@@ -64,7 +64,7 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
     <Page width="narrow">
       <RsvpHeader kicker={t('Your RSVP')} event={event}>
         <DateTimeRow event={event} past={past} readerZone={timeZoneOfActor(actor)} />
-        {confirmed ? null : <LocationRow event={event} words={formatShortPlace(event)} map={false} />}
+        {confirmed ? null : <LocationRow event={event} map={false} />}
       </RsvpHeader>
       <RsvpLinkCard
         token={token}
@@ -102,7 +102,8 @@ export default async function RsvpPage({ params, searchParams }: PageProps<'/rsv
         <div className="mt-8 grid gap-6">
           <LocationRow
             event={attended}
-            words={placeLabelForViewer(attended, past, { state, access })}
+            past={past}
+            hint={callLinkHintForViewer(attended, { state, access })}
             map={!past && event.status === 'published'}
           />
           <LabeledDetailsList

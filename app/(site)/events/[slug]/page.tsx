@@ -35,7 +35,7 @@ import { currentActor, currentCookies, currentFormDraft, currentSentForm } from 
 import { getTopicsAndGuests } from '#lib/board/queries-topics-and-guests'
 import { env } from '#lib/env'
 import { getRsvpFromInvitationCookie } from '#lib/events/announcements/invitation'
-import { placeLabelForViewer } from '#lib/events/api-venue'
+import { callLinkHintForViewer } from '#lib/events/api-venue'
 import { getJoinOption, getMyMeetingLinkPath } from '#lib/events/meeting-links'
 import { getVenuePhoto } from '#lib/events/pictures/queries'
 import { getEvent, getEventWithGuestCounts, getMyRsvpLink } from '#lib/events/queries'
@@ -224,7 +224,8 @@ export default async function EventPage({ params, searchParams }: Props): Promis
             </DateTimeRow>
             <LocationRow
               event={withViewerAttendanceMode(event)}
-              words={placeLabelForViewer(withViewerAttendanceMode(event), past, {
+              past={past}
+              hint={callLinkHintForViewer(withViewerAttendanceMode(event), {
                 state: (event.mine ?? remembered)?.state,
                 access,
               })}

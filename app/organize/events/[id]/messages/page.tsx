@@ -20,6 +20,7 @@ import { newId } from '#lib/ids'
 import { getFeedbackComments } from '#lib/notes/feedback'
 import { paths } from '#lib/paths'
 import { t } from '#lib/translation/t'
+import { withLabel } from '#lib/translation/with-label'
 import { remind } from './actions.ts'
 
 export const generateMetadata = (): Metadata => ({ title: t('Organize: emails to guests'), robots: { index: false } })
@@ -77,9 +78,7 @@ export default async function MessagesPage({
           </p>
           <ul>
             {outdated.map(({ kind, count }) => (
-              <li key={kind}>
-                {mailKindLabel(kind)}: {count}
-              </li>
+              <li key={kind}>{withLabel(mailKindLabel(kind), count)}</li>
             ))}
           </ul>
         </Section>
