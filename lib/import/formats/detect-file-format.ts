@@ -1,20 +1,12 @@
-import { htmlFile, htmlStart, isHtmlPage } from '#lib/import/markdown/parse-into-sections'
+import { htmlFile, htmlStart } from '#lib/import/markdown/parse-into-sections'
 import { textFile } from '#lib/import/markdown/to-site-markdown'
-import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
-import { formatMegabytes, limits } from '#lib/import/view'
+import type { ReaderContext, TextKind } from '#lib/import/planned-item-types'
 import { t } from '#lib/translation/t'
-import { bookmarksStart, readBookmarks } from './bookmarks.ts'
+import { bookmarksStart, readBookmarks, readLinkJson, readOpml } from './bookmarks.ts'
 import { readCalendar } from './calendar.ts'
 import { readLinkTable } from './link-table.ts'
-import { readMarkdown } from './markdown.ts'
-import { readLinkJson, readOpml } from './opml-and-json-links.ts'
+import { type ReadResult, readMarkdown } from './markdown.ts'
 import { readTrello } from './trello.ts'
-
-/**
- * The items of one file. `as` is the kind of text that the file was read as, such as `notes`: a guess, unless the
- * organizer chose it. `mayBePrivate` says that the file's links may not be meant for the public.
- */
-type ReadResult = { items: Item[]; as?: TextKind; mayBePrivate?: boolean }
 
 type Format = {
   extensions?: RegExp
@@ -49,25 +41,21 @@ const formats: readonly Format[] = [
       mayBePrivate: chosen !== 'links',
     }),
   },
-  { extensions: htmlFile, start: htmlStart, read: readMarkdownWithinSizeLimit },
-  { extensions: textFile, read: readMarkdownWithinSizeLimit },
-  { extensions: extensionlessTextFile, read: readMarkdownWithinSizeLimit },
+  { extensions: htmlFile, start: htmlStart, read: readMarkdown },
+  { extensions: textFile, read: readMarkdown },
+  { extensions: extensionlessTextFile, read: readMarkdown },
 ]
 
 export function hasKnownExtension(path: string): boolean {
-  return /\.xml$/i.test(path) || formats.some(({ extensions: endings }) => endings?.test(path))
+  return /\.xml$/i.test(path) || formats.some(({ extensions }) => extensions?.test(path))
 }
 
 export function formatOf(path: string, text: string): Format | undefined {
   const beginning = text.slice(0, 2000).trimStart()
-  return (
-    formats.find(({ start }) => start?.test(beginning)) ??
-    formats.find(({ extensions: endings }) => endings?.test(path))
-  )
+  return formats.find(({ start }) => start?.test(beginning)) ?? formats.find(({ extensions }) => extensions?.test(path))
 }
 
-export const isMarkdownOrText = (path: string, text: string): boolean =>
-  formatOf(path, text)?.read === readMarkdownWithinSizeLimit
+export const isMarkdownOrText = (path: string, text: string): boolean => formatOf(path, text)?.read === readMarkdown
 
 async function readTrelloOrLinkJson(text: string, reading: ReaderContext, chosen?: TextKind): Promise<ReadResult> {
   let json: unknown
@@ -76,16 +64,12 @@ async function readTrelloOrLinkJson(text: string, reading: ReaderContext, chosen
   } catch (error) {
     const { message } = error as SyntaxError
     const cause = message.replace(/ in JSON at .*|, (?:\.{3})?".*/s, '')
-    reading.warn(
-      lineOfError(text, message),
-      t('This isn’t valid JSON: {cause}. Correct it, or export it again.', { cause }),
-    )
+    const line = lineOfError(text, message)
+    reading.warn(line, t('This isn’t valid JSON: {cause}. Correct it, or export it again.', { cause }))
     return { items: [] }
   }
-  return {
-    items: (await readTrello(json, reading)) ?? (await readLinkJson(json, reading)),
-    mayBePrivate: chosen !== 'links',
-  }
+  const items = (await readTrello(json, reading)) ?? (await readLinkJson(json, reading))
+  return { items, mayBePrivate: chosen !== 'links' }
 }
 
 /** The line of a JSON syntax error. Node's message gives a position, or quotes ten characters on each side of it. */
@@ -97,15 +81,4 @@ function lineOfError(text: string, message: string): number | null {
   if (quoted) return lineAt(text.indexOf(quoted) + 10)
   // Not translated: Node's message.
   return message.includes('end of JSON') ? lineAt(text.length) : null
-}
-
-async function readMarkdownWithinSizeLimit(
-  text: string,
-  reading: ReaderContext,
-  chosen?: TextKind,
-): Promise<ReadResult> {
-  const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
-  if (text.length <= most) return readMarkdown(text, reading, chosen)
-  reading.warn(null, t('This text is over {size}. Split it, and import each part.', { size: formatMegabytes(most) }))
-  return { items: [] }
 }

@@ -2,8 +2,7 @@ import type { PlannedResource, ReaderContext } from '#lib/import/planned-item-ty
 import { yieldIfBusy } from '#lib/import/yield-to-event-loop'
 import { t } from '#lib/translation/t'
 import { readCsv } from './csv.ts'
-import { linkFields, linkFromFields, warnOfIgnoredFields } from './link-from-record.ts'
-import { resourceOf } from './link-to-resource.ts'
+import { linkFields, linkFromFields, noWebAddress, resourceOf, warnOfIgnoredFields } from './link-to-resource.ts'
 import { headerSearchRows, looksLikeEmail, maxBy, type Row } from './rules-table-rows.ts'
 
 const isUrl = (cell = '') => /^(?:https?:\/\/|www\.)[^\s"]+$/i.test(cell)
@@ -56,14 +55,11 @@ function detectLinkColumns(all: readonly Row[]): Table | null {
   const title = names.some((name) => linkFields.title.includes(name))
     ? -1
     : columns.find((column) => column !== url && isWorded(column))
-  const nameOf = (name: string, column: number) =>
-    column === url
-      ? 'url'
-      : column === title
-        ? 'title'
-        : name === 'url' || !name
-          ? t('column {column}', { column: column + 1 })
-          : name
+  const nameOf = (name: string, column: number) => {
+    if (column === url) return 'url'
+    if (column === title) return 'title'
+    return name === 'url' || !name ? t('column {column}', { column: column + 1 }) : name
+  }
   return { names: names.map(nameOf), rows, isOfPeople }
 }
 
@@ -87,12 +83,9 @@ export async function readLinkTable(
   isChosen: boolean,
 ): Promise<PlannedResource[]> {
   if (!isChosen && !(await isCsvOfLinks(text))) {
-    warn(
-      null,
-      /\w@\w/.test(text)
-        ? t('If this is a list of people, import it by itself, and say whether they agreed.')
-        : t('This table isn’t a list of links, and has no email addresses, so we left it out.'),
-    )
+    if (/\w@\w/.test(text))
+      warn(null, t('If this is a list of people, import it by itself, and say whether they agreed.'))
+    else warn(null, t('This table isn’t a list of links, and has no email addresses, so we left it out.'))
     return []
   }
   const read = await readCsv(text, isUrl)
@@ -101,18 +94,12 @@ export async function readLinkTable(
   const resources: PlannedResource[] = []
   for (const { line, cells } of rows) {
     await yieldIfBusy()
-    const link = linkFromFields(new Map(names.map((name, at) => [name, cells[at]])))
+    const link = linkFromFields(new Map(names.map((name, at) => [name, cells[at]])), { file, line })
     const url = link.url?.replace(/^(?=[\w-]+(?:\.[\w-]+)+(?:\/|$))/, 'https://')
-    if (url) resources.push(resourceOf({ ...link, url, file, line }))
-    else
-      warn(
-        line,
-        t('“{title}” has no web address, so we left it out.', { title: link.title || cells.find(Boolean) || '' }),
-      )
+    if (url) resources.push(resourceOf({ ...link, url }))
+    else warn(line, noWebAddress(link.title || cells.find(Boolean) || ''))
   }
-  warnOfIgnoredFields(
-    names.filter((_, at) => rows.some(({ cells }) => cells[at])),
-    warn,
-  )
+  const filled = names.filter((_, at) => rows.some(({ cells }) => cells[at]))
+  warnOfIgnoredFields(filled, warn)
   return resources
 }

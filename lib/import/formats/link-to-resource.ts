@@ -1,6 +1,8 @@
 import { unwrapUrl } from '#lib/import/calls/classify-video-call-url'
-import type { Origin, PlannedResource } from '#lib/import/planned-item-types'
+import { findYear } from '#lib/import/find-dates-and-times'
+import type { Origin, PlannedResource, ReaderContext } from '#lib/import/planned-item-types'
 import type { ResourceKind } from '#lib/resources/view'
+import { t } from '#lib/translation/t'
 
 const kindPatterns: readonly [RegExp, ResourceKind][] = [
   [/^(?:(?:recommended|e-?) ?)?books?$/i, 'book'],
@@ -22,18 +24,8 @@ const person = String.raw`\p{Lu}[\p{L}.'’-]*(?: \p{Lu}[\p{L}.'’-]*){1,2}`
 const byAuthor = new RegExp(`^(.{3,}) by (${person}(?:(?:,| and| &) ${person})*)$`, 'u')
 const commaAuthor = new RegExp(`^(.{3,}), (${person})$`, 'u')
 
-export type ListedLink = Origin & {
-  title: string
-  url?: string | undefined
-  description?: string | undefined
-  author?: string | undefined
-  year?: number | undefined
-  type?: ResourceKind | undefined
-  status?: PlannedResource['status']
-  folder?: string | undefined
-  /** The link's tags, including the headings above it. A heading such as "Books" sets the resource's kind instead. */
-  tags: readonly string[]
-}
+/** A link as a file lists it. Its tags include the headings above it. One such as "Books" sets the kind instead. */
+type ListedLink = Omit<PlannedResource, 'kind' | 'key' | 'description'> & { description?: string | undefined }
 
 /** Generic link words, such as "click here", that don't name their target. */
 // Not translated: words to look for.
@@ -88,4 +80,65 @@ export function resourceOf({ title: written, description = '', tags, ...listed }
     description,
     tags: tags.filter((tag) => !resourceKindOfHeading(tag) && !genericTag.test(tag)),
   }
+}
+
+/** The names that JSON, CSV and bookmark files use for each field of a link. */
+export const linkFields = {
+  url: ['url', 'link', 'href', 'uri', 'website', 'homepage'],
+  title: ['title', 'name', 'label', 'titel', 'titre', 'título'],
+  description: ['description', 'desc', 'summary', 'excerpt', 'extended', 'note', 'notes', 'comment', 'beschreibung'],
+  author: ['author', 'authors'],
+  year: ['year'],
+  tags: ['category', 'categories', 'tags', 'tag', 'topics', 'topic', 'keywords', 'folder'],
+  kind: ['kind', 'type'],
+  private: ['private', 'draft', 'hidden'],
+  public: ['shared', 'public', 'published', 'visibility'],
+}
+const knownFieldNames = new Set(Object.values(linkFields).flat())
+
+/** Builds a link from a record's fields, whose names must be in lower case. */
+export function linkFromFields(fields: ReadonlyMap<string, unknown>, origin: Origin): ListedLink {
+  const texts = (wanted: readonly string[]) =>
+    wanted.flatMap((name) => fields.get(name)).filter((text): text is string => typeof text === 'string' && text !== '')
+  const anyMatches = (answer: RegExp, wanted: readonly string[]) =>
+    wanted.some((name) => answer.test(String(fields.get(name) ?? '')))
+  const addresses = texts(linkFields.url)
+  const [named = ''] = texts(linkFields.title)
+  // Pinboard calls the title "description", and puts spaces between tags.
+  const isPinboard = !named && fields.has('extended')
+  const [title = '', description] = [...(isPinboard ? [] : [named]), ...texts(linkFields.description)]
+  const isPrivate =
+    anyMatches(/^(?!(?:no?|false|0)$)./i, linkFields.private) ||
+    anyMatches(/^(?:no?|false|0|private|hidden|unlisted)$/i, linkFields.public)
+  return {
+    ...origin,
+    title,
+    url: addresses.find((text) => /^https?:/i.test(text)) ?? addresses[0],
+    description,
+    author: texts(linkFields.author)[0],
+    year: findYear(String(fields.get('year') ?? '')),
+    type: texts(linkFields.kind).map(resourceKindOfHeading).find(Boolean),
+    tags: texts(linkFields.tags)
+      // Instapaper writes a JSON list into its CSV.
+      .map((tags) => (tags.startsWith('[') ? tags.replace(/[[\]"]/g, '') : tags))
+      .flatMap((tags) => tags.split(isPinboard ? /[\s,]+/ : /[,|;]/))
+      .map((tag) => tag.trim())
+      .filter(Boolean),
+    folder: texts(['folder'])[0],
+    status: isPrivate ? 'draft' : undefined,
+  }
+}
+
+export function warnOfIgnoredFields(names: Iterable<string>, warn: ReaderContext['warn']): void {
+  const others = [...names].filter((name) => name && !knownFieldNames.has(name))
+  const fields = others.slice(0, 12).join(', ')
+  if (fields) warn(null, t('A resource has no place for these fields, so we left them out: {fields}.', { fields }))
+}
+
+export const noWebAddress = (title: string) => t('“{title}” has no web address, so we left it out.', { title })
+
+/** Builds a resource from a link in nested folders, whose names become its tags. */
+export function resourceInFolders(link: ListedLink, folders: readonly string[]): PlannedResource {
+  const folder = folders.filter(Boolean).join(' / ') || undefined
+  return resourceOf({ ...link, folder, tags: [...folders, ...link.tags] })
 }

@@ -1,8 +1,14 @@
 import { localDateOf } from '#lib/dates'
 import { findDateInPath, findYear } from '#lib/import/find-dates-and-times'
-import { baseNameOf, type Document, parseDocument, sectionsIn } from '#lib/import/markdown/parse-into-sections'
+import {
+  baseNameOf,
+  type Document,
+  isHtmlPage,
+  parseDocument,
+  sectionsIn,
+} from '#lib/import/markdown/parse-into-sections'
 import type { Item, ReaderContext, TextKind } from '#lib/import/planned-item-types'
-import { textKindLabels } from '#lib/import/view'
+import { formatMegabytes, limits, textKindLabels } from '#lib/import/view'
 import { t } from '#lib/translation/t'
 import { readCommunityReadme, siteSectionOfHeading } from './community-readme.ts'
 import { readPage } from './library-page.ts'
@@ -95,11 +101,18 @@ const readers: Record<TextKind, (document: Document, meetings: Meetings) => Item
   topic: readTechnologyPage,
 }
 
-export async function readMarkdown(
-  text: string,
-  reading: ReaderContext,
-  chosen?: TextKind,
-): Promise<{ as: TextKind; items: Item[] }> {
+/**
+ * The items of one file. `as` is the kind of text that the file was read as, such as `notes`: a guess, unless the
+ * organizer chose it. `mayBePrivate` says that the file's links may not be meant for the public.
+ */
+export type ReadResult = { items: Item[]; as?: TextKind; mayBePrivate?: boolean }
+
+export async function readMarkdown(text: string, reading: ReaderContext, chosen?: TextKind): Promise<ReadResult> {
+  const most = isHtmlPage(reading.file, text) ? limits.htmlBytes : limits.markdownBytes
+  if (text.length > most) {
+    reading.warn(null, t('This text is over {size}. Split it, and import each part.', { size: formatMegabytes(most) }))
+    return { items: [] }
+  }
   const document = await parseDocument(text, reading, siteSectionOfHeading)
   const meetings = await findMeetings(document)
   const as = chosen ?? reading.decided.kind ?? guessTextKind(document, meetings)

@@ -1,4 +1,4 @@
-import { codePattern } from './to-standard-markdown.ts'
+import { codePattern, makeLineCounter } from './to-standard-markdown.ts'
 
 /** How each kind of comment opens and closes: HTML, Obsidian, Liquid, kramdown, MDX and Hugo, Jinja, CriticMarkup, link definitions. */
 const comments: readonly [RegExp, RegExp][] = [
@@ -24,7 +24,8 @@ export function removeHiddenContent(text: string, isHtml: boolean): { shown: str
   const next = new RegExp(isHtml ? openers : `${codePattern}|${openers}`, 'gim')
   const neverClosed = new Set<RegExp>()
   const lines: number[] = []
-  let [shown, from, line] = ['', 0, 1]
+  const lineAt = makeLineCounter(text)
+  let [shown, from] = ['', 0]
   for (let found = next.exec(text); found; found = next.exec(text)) {
     const { index, groups = {} } = found
     const closer = comments.find((_, at) => groups[`kind${at}`] !== undefined)?.[1]
@@ -39,11 +40,8 @@ export function removeHiddenContent(text: string, isHtml: boolean): { shown: str
     // line, the opening mark is more likely plain text.
     if (end === null && !/(?:^|\n)[ \t]*$/.test(text.slice(Math.max(0, index - 40), index))) continue
     end ??= text.length
-    const [before, breaks] = [text.slice(from, index), text.slice(index, end).replace(/[^\n]+/g, '')]
-    line += before.split('\n').length - 1
-    lines.push(line)
-    line += breaks.length
-    shown += before + breaks
+    lines.push(lineAt(index))
+    shown += text.slice(from, index) + text.slice(index, end).replace(/[^\n]+/g, '')
     from = next.lastIndex = end
   }
   return { shown: shown + text.slice(from), lines }

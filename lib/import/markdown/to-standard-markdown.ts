@@ -8,15 +8,25 @@ export const codePattern = [
   '(?<![\\\\`])(?<ticks>`{1,3})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)',
 ].join('|')
 
+/** Returns a function that gives the line of an offset in a text. Offsets must not decrease from call to call. */
+export function makeLineCounter(text: string, firstLine = 1): (offset: number) => number {
+  let [line, seen] = [firstLine, 0]
+  return (offset) => {
+    line += text.slice(seen, offset).split('\n').length - 1
+    seen = offset
+    return line
+  }
+}
+
 /** Applies `change` to the parts of a Markdown text that are not code, each with the number of its first line. */
 export function mapOutsideCode(markdown: string, change: (text: string, line: number) => string): string {
-  let [changed, from, line] = ['', 0, 1]
+  const lineAt = makeLineCounter(markdown)
+  let [changed, from] = ['', 0]
   for (const { 0: code, index } of markdown.matchAll(new RegExp(codePattern, 'gm'))) {
-    changed += change(markdown.slice(from, index), line) + code
-    line += markdown.slice(from, index + code.length).split('\n').length - 1
+    changed += change(markdown.slice(from, index), lineAt(from)) + code
     from = index + code.length
   }
-  return changed + change(markdown.slice(from), line)
+  return changed + change(markdown.slice(from), lineAt(from))
 }
 
 const lineBreaksOf = (text: string) => text.replace(/.+/g, '')
@@ -68,19 +78,14 @@ const internalLinkTag =
   /\{\{ ?["']([^"'\n]{1,300})["'] ?\| ?(?:relative_url|absolute_url|prepend: ?site\.\w+) ?\}\}|\{%-? ?(?:post_url|link) (\S{1,300}) ?-?%\}|\{\{[<%] ?(?:rel)?ref "([^"\n]{1,300})" ?[>%]\}\}|\{\{ ?site\.(?:base)?url ?\}\}/g
 
 /** Removes a site generator's template tags. A tag that stands for a URL is replaced with that URL. */
-export function withoutTemplateTags(written: string, firstLine: number, reading: ReaderContext): string {
+export function withoutTemplateTags(written: string, firstLine: number, { warn }: ReaderContext): string {
   const text = written.replace(internalLinkTag, '$1$2$3')
-  let [line, seen] = [firstLine, 0]
+  const lineAt = makeLineCounter(text, firstLine)
   return text.replace(templateTag, (tag, at: number) => {
-    line += text.slice(seen, at).split('\n').length - 1
-    seen = at
     const video = /youtube.*?["' ]([\w-]{11})["' ]/i.exec(tag)?.[1]
     if (video) return `https://www.youtube.com/watch?v=${video}`
-    if (!/^\{%-? ?(?:end)?raw/.test(tag))
-      reading.warn(
-        line,
-        t('We left out the template tag {tag}', { tag: tag.replace(/\s+/g, ' ').replace(/ [\w-]+=.*(?= \S+$)/, ' …') }),
-      )
+    const short = tag.replace(/\s+/g, ' ').replace(/ [\w-]+=.*(?= \S+$)/, ' …')
+    if (!/^\{%-? ?(?:end)?raw/.test(tag)) warn(lineAt(at), t('We left out the template tag {tag}', { tag: short }))
     return lineBreaksOf(tag)
   })
 }
@@ -96,7 +101,6 @@ function withDatedHeadings(text: string): string {
       !line.endsWith('.') &&
       findDate(line) !== null,
   )
-  return begins.filter(Boolean).length < 2
-    ? text
-    : lines.map((line, at) => (begins[at] ? `# ${line}` : line)).join('\n')
+  if (begins.filter(Boolean).length < 2) return text
+  return lines.map((line, at) => (begins[at] ? `# ${line}` : line)).join('\n')
 }
